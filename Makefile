@@ -15,7 +15,7 @@ setup: .venv/.ready
 	bash scripts/setup && touch .venv/.run $@
 
 run: .venv/.run
-	$(BIN)/quorate up --dir quorate-data
+	PYTHONPATH=. $(BIN)/python scripts/bank_demo.py quorate-data
 test: setup # ARGS=tests/kernel runs only those tests
 	$(BIN)/python -m compileall -q -j 0 src
 	$(BIN)/python $(GATE) $(ARGS)

@@ -156,7 +156,9 @@ def browser() -> Iterator[Browser]:
     expect.set_options(timeout=60_000)  # the machine may be overloaded
     chromium = program("chromium")
     with sync_playwright() as playwright:
-        opened = playwright.chromium.launch(executable_path=chromium, args=["--no-sandbox"])
+        opened = playwright.chromium.launch(
+            executable_path=chromium, args=["--no-sandbox", "--disable-gpu"]
+        )
         yield opened
         opened.close()
 

@@ -9,7 +9,7 @@ import shutil
 import signal
 import sys
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
 from typing import Annotated, Any
@@ -73,7 +73,7 @@ def up_command(
     allow_byzantine: AllowByzantine = False,
 ) -> None:
     """Run a cluster on this machine, as real processes, until Ctrl-C. Run it again to resume."""
-    stopping = _stop_signal()
+    stopping = stop_signal()
     options = {}
     for setting in adversary or []:
         node, _, strategy = map(str.strip, setting.partition("="))
@@ -86,11 +86,20 @@ def up_command(
     files = prepare(directory, nodes or 0, port, protocol, signed, etcd=etcd, http=True)
     if is_new:  # a misspelled --dir, or a restore that failed, must not pass for the user's cluster
         print(f"Created a new, empty cluster for development in {directory}/", flush=True)
-    supervisor = Supervisor(directory, files, options=options)
+    supervise(Supervisor(directory, files, options=options), stopping)
+
+
+def supervise(
+    supervisor: Supervisor,
+    stopping: threading.Event,
+    on_leader: Callable[[Supervisor], None] = lambda _: None,
+) -> None:
+    """Run a cluster and its dashboard until `stopping` is set. `on_leader` is called once."""
     try:
         supervisor.spawn()
-        with _dashboard(directory) as dashboard:
+        with _dashboard(supervisor.directory) as dashboard:
             if supervisor.wait_for_leader(cancel=stopping) is not None:
+                on_leader(supervisor)
                 _announce(supervisor, dashboard)
             _keep_running(supervisor, stopping)
     finally:
@@ -161,7 +170,7 @@ def _check_adversary(strategy: str, allowed: bool) -> None:
         )
 
 
-def _stop_signal() -> threading.Event:
+def stop_signal() -> threading.Event:
     """Return an event that SIGTERM, SIGINT and SIGHUP set. Under nohup, SIGHUP stays ignored."""
     event = threading.Event()
     hangup = [number for number in existing("SIGHUP") if signal.getsignal(number) != signal.SIG_IGN]
@@ -182,6 +191,15 @@ def _dashboard(directory: Path) -> Iterator[str]:
         yield server.url
 
 
+def endpoints_of(supervisor: Supervisor) -> str:
+    """The value of $QUORATE for the clients of a local cluster."""
+    if supervisor.configs[0].protocol == "pbft":  # its clients need the public keys
+        return str((supervisor.directory / CLUSTER_FILE).resolve())
+    if supervisor.configs[0].tls is not None:
+        return str((supervisor.directory / CONNECTION_FILE).resolve())
+    return ",".join(supervisor.addresses.values())
+
+
 def _announce(supervisor: Supervisor, dashboard: str) -> None:
     """Print the addresses of the replicas and the dashboard, and commands to try."""
     count = len(supervisor.processes) - len(supervisor.exited())
@@ -190,15 +208,9 @@ def _announce(supervisor: Supervisor, dashboard: str) -> None:
         note = "  Byzantine" if node in supervisor.options else ""
         print(f"  {node}  {supervisor.addresses[node]}  pid {process.pid}{note}")
     _announce_metrics(supervisor.configs[0])
-    if supervisor.configs[0].protocol == "pbft":  # its clients need the public keys
-        endpoints = str((supervisor.directory / CLUSTER_FILE).resolve())
-    elif supervisor.configs[0].tls is not None:
-        endpoints = str((supervisor.directory / CONNECTION_FILE).resolve())
-    else:
-        endpoints = ",".join(supervisor.addresses.values())
     print(f"Dashboard: {dashboard}")
     print("Try, in another terminal:")
-    print(f"  {shell.set_variable('QUORATE', endpoints)}")
+    print(f"  {shell.set_variable('QUORATE', endpoints_of(supervisor))}")
     for arguments in ("put colour green", "get colour", "status"):
         print(f"  {_program_name()} {arguments}")
     if urls := supervisor.configs[0].etcd_urls():
