@@ -21,9 +21,9 @@ from quorate.service.admin.doctor.cluster import diagnose_each_replica
 from quorate.service.admin.doctor.jobs import diagnose_statuses
 from quorate.service.api.messages import Put, ReplicaRole, Report, ScrubStatus, SetUser
 from quorate.service.api.users import User
+from quorate.service.conditions import REPLICA_CONDITIONS, STATUS_CONDITIONS
 from quorate.service.config.files import Tls
 from quorate.service.config.trust import Trust, to_pem
-from quorate.service.server.conditions import REPLICA_CONDITIONS, STATUS_CONDITIONS
 from quorate.service.server.metrics import ReplicaCollector
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus
 from support.meta.source import ROOT

@@ -15,6 +15,7 @@ from collections.abc import Callable
 from datetime import UTC, datetime
 from decimal import Decimal
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any, NamedTuple
 from unittest import mock
 
@@ -50,6 +51,7 @@ from quorate.service.recipes.jobs.roster import Version
 from quorate.service.recipes.jobs.state import Definition, JobState
 from quorate.service.recipes.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.service.recipes.locks.lock_queue import Holder, holder_in
+from quorate.service.recipes.multicast import inbox as multicast_inbox
 from quorate.service.recipes.replicated import log as object_log
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.replication.pbft.access import AccessControl
@@ -96,6 +98,7 @@ class Decoder(NamedTuple):
 
 DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
+    "runtime/round_trip.py": "it decodes what it has just encoded",
     "service/replication/pbft/state_tree.py": "decodes only pieces that match a certified digest",
     "service/replication/pbft/archive.py": "decodes only records whose checksums hold",
     "service/transports/pbft/quorum_connection.py": "decodes only what f + 1 replicas agree on",
@@ -503,6 +506,14 @@ def record_of_a_job_or_lock(data: bytes, _: Path) -> None:
     for kind in (*map(type, RECORDS), Any):
         with contextlib.suppress(BadMessage):
             decode_json(data, kind)
+
+
+@fuzzed(
+    "service/recipes/multicast/inbox.py", lambda _: [msgspec.msgpack.encode([[1], [["list", 0]]])]
+)
+def messages_of_a_group(data: bytes, _: Path) -> None:
+    inbox = multicast_inbox.Inbox(Codec(int, "message"), SimpleNamespace(joined=[None]))
+    inbox._decode(multicast_inbox.MessageBatch(SimpleNamespace(id=1, info=""), 1, data))
 
 
 STATE = Codec(list[Bank | set[int] | Decimal], "state")

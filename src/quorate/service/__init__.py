@@ -4,6 +4,7 @@ From the top down; a folder imports only those after it:
 
 - `dashboard` and `admin` are for operators.
 - `server` is a replica, which serves the store to clients.
+- `conditions` names what needs an operator, for both the metrics and the doctor.
 - `sql` has the outbox and two-phase commit.
 - `client` has the public clients, `Client` and `AsyncClient`.
 - `recipes` builds locks, jobs and more from keys, leases and watches, on any kind of store.

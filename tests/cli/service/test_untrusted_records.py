@@ -75,7 +75,7 @@ def hostile_puts() -> Iterator[Put]:
     for number, value in enumerate([*map(encoded, variants(IN_DOUBT)), *GARBAGE]):
         yield Put(b"quorate/status/%%1B%d/in-doubt" % number, value)
     yield Put(b"quorate/status/payroll/in-doubt", encoded(IN_DOUBT))
-    manifest = Manifest("", Segment(0, ""), -1, 1 << 63, b"", {}, TEXT, {TEXT: TEXT})
+    manifest = Manifest("", Segment(0, ""), -1, 1 << 63, b"", -1, b"", {}, TEXT, {TEXT: TEXT})
     for name in (b"", b"%1B%5B2J", b"\xff" * 3000, b"a-payroll"):
         yield Put(b"quorate/objects/%s/log/manifest" % name, msgspec.msgpack.encode(manifest))
     yield Put(b"quorate/objects/a", b"")

@@ -77,11 +77,11 @@ def test_an_address_of_another_machine_is_not_reported_as_a_port_in_use(tmp_path
 @pytest.mark.slow
 def test_a_port_in_use_is_named(tmp_path: Path) -> None:
     port = free_port()
-    with socket.socket() as squatter:
-        squatter.bind(("127.0.0.1", port))
-        squatter.listen()
-        with pytest.raises(UsageError, match=f"port {port} .*--port"):
-            LocalCluster(tmp_path / "data", 3, port).__enter__()
+    with (
+        socket.create_server(("127.0.0.1", port)),
+        pytest.raises(UsageError, match=f"port {port} .*--port"),
+    ):
+        LocalCluster(tmp_path / "data", 3, port).__enter__()
 
 
 @pytest.mark.slow

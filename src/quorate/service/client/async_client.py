@@ -957,6 +957,8 @@ class AsyncClient:
             ...     print(await bank.read(Bank.balance, "ada"))
             5
         """
+        if not isinstance(directory, str | os.PathLike | None):
+            raise InvalidType(f"directory must be a path, got {type(directory).__name__}")
         path = None if directory is None else Path(directory).absolute()
         return AsyncReplicated(self._core, name, kind, path, optional_seconds(timeout))
 

@@ -20,9 +20,9 @@ from prometheus_client.core import (
 from prometheus_client.registry import Collector
 
 from quorate._util.histogram import BOUNDS_S, Histogram
+from quorate.service import conditions
 from quorate.service.api.messages import STATUS_PREFIX, EventKind, MemberRole, Report
 from quorate.service.api.values import prefix_end
-from quorate.service.server import conditions
 from quorate.service.server.replica import Server
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status, decode_statuses
 

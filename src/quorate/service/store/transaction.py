@@ -155,8 +155,10 @@ class TxnExecution:
 
     def _plan_put(self, put: Put) -> None:
         self._spend(1)
-        reserved = messages.is_coordination_key(put.key)
-        if (code := self._machine.check_room(reserved=reserved)) is not None:
+        code = self._machine.check_room(reserved=False)
+        if code is not None and messages.is_coordination_key(put.key):
+            code = self._machine.check_room(reserved=True)
+        if code is not None:
             raise error_for(code)
         if put.lease:
             self._plan_attachment(put)

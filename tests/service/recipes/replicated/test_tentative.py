@@ -227,7 +227,7 @@ def test_the_properties_of_bayou_hold_under_faults() -> None:
 
 def without_deduplication(real: Any) -> Any:
     def commit(machine: ObjectMachine, call: Any, origin: Any, invocation: Any) -> None:
-        after = machine.origins.get(origin.directory, OriginProgress()).token
+        after = machine.origins.get(origin.directory, OriginProgress()).nonce
         real(machine, call, replace(origin, after=after), invocation)
 
     return commit

@@ -9,7 +9,7 @@ from statistics import median_low
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.api.messages import MemberRole, ReplicaRole, Report
-from quorate.service.server.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
+from quorate.service.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
 from quorate.service.transports.native.admin import reports_in
 from quorate.service.transports.replica_status import ReplicaStatus
 

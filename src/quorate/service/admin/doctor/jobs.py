@@ -7,10 +7,10 @@ from collections.abc import Iterable, Iterator
 from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
 from quorate.service.api.errors import RequestFailed, StoreRetired
 from quorate.service.client.async_client import AsyncClient, core_of
+from quorate.service.conditions import STATUS_CONDITIONS
 from quorate.service.config.location import Where
 from quorate.service.recipes.jobs.name_clash import CLASH_REMEDY, describe_clash
 from quorate.service.recipes.jobs.status import JobStatus, RunOutcome, job_argument
-from quorate.service.server.conditions import STATUS_CONDITIONS
 from quorate.service.sql.status import Status, read_statuses
 
 FAILURES_MIN = 2

@@ -39,8 +39,8 @@ PRAGMA journal_mode = WAL;
 PRAGMA synchronous = FULL;
 PRAGMA fullfsync = ON;
 BEGIN;
-CREATE TABLE IF NOT EXISTS origin (id, object, committed, token, store_id, skipped);
-CREATE TABLE IF NOT EXISTS calls (number INTEGER PRIMARY KEY, token, timestamp, call, outcome);
+CREATE TABLE IF NOT EXISTS origin (id, object, committed, nonce, store_id, skipped);
+CREATE TABLE IF NOT EXISTS calls (number INTEGER PRIMARY KEY, nonce, timestamp, call, outcome);
 CREATE TABLE IF NOT EXISTS snapshot (manifest, content);
 CREATE TABLE IF NOT EXISTS entries (position INTEGER PRIMARY KEY, segment, id, value);
 """
@@ -50,7 +50,7 @@ class JournaledCall(NamedTuple):
     """A tentative call, with an encoded `log.Call` and its latest encoded `StoredOutcome`."""
 
     number: int
-    token: str
+    nonce: str
     timestamp: float
     call: bytes
     outcome: bytes
@@ -75,7 +75,7 @@ class CallJournal:
         directory: The path.
         id: The name of the directory in the log.
         committed: The number of the latest call that is known to be committed, or 0.
-        committed_token: The token of that call.
+        committed_nonce: The nonce of that call.
         pending: The calls after that one, by their numbers and in their order.
     """
 
@@ -120,8 +120,8 @@ class CallJournal:
                 (new_id(), object_name),
             )
         row: tuple[str, str, int, str]
-        row = database.execute("SELECT id, object, committed, token FROM origin").fetchone()
-        self.id, owner, self.committed, self.committed_token = row
+        row = database.execute("SELECT id, object, committed, nonce FROM origin").fetchone()
+        self.id, owner, self.committed, self.committed_nonce = row
         if owner != object_name:
             raise UsageError(
                 f"{self.directory} belongs to the object {owner!r}, got {object_name!r}"
@@ -148,10 +148,10 @@ class CallJournal:
     def commit_next(self, outcome: StoredOutcome) -> None:
         """Record the final outcome of the oldest pending call."""
         call = self.pending.pop(self.committed + 1)
-        self.committed, self.committed_token = call.number, call.token
+        self.committed, self.committed_nonce = call.number, call.nonce
         encoded = msgpack.encode(outcome)
         self._queue("UPDATE calls SET outcome = ? WHERE number = ?", encoded, call.number)
-        self._queue("UPDATE origin SET committed = ?, token = ?", call.number, call.token)
+        self._queue("UPDATE origin SET committed = ?, nonce = ?", call.number, call.nonce)
 
     def forget(self, through: int) -> None:
         """Delete the committed calls up to a number."""

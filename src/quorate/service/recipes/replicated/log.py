@@ -60,15 +60,15 @@ class CallOrigin(msgspec.Struct, array_like=True, gc=False):
     Attributes:
         directory: The id of the caller's directory.
         number: The position of the call among those of the directory, from 1.
-        token: A random id of the call, which is also the seed of its random numbers.
-        after: The token of the directory's call that must have been the last to be applied.
+        nonce: A random id of the call, which is also the seed of its random numbers.
+        after: The nonce of the directory's call that must have been the last to be applied.
         timestamp: The time of the call, in seconds since 1970.
         saved: The number up to which the directory has the final outcomes.
     """
 
     directory: str
     number: int
-    token: str
+    nonce: str
     after: str
     timestamp: float
     saved: int
@@ -85,7 +85,7 @@ class OriginProgress(msgspec.Struct, array_like=True):
     """The latest committed call of a directory, and the outcomes up to it that may be unsaved."""
 
     number: int = 0
-    token: str = ""
+    nonce: str = ""
     outcomes: list[StoredOutcome] = []
 
 

@@ -144,16 +144,16 @@ class ObjectMachine:
         # new entries. A call counts only directly after its predecessor, so a repeated call is
         # ignored, and so is one that has overtaken an earlier call whose entry was lost.
         progress = self.origins.setdefault(origin.directory, OriginProgress())
-        if origin.after == progress.token:
-            context = CallContext(origin.timestamp, origin.token, 0)
+        if origin.after == progress.nonce:
+            context = CallContext(origin.timestamp, origin.nonce, 0)
             progress.outcomes.append(self._outcome(call, invocation, context))
             del progress.outcomes[: origin.saved - origin.number]
-            progress.number, progress.token = origin.number, origin.token
+            progress.number, progress.nonce = origin.number, origin.nonce
 
-    def run_tentative(self, call: Call, token: str, timestamp: float) -> StoredOutcome:
+    def run_tentative(self, call: Call, nonce: str, timestamp: float) -> StoredOutcome:
         """Apply a call that is not in the log yet, with the time and seed that it will have
         there."""
-        return self._outcome(call, self.definition.prepare(call), CallContext(timestamp, token, 0))
+        return self._outcome(call, self.definition.prepare(call), CallContext(timestamp, nonce, 0))
 
     def _outcome(self, call: Call, invocation: Invocation, context: CallContext) -> StoredOutcome:
         value, error = self._run(invocation, context)

@@ -93,12 +93,12 @@ class TentativeLog:
         self._definition.result_codec(decode(encoded, Call))  # rejects an unsupported annotation
         async with self._lock:
             machine = await self._tentative_machine()
-            token, timestamp = new_id(), time.time()
+            nonce, timestamp = new_id(), time.time()
             self._machine = None  # in case the command is interrupted
-            outcome = machine.run_tentative(decode(encoded, Call), token, timestamp)
+            outcome = machine.run_tentative(decode(encoded, Call), nonce, timestamp)
             self._machine = machine
             number = self._journal.last_number + 1
-            call = JournaledCall(number, token, timestamp, encoded, msgpack.encode(outcome))
+            call = JournaledCall(number, nonce, timestamp, encoded, msgpack.encode(outcome))
             self._journal.add_call(call)
         self._has_calls.set()
         await self._journal.flush()
@@ -209,7 +209,7 @@ class TentativeLog:
             committed = machine.origins.get(self._journal.id, OriginProgress()).number
             for call in pending:
                 if call.number > committed:
-                    machine.run_tentative(decode(call.call, Call), call.token, call.timestamp)
+                    machine.run_tentative(decode(call.call, Call), call.nonce, call.timestamp)
 
         await loop.run_in_executor(THREADS, replay)
         self._machine = machine
@@ -227,10 +227,10 @@ class TentativeLog:
             return
         # A cloned disk has the same directory id, and numbers its own calls as this one does. By
         # the number alone, this process would take the clone's call 7 for its own, report the
-        # clone's result, and never send its own call 7. Tokens are random, and tell them apart.
+        # clone's result, and never send its own call 7. Nonces are random, and tell them apart.
         call = journal.pending.get(progress.number)
-        token = call.token if call else journal.committed_token
-        if token != progress.token or count > len(progress.outcomes):
+        nonce = call.nonce if call else journal.committed_nonce
+        if nonce != progress.nonce or count > len(progress.outcomes):
             raise UsageError(
                 f"{journal.directory} was copied or restored, and the other copy has committed "
                 "calls, so this one commits no more. tentative_calls() lists its calls: repeat "
@@ -257,7 +257,7 @@ class TentativeLog:
         journal = self._journal
         self._record_outcomes()
         batch = list(islice(journal.pending.values(), BATCH_CALLS))
-        saved, after = journal.committed, self._progress().token
+        saved, after = journal.committed, self._progress().nonce
         # Nothing is sent before it is on the disk. After a crash, the log would otherwise have a
         # call that the directory lacks, or would have dropped outcomes that were never saved.
         await journal.flush()
@@ -269,10 +269,10 @@ class TentativeLog:
         for journaled in batch:
             call = decode(journaled.call, Call)
             self._definition.prepare(call)  # a version that no code has would stop all copies
-            number, token, timestamp, *_ = journaled
-            call.origin = CallOrigin(journal.id, number, token, after, timestamp, saved)
+            number, nonce, timestamp, *_ = journaled
+            call.origin = CallOrigin(journal.id, number, nonce, after, timestamp, saved)
             calls.append(msgpack.encode(call))
-            after = token
+            after = nonce
         results = [self._appender.submit(call, has_caller=False) for call in calls]
         for result in await asyncio.gather(*results):
             result.unwrap()

@@ -37,8 +37,9 @@ class DiskDelay:
 
     def on_sync(self, duration_s: float) -> None:
         """Record an fsync. The estimate rises at once, and falls gradually."""
-        self._sync_s = max(duration_s, DECAY * self._sync_s)
-        self._synced_at = time.monotonic()
+        if duration_s >= SLOW_SYNC_S or self._sync_s >= SLOW_SYNC_S:  # a healthy disk pays nothing
+            self._sync_s = max(duration_s, DECAY * self._sync_s)
+            self._synced_at = time.monotonic()
 
     def sync_s(self) -> float:
         """The seconds to allow for one fsync; 0 for a healthy disk."""
