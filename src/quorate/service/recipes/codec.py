@@ -73,6 +73,9 @@ class Codec:
         name: What error messages call a value, such as "message".
         root_name: Is stored instead of the name of the class `annotation`, so that it may change.
 
+    Attributes:
+        scalars: The admitted types for which a token is the value itself.
+
     Raises:
         InvalidType: If the annotation contains a type that is not supported.
     """
@@ -81,6 +84,7 @@ class Codec:
         self._name = name
         compiler = _Compiler({} if root_name is None else {annotation: root_name})
         self._schema = compiler.schema(annotation, name)
+        self.scalars = frozenset(self._schema.scalars)
 
     def flatten(self, value: object, defaults: Defaults | None = None) -> Tokens:
         """Return the tokens of a value. Raises InvalidType if it would not come back the same.
@@ -88,6 +92,9 @@ class Codec:
         With `defaults`, the value is a state that will go on changing. Fields that have the value
         in `defaults` are left out, and the table gains the defaults of fields that it lacks.
         """
+        kind = type(value)
+        if kind in self.scalars and (kind is not int or value in _PACKED_INTS):
+            return [value]
         output = _Output(defaults)
         try:
             self._schema.write(value, output)

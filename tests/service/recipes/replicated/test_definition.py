@@ -158,8 +158,9 @@ def test_mistakes_in_a_call_are_found_in_the_caller() -> None:
         definition.command_for(Bank.balance)
     with pytest.raises(quorate.InvalidType, match=r"Bank\.deposit"):
         definition.command_for("deposit")
-    with pytest.raises(BadMessage):
-        deposit.decode(["a", 1, 2])
+    for arguments in (["a", 1, 2], ["a", "1"]):
+        with pytest.raises(BadMessage):
+            deposit.decode(arguments)
 
 
 def test_mistakes_in_a_class_are_rejected() -> None:

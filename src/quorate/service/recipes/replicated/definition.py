@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import inspect
+import operator
 from collections.abc import Callable
 from types import FunctionType
 from typing import Any
@@ -34,6 +35,7 @@ class CommandMethod:
         )
         hints = annotations_of(method)
         self._codecs = []
+        self._scalars = []
         for parameter in parameters:
             hint = hints.get(parameter.name, Any)
             if parameter.kind is parameter.VAR_POSITIONAL:
@@ -41,6 +43,7 @@ class CommandMethod:
             elif parameter.kind is parameter.VAR_KEYWORD:
                 hint = dict.__class_getitem__((str, hint))
             self._codecs.append(Codec(hint, f"{self._label} argument {parameter.name}"))
+            self._scalars.append(self._codecs[-1].scalars)
 
     @functools.cached_property
     def result_codec(self) -> Codec:
@@ -69,6 +72,13 @@ class CommandMethod:
 
     def decode(self, arguments: Tokens) -> Invocation:
         """Prepare a logged call. Raises BadMessage."""
+        # Every copy decodes every call, and the usual arguments need only a check of their types.
+        if (
+            self._is_positional
+            and len(arguments) == len(self._scalars)
+            and all(map(operator.contains, self._scalars, map(type, arguments)))
+        ):
+            return self.method, arguments
         tokens = iter(arguments)
         values = [codec.build(tokens) for codec in self._codecs]
         if list(tokens):
