@@ -197,6 +197,15 @@ def nightly_live(session: Session) -> None:
 
 
 @part
+def nightly_objects(session: Session) -> None:
+    """After changing replicated objects. ARGS: seconds, for the live run alone."""
+    record(session, "objects-live", "-m", "campaigns.objects.live", *sized(session, "90"), *SEED)
+    if not session.posargs:
+        record(session, "objects-seeds", "-m", "campaigns.objects.seeded", "0", "1000")
+        record(session, "objects-scale", "-m", "campaigns.objects.scale")
+
+
+@part
 def nightly_soak(session: Session) -> None:
     """After changing what a replica keeps in memory. ARGS: seconds."""
     python(session, "-m", "campaigns.soak", *sized(session, "1800"), *SEED)
@@ -419,6 +428,22 @@ def bench_workers(session: Session) -> None:
     """After changing how workers schedule jobs."""
     python(session, "-m", "pip", "install", "-qU", "--target", "benchmarks/peers/dbos", "dbos")
     record(session, "workers", "-m", "benchmarks.workers", *session.posargs)
+
+
+@part
+def bench_objects(session: Session) -> None:
+    """After changing the path of a call of a replicated object."""
+    python(
+        session,
+        "-m",
+        "pip",
+        "install",
+        "-qU",
+        "--target",
+        "benchmarks/peers/pysyncobj",
+        "pysyncobj",
+    )
+    record(session, "objects", "-m", "benchmarks.objects", *session.posargs)
 
 
 @part

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable
 from importlib import import_module
 from itertools import product
@@ -52,6 +52,7 @@ def pages() -> dict[str, str]:
     )
     parts = {
         "speed": _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
+        "objects": _objects(),
         "locks": _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over()),
         "service-under-faults": _faults() | _sections(floods=_floods()),
         "databases": _atomic_commit() | _sections(outbox=_outbox()),
@@ -725,6 +726,54 @@ def _campaigns() -> Parts:
             [(*map(each.get, columns), len(each["failures"])) for each in found["walks"]["rows"]],
         ),
         **_ablation(found["ablation"]),
+    }
+
+
+def _objects() -> Parts:
+    speed, seeds, live, scale = (
+        load_result(f"objects{part}") for part in ("", "-seeds", "-live", "-scale")
+    )
+    systems = defaultdict(list)
+    for row in speed["rows"]:
+        systems[row["system"]].append(row)
+    loads = [f"{row['style']}, {row['callers']}" for row in systems["Quorate"]]
+
+    def rows_of(figure: str) -> list[list[Any]]:
+        return [[name, *(row[figure] for row in rows)] for name, rows in systems.items()]
+
+    rates = rows_of("calls_per_s")
+    _, *columns = zip(*rates, strict=True)
+    ratios = [f"**{ours / max(peers):.2f}**" for ours, *peers in columns]
+    events = {
+        "call": "calls that returned",
+        "read": "reads",
+        "read_local": "local reads",
+        "rejected": "operations that raised `Unavailable`",
+        "unknown": "calls with an unknown outcome",
+        "snapshots begun": "snapshots begun",
+        "snapshots taken over": "unfinished snapshots replaced",
+        "jumps to a snapshot": "copies that caught up from a snapshot",
+    }
+    runs = seeds["done"], live["result"]["multi_paxos"], live["result"]["pbft"]
+    return {
+        "speed": speed,
+        "seeds": seeds,
+        "live": live,
+        "live_counts": Counter(runs[1]) + Counter(runs[2]),
+        "scale": scale,
+        "large": scale["large_state"],
+        "rates": table(
+            ("calls a second", *loads), [*rates, ("**Quorate ÷ the best of these**", *ratios)]
+        ),
+        "costs": table(("µs of processor time a call", *loads), rows_of("cpu_us")),
+        "events": table(
+            ("", "seeds", "live, Paxos", "live, PBFT"),
+            [(label, *(run.get(event, 0) for run in runs)) for event, label in events.items()],
+        ),
+        "sizes": table(
+            ("calls", "largest sample of the store, kB", "program, MB", "largest replica, MB"),
+            [tuple(sample.values()) for sample in scale["many_calls"]],
+        ),
     }
 
 

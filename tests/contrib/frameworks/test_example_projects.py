@@ -10,7 +10,9 @@ import socket
 import sqlite3
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from urllib.error import HTTPError
 
 import pytest
 
@@ -24,6 +26,7 @@ from support.waiting import wait_until
 
 SHOP = ROOT / "examples/django_shop"
 MONITOR = ROOT / "examples/fastapi_monitor"
+SEATS = ROOT / "examples/seats"
 
 
 class Shop:
@@ -129,4 +132,41 @@ def test_the_fastapi_example_checks_its_targets(project: Project) -> None:
     request(port, "POST", "/checks")
     expected = {"myself": "up", "nobody": "down"}
     wait_until(lambda: json.loads(request(port, "GET", "/results")) == expected)
+    server.stop()
+
+
+def test_the_tutorial_shows_the_files_of_the_seats_example() -> None:
+    tutorial = (ROOT / "docs/tutorials/seat-reservations.md").read_text()
+    for name in ("hall.py", "web.py"):
+        assert (SEATS / name).read_text() in tutorial
+
+
+@pytest.mark.slow
+def test_three_workers_sell_no_seat_twice_and_their_death_loses_none(project: Project) -> None:
+    def reserve(guest: int) -> list[str]:
+        seats = f"A{guest % 4 + 1},A{guest % 4 + 2}"
+        try:
+            return json.loads(request(port, "PUT", f"/guests/{guest}?seats={seats}"))
+        except HTTPError as error:
+            error.close()
+            if error.code not in (409, 503):
+                raise
+            return [] if error.code == 409 else reserve(guest)
+
+    shutil.copytree(SEATS, project.folder, dirs_exist_ok=True)
+    port = free_port(1)
+    server = project.start(f"-m uvicorn web:app --port {port} --workers 3")
+    wait_until(lambda: server.output.count("startup complete") >= 3)
+    wait_for_port(port)
+    with ThreadPoolExecutor(12) as pool:
+        sold = [seat for seats in pool.map(reserve, range(24)) for seat in seats]
+    assert len(sold) == len(set(sold)) == 4
+    server.kill()
+
+    port = free_port(1)
+    server = project.start(f"-m uvicorn web:app --port {port}")
+    wait_for_port(port)
+    free = json.loads(request(port, "GET", "/seats"))
+    assert len(free) == 6
+    assert set(free).isdisjoint(sold)
     server.stop()

@@ -119,7 +119,7 @@ def test_a_user_needs_permission_for_the_name(
 def test_a_lock_is_renewed_while_a_snapshot_is_encoded(
     endpoints: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The encoding lasts until a lease is renewed. `benchmarks.objects` has a large state."""
+    """The encoding lasts until a lease is renewed. `campaigns.objects.scale` has a large state."""
     encode = ObjectMachine.encode
     has_begun, is_renewed = threading.Event(), threading.Event()
 

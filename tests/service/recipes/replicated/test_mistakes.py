@@ -1,0 +1,87 @@
+"""What the author of a real program sees after each of the usual mistakes."""
+
+import os
+import re
+import sys
+from pathlib import Path
+
+import pytest
+
+from support.servers.process import Process
+from support.waiting import HANG_S, wait_until
+
+pytestmark = pytest.mark.slow
+
+PROGRAM = """
+import dataclasses, os, time, quorate
+
+@dataclasses.dataclass
+class Raffle:
+    winners: list[str] = dataclasses.field(default_factory=list)
+
+    {decorator}
+    def draw(self, names: set[str]) -> None:
+        self.winners += {winners}
+
+with quorate.Client({where!r}, timeout={timeout}).replicated({name!r}, Raffle) as raffle:
+    {body}
+"""
+DRAW = "raffle.call(Raffle.draw, set('abcdefgh'))"
+CORRECT = {"decorator": "@quorate.command", "winners": "sorted(names)", "body": DRAW}
+
+
+class Author:
+    """Edits and runs the program. Each process has another order of sets."""
+
+    def __init__(self, folder: Path, where: str) -> None:
+        self._folder = folder
+        self._setting = {"where": where, "name": folder.name, "timeout": HANG_S}
+        self._runs = 0
+
+    def process(self, **edits: str) -> Process:
+        self._runs += 1
+        file = self._folder / f"raffle{self._runs}.py"
+        file.write_text(PROGRAM.format_map(CORRECT | self._setting | edits))
+        variables = os.environ | {"PYTHONHASHSEED": str(self._runs)}
+        return Process([sys.executable, "-u", str(file)], file.with_suffix(".log"), env=variables)
+
+    def last_line(self, **edits: str) -> str:
+        with self.process(**edits) as process:
+            process.wait()
+        return process.output.strip().rpartition("\n")[2]
+
+
+@pytest.fixture
+def author(tmp_path: Path, endpoints: str) -> Author:
+    return Author(tmp_path, endpoints)
+
+
+def test_a_clock_in_a_command(author: Author) -> None:
+    assert "command_time()" in author.last_line(winners="[str(time.time())]")
+
+
+def test_a_forgotten_decorator(author: Author) -> None:
+    assert "@quorate.command" in author.last_line(decorator="")
+
+
+def test_a_read_that_changes_the_state(author: Author) -> None:
+    assert "@quorate.command" in author.last_line(decorator="", body=DRAW.replace("call", "read"))
+
+
+def test_iterating_over_a_set(author: Author) -> None:
+    # Each process waits for ever, because either may store the snapshot.
+    wait = "print('open'); raffle.wait_until(lambda _: False)"
+    with author.process(winners="names", body=wait) as reader:
+        wait_until(lambda: "open" in reader.output)
+        with author.process(winners="names", body=f"{DRAW}; {wait}") as writer:
+            error = wait_until(lambda: re.search("Diverged: .*\n", reader.output + writer.output))
+    assert " set" in error[0]
+
+
+def test_an_edited_command(author: Author) -> None:
+    assert author.last_line(winners="[max(names)]") == ""
+    assert author.last_line(body=f"{DRAW}; os._exit(1)") == ""
+    edits = {"winners": "sorted(list(names))", "body": "print(raffle.read(repr))"}
+    advice = re.search(r"IncompatibleVersion.*(@quorate\S+)", author.last_line(**edits))
+    assert advice
+    assert str(list("habcdefgh")) in author.last_line(decorator=advice[1], **edits)
