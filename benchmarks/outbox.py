@@ -1,6 +1,7 @@
 """The cost of a delivery beside scheduled messages, and the throughput of concurrent deliveries.
 
-    PYTHONPATH=.:tests python -m benchmarks.outbox > benchmarks/results/outbox.json
+    PYTHONPATH=.:tests python -m benchmarks.outbox [ROUNDS MESSAGES] >
+    benchmarks/results/outbox.json
 
 The outboxes that are compared take turns, so that other load on the machine affects them alike.
 """
@@ -12,10 +13,12 @@ import contextlib
 import itertools
 import json
 import os
+import sys
 import tempfile
 import threading
 import time
 import uuid
+from collections.abc import Iterator
 from statistics import median
 from typing import Any
 
@@ -23,6 +26,7 @@ import quorate
 import quorate.sql
 from benchmarks.commit import cpu_s
 from benchmarks.machine import describe_machine
+from benchmarks.speed.distant_cluster import DelayingProxy
 from quorate.service.sql.connection import adapt
 from quorate.service.sql.outbox.schema import SCHEDULED
 from support.servers.mariadb import MariaDB
@@ -35,13 +39,14 @@ WAITING = (10, 100_000)
 CALL_S = 0.1
 CALLS_PER_WORKER = 30
 KEYS = 200
+ROUND_TRIP_S = 0.04
 
 
 class Shop:
     """A database with an outbox, in which `waiting` messages are scheduled for tomorrow."""
 
     def __init__(self, database: Database, store: str, waiting: int) -> None:
-        self._database = database
+        self.database = database
         self._store = store
         self._outbox = quorate.sql.Outbox(uuid.uuid4().hex)
         with database.connect() as connection:
@@ -66,7 +71,8 @@ class Shop:
     ) -> tuple[float, float]:
         """Return the deliveries per second, and the processor time of each in milliseconds."""
         concurrency = options.pop("concurrency", 1)
-        with self._database.connect() as connection:
+        url = options.pop("url", self.database.url())
+        with self.database.connect() as connection:
             for number in range(count):
                 self._outbox.send(connection, number, key=str(number % KEYS), **options)
             connection.commit()
@@ -95,7 +101,7 @@ class Shop:
             end()
 
         with quorate.Client(self._store, timeout=60) as client:
-            relay = self._outbox.relay(client, self._database.url(), concurrency=concurrency)
+            relay = self._outbox.relay(client, url, concurrency=concurrency)
             relay(coroutine if is_async else blocking)
             client.start()
             done.wait()
@@ -103,10 +109,29 @@ class Shop:
         return count / (stop - start), 1000 * (cpu_after - cpu_before) / count
 
 
-def costs(shops: dict[int, Shop], **options: Any) -> list[dict[str, Any]]:
+@contextlib.contextmanager
+def distant_url(database: Database) -> Iterator[str]:
+    """Yield a URL at which the database is `ROUND_TRIP_S` away."""
+    proxy, port = DelayingProxy(["relay", "database"], ROUND_TRIP_S / 2), database.server.port
+    with contextlib.closing(asyncio.new_event_loop()) as loop:
+        loop.run_until_complete(proxy.start())
+        proxy.register("database", ("127.0.0.1", port))
+        thread = threading.Thread(target=loop.run_forever)
+        thread.start()
+        try:
+            yield database.url().replace(f":{port}", f":{proxy.peers('relay')['database'][1]}")
+        finally:
+            loop.call_soon_threadsafe(loop.stop)
+            thread.join()
+            loop.run_until_complete(proxy.stop())
+
+
+def costs(
+    shops: dict[int, Shop], repeats: int, messages: int, **options: Any
+) -> list[dict[str, Any]]:
     rounds = [
-        {waiting: shop.deliver(MESSAGES, **options) for waiting, shop in shops.items()}
-        for _ in range(ROUNDS)
+        {waiting: shop.deliver(messages, **options) for waiting, shop in shops.items()}
+        for _ in range(repeats)
     ]
     return [
         {
@@ -119,16 +144,20 @@ def costs(shops: dict[int, Shop], **options: Any) -> list[dict[str, Any]]:
     ]
 
 
-def main() -> None:
-    cost_rows, speed_rows = [], []
+def main(rounds: int = ROUNDS, messages: int = MESSAGES) -> None:
+    cost_rows, speed_rows, distant_rows = [], [], []
     for name, kind in ("PostgreSQL", Postgres), ("MariaDB", MariaDB):
         with contextlib.ExitStack() as stack:
             server = stack.enter_context(kind())
             store = stack.enter_context(tempfile.TemporaryDirectory())
             shops = {each: Shop(server.create_database(), store, each) for each in WAITING}
             for sent, options in ("for now", {}), ("with a delay", {"delay": 0}):
-                found = costs(shops, **options)
+                found = costs(shops, rounds, messages, **options)
                 cost_rows += [{"database": name, "sent": sent, **row} for row in found]
+                shop = shops[WAITING[0]]
+                with distant_url(shop.database) as url:
+                    per_s, _ = shop.deliver(messages, url=url, **options)
+                distant_rows.append({"database": name, "sent": sent, "per_s": round(per_s)})
             for concurrency, is_async in (1, False), (32, False), (32, True):
                 per_s, _ = shops[WAITING[0]].deliver(
                     concurrency * CALLS_PER_WORKER,
@@ -140,9 +169,10 @@ def main() -> None:
                 row = {"database": name, "handler": handler, "concurrency": concurrency}
                 speed_rows.append({**row, "per_s": round(per_s, 1)})
     setting = {"machine": describe_machine(), "load": round(os.getloadavg()[0], 1)}
-    sizes = {"rounds": ROUNDS, "messages": MESSAGES, "keys": KEYS}
-    print(json.dumps({**setting, **sizes, "costs": cost_rows, "speeds": speed_rows}, indent=1))
+    sizes = {"rounds": rounds, "messages": messages, "keys": KEYS}
+    tables = {"costs": cost_rows, "speeds": speed_rows, "distant": distant_rows}
+    print(json.dumps({**setting, **sizes, **tables}, indent=1))
 
 
 if __name__ == "__main__":
-    main()
+    main(*map(int, sys.argv[1:]))

@@ -12,7 +12,7 @@ from quorate.runtime.fault_proxy import CHUNK_BYTES, FaultProxy, Link
 from quorate.testing.cluster import FaultyCluster
 
 
-class _DelayingProxy(FaultProxy):
+class DelayingProxy(FaultProxy):
     """Delays all data by the same time, and does not limit the bandwidth."""
 
     def __init__(self, nodes: Collection[NodeId], delay_s: float) -> None:
@@ -44,4 +44,4 @@ class DistantCluster(FaultyCluster):
 
     def __init__(self, directory: Path, nodes: int, *, round_trip_s: float) -> None:
         super().__init__(directory, nodes, secure=True)
-        self._peer_proxy = _DelayingProxy(self.names, round_trip_s / 2)
+        self._peer_proxy = DelayingProxy(self.names, round_trip_s / 2)

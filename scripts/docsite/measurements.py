@@ -327,10 +327,12 @@ def _outbox() -> Parts:
         (row["database"], f"`{row['handler']}`", row["concurrency"], f"{row['per_s']:.0f}")
         for row in found["speeds"]
     ]
+    distant = [(row["database"], row["sent"], row["per_s"]) for row in found["distant"]]
     return {
         **found,
         "costs": table(("", "waiting", "per second", "processor time (ms)", "ratio"), costs),
         "speeds": table(("", "handler", "concurrency", "per second"), speeds),
+        "distant": table(("", "sent", "per second at 40 ms"), distant),
     }
 
 

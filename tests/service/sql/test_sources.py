@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 import sqlalchemy
@@ -35,14 +36,15 @@ def test_a_bad_url_is_rejected_without_quoting_its_password(source: str, tmp_pat
     assert "hunter2" not in str(raised.value)
 
 
-def test_recovery_can_connect_while_the_pool_is_exhausted(tmp_path: Path) -> None:
+def test_recovery_and_a_relay_can_connect_while_the_pool_is_exhausted(tmp_path: Path) -> None:
     url = f"sqlite:///{tmp_path / 'shop.db'}"
     engine = sqlalchemy.create_engine(url, pool_size=1, max_overflow=0, pool_timeout=0)
     with engine.connect():
         with closing(connector(engine)()) as connection:
             assert isinstance(connection, sqlite3.Connection)
-        with pytest.raises(sqlalchemy.exc.TimeoutError):
-            connector(engine, use_pool=True)()
+        with connector(engine, wrapped=True)() as wrapped:
+            assert wrapped.exec_driver_sql("SELECT 1").scalar() == 1
+            wrapped.invalidate()
     engine.dispose()
 
 
@@ -68,4 +70,12 @@ def test_coordinators_that_start_together_install_one_set_of_tables(postgres: An
 def test_a_mistyped_django_alias_lists_the_aliases(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("django.db.connections", ConnectionHandler({"default": {}}))
     with pytest.raises(InvalidValue, match="'default'"):
-        connector("defualt", use_pool=True)()
+        connector("defualt", wrapped=True)()
+
+
+def test_a_relay_bypasses_the_pool_of_django(monkeypatch: pytest.MonkeyPatch) -> None:
+    database = mock.Mock(settings_dict={"OPTIONS": {"pool": True, "sslmode": "require"}})
+    connections = ConnectionHandler({"default": {}})
+    monkeypatch.setattr(connections, "create_connection", lambda _: database)
+    monkeypatch.setattr("django.db.connections", connections)
+    assert connector("default", wrapped=True)().settings_dict == {"OPTIONS": {"sslmode": "require"}}

@@ -14,6 +14,7 @@ from click.exceptions import Exit
 from quorate._util.parameters import Option
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.errors import InvalidValue, UsageError
+from quorate.service.sql.sources import source_dialect
 
 DRIVERS = {"psycopg", "pymysql", "sqlite3", "django"}
 _NAMED = re.compile(r"([\w.-]+)=(.*)", re.DOTALL)
@@ -39,6 +40,16 @@ def read_url(argument: str) -> str:
     if not os.environ.get(variable):
         raise InvalidValue(f"environment variable {variable} is not set; set it to a database URL")
     return os.environ[variable]
+
+
+def read_source(argument: str) -> str:
+    """Like `read_url`, for the URL or the Django alias of an existing database."""
+    source = read_url(argument)
+    source_dialect(source)  # rejects what is neither a URL nor an alias
+    path = source.removeprefix("sqlite:///")
+    if path != source and not os.path.exists(path):  # connecting would create it
+        raise UsageError(f"no such SQLite file: {path}")
+    return source
 
 
 def read_named_urls(arguments: Iterable[str] | None) -> dict[str, str]:

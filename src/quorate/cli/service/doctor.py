@@ -8,8 +8,9 @@ from typing import Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument
-from quorate.cli.service.databases import exit_on_database_error, read_url
+from quorate.cli.service.databases import exit_on_database_error, read_source, read_url
 from quorate.cli.service.options import Endpoints, Namespace, require_store
+from quorate.cli.service.outbox import Database
 from quorate.cli.units import time_option
 from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
 from quorate.service.admin.doctor.jobs import examine_jobs
@@ -33,6 +34,7 @@ def doctor_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Annotated[float, time_option("How long to wait for the list of jobs.")] = 5.0,
+    database: Database = None,
     json: terminal.Json = False,
 ) -> int:
     """Diagnose problems and suggest how to fix them. Exits with 1 if any problem is found.
@@ -51,13 +53,15 @@ def doctor_command(
     marked with !, and do not change the exit code.
 
     Reports each job that keeps failing, hangs, has no worker, or is defined by two programs,
-    and transactions in doubt and outbox messages that are late or dead.
+    and transactions in doubt and outbox messages that are late or dead. With --database, also
+    reports messages for which no relay exists.
 
     Given a database URL, checks only whether that database supports two-phase commit, and lists
     the settings to change. To check a store in that database, pass the URL in QUORATE instead.
     """
     if url is not None:
         return _check_database(read_url(url), json)
+    source = read_source(database) if database else None
     admin = admin_of(require_store(endpoints))
     examination = asyncio.run(admin.examine())
     findings = examination.findings
@@ -65,7 +69,7 @@ def doctor_command(
         findings.append(retired_finding())
     elif examination.is_available:
         where = admin.target.with_access(endpoints, StoreAccess.INSPECT)
-        findings += asyncio.run(examine_jobs(where, namespace, timeout))
+        findings += asyncio.run(examine_jobs(where, namespace, timeout, source))
     if json:
         terminal.print_json(findings)
     elif findings:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import enum
-import os
 from collections.abc import Awaitable, Callable
 from datetime import datetime
 from typing import Annotated, Any, NamedTuple, TypeVar
@@ -13,7 +12,7 @@ from click.exceptions import Exit
 from quorate._util import terminal
 from quorate._util.escaping import escaped
 from quorate._util.parameters import Argument, Option
-from quorate.cli.service.databases import exit_on_database_error, read_url
+from quorate.cli.service.databases import exit_on_database_error, read_source
 from quorate.cli.service.failures import NOT_FOUND, UNKNOWN, fail
 from quorate.errors import UsageError
 from quorate.service.sql.connection import run_blocking
@@ -22,7 +21,7 @@ from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.scheduled import ScheduledTable
 from quorate.service.sql.outbox.schema import SCHEDULED, explaining_missing_tables
 from quorate.service.sql.outbox.table import NEVER, MessageTable
-from quorate.service.sql.sources import connector, source_dialect
+from quorate.service.sql.sources import connector
 
 T = TypeVar("T")
 TEXT_MAX = 200
@@ -122,7 +121,7 @@ def retry_command(
         row = await messages.find(id)
         if row is None:
             return _Change(id, False, f"is not the id of a failed message in outbox {outbox!r}")
-        if row.message.name is not None and not await scheduled.is_repeating(row.message.name):
+        if await scheduled.is_cancelled(row.message):
             return _Change(id, False, "is a time of a cancelled message, and can only be discarded")
         if await messages.requeue(id) or await messages.end_backoff(id):
             return _Change(id, True, "will be retried")
@@ -216,15 +215,11 @@ def _in_transaction(
 ) -> T:
     if not database:
         raise UsageError("no database given; pass --database URL, or set QUORATE_OUTBOX_DATABASE")
-    source = read_url(database)
-    source_dialect(source)  # rejects what is neither a URL nor an alias
-    path = source.removeprefix("sqlite:///")
-    if path != source and not os.path.exists(path):  # connecting would create it
-        raise UsageError(f"no such SQLite file: {path}")
+    source = read_source(database)
     results: list[T] = []
 
     async def transact() -> None:
-        connect = connector(source, use_pool=True)
+        connect = connector(source, wrapped=True)
         opening = RelayConnection.open(connect, is_async=False, idle_s=IDLE_S)
         async with opening as connection, connection.transaction():
             sql = connection.sql

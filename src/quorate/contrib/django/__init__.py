@@ -1,7 +1,7 @@
 """The Django app. Add `"quorate.contrib.django"` to `INSTALLED_APPS`.
 
 The app provides `client` and `coordinator`, imports the `jobs` module of each installed app, has
-a migration for Quorate's tables, and adds the admin's pages of jobs and the commands
+a migration for Quorate's tables, and adds the admin's pages and the commands
 `manage.py quorate_worker` and `manage.py quorate`. It holds locks until the end of a transaction
 (`locks`), and gives each test of `manage.py test` an empty store.
 """

@@ -1,4 +1,4 @@
-"""The pages in Django's admin that list jobs and their runs, and trigger, pause and resume them."""
+"""The pages in Django's admin on which operators see and control jobs and dead messages."""
 
 from __future__ import annotations
 
@@ -9,19 +9,27 @@ from typing import Any
 from django.contrib import admin, messages
 from django.contrib.admin.utils import quote, unquote
 from django.core.exceptions import PermissionDenied
+from django.db import DEFAULT_DB_ALIAS, DatabaseError, connections, router
 from django.http import HttpResponseBadRequest, HttpResponseRedirect
 from django.template.response import TemplateResponse
 from django.urls import path, reverse
 
 from quorate.contrib.django import client
-from quorate.contrib.django.models import Job
+from quorate.contrib.django.models import DeadMessage, Job
 from quorate.errors import QuorateError
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.client.async_client import core_of
 from quorate.service.client.blocking.client import async_client_of
+from quorate.service.sql.connection import SqlConnection, adapt, run_blocking
+from quorate.service.sql.outbox.catalog import count_dead, display_name
+from quorate.service.sql.outbox.outbox import relayed_aliases
+from quorate.service.sql.outbox.scheduled import ScheduledTable
+from quorate.service.sql.outbox.table import MessageTable
 
 ACTIONS = {"trigger": "Triggered", "pause": "Paused", "resume": "Resumed"}
 """The methods of `client.jobs` that the buttons call, and their entries in the admin's log."""
+DEAD_MAX = 100
+"""How many dead messages of each outbox are shown."""
 
 
 @admin.register(Job)
@@ -116,3 +124,88 @@ class JobAdmin(admin.ModelAdmin):
             self.log_change(request, job, f"{ACTIONS[action]}.")
             self.message_user(request, f"{ACTIONS[action]} “{job}”.", messages.SUCCESS)
         return HttpResponseRedirect(request.get_full_path())
+
+
+@admin.register(DeadMessage)
+class DeadMessageAdmin(admin.ModelAdmin):
+    """Shows the dead messages in the default database, and in each alias that has a relay.
+
+    Viewing needs `view_deadmessage`, retrying `change_deadmessage`, and discarding
+    `delete_deadmessage`. The page does not use the store.
+    """
+
+    def get_urls(self) -> list[Any]:
+        view = self.admin_site.admin_view(self.list_view)
+        return [path("", view, name="quorate_deadmessage_changelist")]
+
+    def has_add_permission(self, request: Any) -> bool:
+        return False
+
+    def list_view(self, request: Any) -> Any:
+        """List the oldest dead messages of each outbox."""
+        if request.method == "POST":
+            return self._act(request)
+        if not self.has_view_or_change_permission(request):
+            raise PermissionDenied
+        context = {
+            **self.admin_site.each_context(request),
+            "databases": [run_blocking(_read_dead(alias)) for alias in _outbox_aliases()],
+            "title": "Dead messages",
+            "opts": self.opts,
+            "may_retry": self.has_change_permission(request),
+            "may_discard": self.has_delete_permission(request),
+        }
+        request.current_app = self.admin_site.name
+        return TemplateResponse(request, "admin/quorate/dead_messages.html", context)
+
+    def _act(self, request: Any) -> Any:
+        """Retry or discard one message, log that, and return to the list."""
+        fields = ("action", "database", "outbox", "id")
+        action, alias, stored, id = (request.POST.get(field, "") for field in fields)
+        is_retry = action == "retry"
+        if not (self.has_change_permission if is_retry else self.has_delete_permission)(request):
+            raise PermissionDenied
+        if action not in ("retry", "discard") or alias not in _outbox_aliases():
+            return HttpResponseBadRequest("expected a database, and one of: retry, discard")
+        sql = adapt(connections[alias])
+        if obstacle := run_blocking(_change_dead(sql, stored, id, is_retry=is_retry)):
+            self.message_user(request, f"Message {id} {obstacle}.", messages.ERROR)
+        else:
+            text = f"Message {id} {'will be retried' if is_retry else 'was discarded'}."
+            self.log_change(request, DeadMessage(id=id), text)
+            self.message_user(request, text, messages.SUCCESS)
+        return HttpResponseRedirect(request.get_full_path())
+
+
+def _outbox_aliases() -> list[str]:
+    return [
+        alias
+        for alias in connections
+        if alias in relayed_aliases.values()
+        or (alias == DEFAULT_DB_ALIAS and router.allow_migrate(alias, "quorate"))
+    ]
+
+
+async def _read_dead(alias: str) -> dict[str, Any]:
+    """Return what the page shows of one database."""
+    outboxes = []
+    try:
+        sql = adapt(connections[alias])
+        for stored, count in (await count_dead(sql)).items():
+            name = display_name(stored, relayed_aliases)
+            dead = await MessageTable(sql, name, stored_as=stored).dead(DEAD_MAX)
+            outboxes.append({"name": name, "stored": stored, "count": count, "dead": dead})
+    except (DatabaseError, QuorateError) as error:
+        return {"alias": alias, "error": str(error)}
+    return {"alias": alias, "outboxes": outboxes}
+
+
+async def _change_dead(sql: SqlConnection, stored: str, id: str, *, is_retry: bool) -> str | None:
+    """Retry or discard a dead message. Return None, or else why nothing was changed."""
+    name = display_name(stored)
+    table = MessageTable(sql, name, stored_as=stored)
+    row = await table.find(id) if is_retry else None
+    if row and await ScheduledTable(sql, name, stored_as=stored).is_cancelled(row.message):
+        return "is a time of a cancelled message, and can only be discarded"
+    is_done = await (table.requeue(id) if is_retry else table.discard(id))
+    return None if is_done else "is no longer among the dead messages"

@@ -10,12 +10,15 @@ from typing import Any
 
 from django.apps import AppConfig
 from django.conf import settings
+from django.core import checks
 from django.core.signals import setting_changed
 from django.db import connections
+from django.db.models.signals import pre_migrate
 from django.utils.module_loading import autodiscover_modules
 
 from quorate.contrib.django.conf import reconfigure, store_is_in_database
 from quorate.contrib.django.locks import hold_locks_until_commit
+from quorate.contrib.django.outboxes import check_sqlite, create_unmigrated_tables
 from quorate.service.client.async_client import scheduler_of
 from quorate.service.client.blocking.client import async_client_of
 from quorate.service.config.location import set_project_directory
@@ -56,6 +59,8 @@ class QuorateConfig(AppConfig):
         hold_locks_until_commit()
         scheduler_of(async_client_of(client)).hooks.thread_wrappers.append(_closing_connections)
         setting_changed.connect(_on_setting_changed)
+        pre_migrate.connect(create_unmigrated_tables, sender=self)
+        checks.register(check_sqlite)
         autodiscover_modules("jobs")
 
 

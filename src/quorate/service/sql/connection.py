@@ -102,11 +102,14 @@ class SqlConnection(abc.ABC):
             lock = f"PERFORM pg_advisory_xact_lock(hashtext('{name}'))"
             statement = f"DO $$ BEGIN {lock}; {statement}; END $$"
         elif self.dialect is Dialect.MYSQL:
-            await self.mysql_version()
+            await self._check_mysql_version()
             # The server's default engine may be MyISAM, which neither locks rows nor rolls back. A
             # fence in such a table would not make a new holder wait for the former one's commit.
             statement += " ENGINE=InnoDB CHARSET=utf8mb4"
         await self.execute(statement)
+
+    async def _check_mysql_version(self) -> None:
+        await self.mysql_version()
 
     def run(self, work: Coroutine[Any, Any, Any]) -> Any:
         """Run a coroutine that awaits only this connection, in the style of the driver.
@@ -151,7 +154,8 @@ def adapt(connection: Any) -> SqlConnection:
     """Wrap a connection, cursor or session. Raises InvalidType if its driver is not supported."""
     for package in packages_of(connection):
         if package == "sqlalchemy" and hasattr(connection, "execute"):
-            return _SqlAlchemy(connection)
+            is_offline = connection.__class__.__name__ == "MockConnection"
+            return _SqlScript(connection) if is_offline else _SqlAlchemy(connection)
         if package == "django":
             database = getattr(connection, "db", connection)  # in case this is a cursor
             return _Django(database, Driver(_dialect(database.vendor)))
@@ -270,6 +274,32 @@ class _SqlAlchemy(SqlConnection):
         if self._is_session:
             return await resolve(self._connection.connection())
         return self._connection
+
+
+class _SqlScript(SqlConnection):
+    """The connection of `alembic upgrade --sql`, which prints statements and has no server."""
+
+    _OFFLINE = "an offline migration can only create tables; run this migration without --sql"
+
+    def __init__(self, connection: Any) -> None:
+        super().__init__(connection, _dialect(connection.dialect.name), is_async=False)
+
+    async def execute(self, statement: str, *parameters: object) -> int:
+        from sqlalchemy import text
+
+        if parameters:
+            raise UsageError(self._OFFLINE)
+        self._connection.execute(text(statement))
+        return -1
+
+    async def fetch(self, query: str, *parameters: object) -> list[Row]:
+        raise UsageError(self._OFFLINE)
+
+    async def in_transaction(self) -> bool:
+        raise UsageError(self._OFFLINE)
+
+    async def _check_mysql_version(self) -> None:
+        """There is no server to ask. A relay checks the version when it connects."""
 
 
 def run_blocking(work: Coroutine[Any, Any, T]) -> T:

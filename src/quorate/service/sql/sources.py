@@ -15,16 +15,16 @@ Connect = Callable[[], Any]
 """Opens a connection. An asynchronous one returns an awaitable for the connection."""
 
 
-def connector(source: Source, *, is_async: bool = False, use_pool: bool = False) -> Connect:
+def connector(source: Source, *, is_async: bool = False, wrapped: bool = False) -> Connect:
     """Return a function that opens a new connection to a database each time it is called.
 
     Args:
         source: The database.
         is_async: Whether a URL is opened with an asynchronous driver. The other kinds of source
             determine their own driver.
-        use_pool: Whether an engine or an alias provides the connection as it would for the
-            application: wrapped by the framework, and from its pool. Otherwise they yield a
-            blocking connection of the driver itself, outside of any pool.
+        wrapped: Whether an engine or an alias yields a connection of its framework, and not a
+            blocking one of the driver itself. Neither comes from the application's pool. End a
+            wrapped connection with `SqlConnection.discard`.
 
     Raises:
         UsageError: If the source is invalid, or the driver for a URL is not installed.
@@ -33,11 +33,14 @@ def connector(source: Source, *, is_async: bool = False, use_pool: bool = False)
     if _is_url(source):
         return url_connector(_url_dialect(source), source, is_async=is_async)
     if isinstance(source, str):
-        return partial(_connect_with_django if use_pool else _connect_like_django, source)
+        return partial(_connect_with_django if wrapped else _connect_like_django, source)
     if not _is_engine(source):
         return partial(source)
-    if use_pool:
-        return partial(source.connect)
+    if wrapped:
+        is_async_engine = hasattr(source, "sync_engine")
+        return partial(
+            _connect_with_async_engine if is_async_engine else _connect_with_engine, source
+        )
     if hasattr(source, "sync_engine"):
         # An asynchronous engine's connections work only on the application's event loop.
         return connector(source.url.render_as_string(hide_password=False))
@@ -68,6 +71,11 @@ def source_dialect(source: Source) -> Dialect | None:
     if isinstance(source, str):
         return DIALECT_NAMES.get(_django_vendor(source))
     return DIALECT_NAMES.get(source.name) if _is_engine(source) else None
+
+
+def is_alias(source: Source) -> bool:
+    """Return whether a source has the form of a Django alias."""
+    return isinstance(source, str) and not _is_url(source)
 
 
 def _is_url(source: Source) -> bool:
@@ -113,6 +121,19 @@ def _connect_like_engine(engine: Any) -> Any:
     return pooled.dbapi_connection
 
 
+def _connect_with_engine(engine: Any) -> Any:
+    from sqlalchemy.engine import Connection
+
+    return Connection(engine, engine.pool.recreate().connect())
+
+
+async def _connect_with_async_engine(engine: Any) -> Any:
+    from sqlalchemy.ext.asyncio import AsyncConnection
+    from sqlalchemy.util import greenlet_spawn
+
+    return AsyncConnection(engine, await greenlet_spawn(_connect_with_engine, engine.sync_engine))
+
+
 def _connect_with_django(alias: str) -> Any:
     from django.db import connections
 
@@ -121,18 +142,24 @@ def _connect_with_django(alias: str) -> Any:
             "database must be a URL, or an alias in Django's DATABASES setting "
             f"({', '.join(map(repr, connections))})"
         )
-    # `connections[alias]` would be shared with the application's code in the same thread.
-    connection = connections.create_connection(alias)
+    connection = _django_database(alias)
     connection.set_autocommit(False)
     return connection
 
 
 def _connect_like_django(alias: str) -> Any:
     """Connect with Django's settings for the alias, but without its pool and its wrapper."""
+    database = _django_database(alias)
+    return database.get_new_connection(database.get_connection_params())
+
+
+def _django_database(alias: str) -> Any:
+    """Return a wrapper for the alias that has no pool, and is not connected yet."""
     from django.db import connections
 
+    # `connections[alias]` would be shared with the application's code in the same thread.
     database = connections.create_connection(alias)
     options = {**database.settings_dict["OPTIONS"]}
     options.pop("pool", None)
     database.settings_dict = {**database.settings_dict, "OPTIONS": options}
-    return database.get_new_connection(database.get_connection_params())
+    return database

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.service.sql.outbox.isolation import ALWAYS_BLAMED
+from quorate.service.sql.outbox.isolation import CRASHES_MAX
 from quorate.service.sql.outbox.relay import CRASHED
 from quorate.sql import OutboxMessage, create_outbox
 from quorate.testing import World
@@ -67,6 +67,14 @@ def test_only_the_messages_that_kill_are_blamed(concurrency: int, attempts: int)
     simulate(scenario)
 
 
+def test_five_deaths_make_a_message_dead_however_many_attempts_remain() -> None:
+    async def scenario(world: World, shop: Shop) -> None:
+        outcome = await run_handlers(world, shop, {"kills": 0.1, "other": 0.1})
+        assert outcome == ({"kills": 5}, ["other"], ["kills"])
+
+    simulate(scenario)
+
+
 def test_a_message_that_kills_slowly_gets_more_time_alone() -> None:
     async def scenario(world: World, shop: Shop) -> None:
         durations_s = {"kills": 3.0, "slow": 5.0}  # the ttl is 1 s
@@ -82,7 +90,7 @@ def test_a_message_that_is_never_alone_is_blamed_in_the_end() -> None:
     async def scenario(world: World, shop: Shop) -> None:
         durations_s = {"hangs": 10_000.0, "kills": 0.1}
         kills, _, dead = await run_handlers(world, shop, durations_s, concurrency=2, attempts=1)
-        assert kills["kills"] == ALWAYS_BLAMED
+        assert kills["kills"] == CRASHES_MAX
         assert "kills" in dead
 
     simulate(scenario)

@@ -9,7 +9,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.service.sql.outbox.isolation import ALWAYS_BLAMED, Isolation, is_to_blame
+from quorate.service.sql.outbox.isolation import CRASHES_MAX, Isolation, is_to_blame
 from quorate.service.sql.outbox.table import Claim, MessageRow
 
 TTL_S = 10
@@ -27,8 +27,8 @@ def clock() -> Iterator[Any]:
 
 def test_a_crash_is_blamed_on_a_message_that_was_alone_or_has_seen_too_many() -> None:
     assert is_to_blame(row("a", 1, Claim.ALONE))
-    assert is_to_blame(row("a", ALWAYS_BLAMED - 1, Claim.SHARED))
-    assert not is_to_blame(row("a", ALWAYS_BLAMED - 2, Claim.SHARED))
+    assert is_to_blame(row("a", CRASHES_MAX - 1, Claim.SHARED))
+    assert not is_to_blame(row("a", CRASHES_MAX - 2, Claim.SHARED))
 
 
 def test_a_batch_is_one_suspect_or_ends_before_the_first() -> None:

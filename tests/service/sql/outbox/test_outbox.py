@@ -6,6 +6,7 @@ import asyncio
 import contextlib
 import queue
 import sqlite3
+import threading
 import uuid
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -15,7 +16,7 @@ from typing import Any
 
 import pytest
 
-from quorate import AsyncClient, Client, UsageError
+from quorate import AsyncClient, Client, HealthReason, UsageError
 from quorate.service.sql.connection import adapt, resolve
 from quorate.service.sql.outbox.table import NEVER, Claim, MessageTable
 from quorate.sql import (
@@ -32,7 +33,7 @@ from support.servers.server import Database
 from support.service.patches import patched
 from support.service.sql.outbox.faulty_relay import connect, fetch
 from support.service.sql.outbox.promises import MUTANTS, Promise, broken_promises
-from support.waiting import HANG_S
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -176,6 +177,37 @@ def test_a_slow_transaction_is_not_skipped_and_delays_no_other_key(
         assert received.get(timeout=HANG_S).id == late
 
 
+def test_a_thread_that_hangs_is_called_once_despite_a_lost_connection(
+    endpoints: str, postgres: Database
+) -> None:
+    outbox, calls, resume = Outbox(uuid.uuid4().hex), [], threading.Event()
+
+    def receive(message: OutboxMessage) -> None:
+        calls.append(message.payload)
+        if message.payload == "a1":
+            resume.wait(HANG_S)
+
+    def send(*payloads: str) -> None:
+        with postgres.connect() as connection:
+            create_outbox(connection)
+            for payload in payloads:
+                outbox.send(connection, payload, key=payload[0])
+
+    send("a1", "a2", "b1")
+    with Client(endpoints) as client:
+        outbox.relay(client, postgres.url(), time_limit=0.1, poll=0.02, ttl=HANG_S)(receive)
+        client.start()
+        wait_until(lambda: "b1" in calls)
+        others = "datname = current_database() AND pid <> pg_backend_pid()"
+        postgres.sql(f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE {others}")
+        send("b2")
+        wait_until(lambda: "b2" in calls)
+        assert HealthReason.RUN_OVERDUE in {problem.reason for problem in client.health().problems}
+        resume.set()
+        wait_until(lambda: not postgres.sql("SELECT 1 FROM quorate_outbox"))
+    assert (sorted(calls), calls[-1]) == (["a1", "a2", "b1", "b2"], "a2")
+
+
 def engine(driver: str, url: str, *, is_async: bool = False) -> Any:
     from sqlalchemy import NullPool, create_engine
     from sqlalchemy.ext.asyncio import create_async_engine
@@ -274,6 +306,8 @@ def test_mistakes_are_explained() -> None:
         OUTBOX.relay(client, "default", concurrency=0)
     with pytest.raises(ValueError, match=r"attempts.*0"):
         OUTBOX.relay(client, "default", attempts=0)
+    with pytest.raises(ValueError, match=r"time_limit.*0"):
+        OUTBOX.relay(client, "default", time_limit=0)
     with pytest.raises(TypeError, match="<lambda>"):
         OUTBOX.relay(client, "default")(lambda: None)
 

@@ -61,6 +61,8 @@ async def under_faults(world: World, shop: Shop) -> set[Promise]:
     for number in range(100):
         key = world.draw.choice("xyz")
         sent.append((shop.send({}, key), key))
+        if world.draw.random() < 0.05:
+            shop.drop_connections()
         if number % 3 == 0:
             delay_ms = world.draw.randrange(3000)
             delayed[shop.send({}, key, delay=delay_ms / 1000)] = now_ms() + delay_ms

@@ -38,11 +38,9 @@ def test_the_idle_timeout_applies_only_to_the_transaction_that_has_set_it(
     asyncio.run(relay())
 
 
-@pytest.mark.parametrize(
-    ("kind", "driver", "is_reused"), [("postgres", "psycopg", True), ("mariadb", "pymysql", False)]
-)
-def test_a_connection_returns_to_its_pool_unless_it_may_still_have_the_idle_timeout(
-    kind: str, driver: str, is_reused: bool, request: pytest.FixtureRequest
+@pytest.mark.parametrize(("kind", "driver"), [("postgres", "psycopg"), ("mariadb", "pymysql")])
+def test_a_connection_is_closed_and_never_returns_to_a_pool(
+    kind: str, driver: str, request: pytest.FixtureRequest
 ) -> None:
     from sqlalchemy import create_engine
 
@@ -61,7 +59,7 @@ def test_a_connection_returns_to_its_pool_unless_it_may_still_have_the_idle_time
         asyncio.run(relay())
     with engine.connect() as connection:
         assert connection.exec_driver_sql(IDLE_TIMEOUT[kind]).scalar() == 0
-    assert connect.call_count == (1 if is_reused else 2)
+    assert connect.call_count == 2
 
 
 def test_a_transaction_has_begun_before_its_first_write_and_the_connection_is_closed() -> None:

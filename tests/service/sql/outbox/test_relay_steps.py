@@ -8,7 +8,7 @@ import sqlite3
 import threading
 import time
 import uuid
-from collections.abc import Iterator
+from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime
 from types import SimpleNamespace
 from typing import Any
@@ -19,8 +19,9 @@ import pytest
 from quorate import Fenced, HealthReason, UsageError, fence
 from quorate.service.health.registry import STALL_S, HealthRegistry
 from quorate.service.recipes.jobs.hooks import Hooks
+from quorate.service.sql.outbox import backlog, worker_pool
 from quorate.service.sql.outbox import relay as relay_module
-from quorate.service.sql.outbox.relay import CRASHED, STOP_CHECK_S, Relay, RelaySpec
+from quorate.service.sql.outbox.relay import CRASHED, RECONNECT_S, STOP_CHECK_S, Relay, RelaySpec
 from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.table import NEVER, Claim
 from quorate.service.sql.outbox.worker_pool import BATCH_MAX
@@ -49,6 +50,7 @@ class Site:
         self.database = sqlite3.connect(self._uri, uri=True)
         create_outbox(self.database)
         self.health = HealthRegistry()
+        self.is_down = False
         self.calls: list[str] = []
         self.statements: list[str] = []
         self.published: list[OutboxStatus] = []
@@ -77,7 +79,7 @@ class Site:
         )
         defaults = {"name": OUTBOX.name, "connect": self._connect, "function": self._handle}
         defaults |= {"concurrency": 1, "attempts": 2, "backoff_s": 100, "is_async": True}
-        spec = RelaySpec(**{"poll_s": 0.1, "ttl_s": 1, **defaults, **options})
+        spec = RelaySpec(**{"poll_s": 0.1, "ttl_s": 1, "time_limit_s": 60, **defaults, **options})
         store: Any = SimpleNamespace(health=self.health)
         return asyncio.create_task(Relay(spec, self.run, Hooks()).serve(store))
 
@@ -86,8 +88,22 @@ class Site:
         with self.database:
             fence(self.database, SimpleNamespace(name=OUTBOX.name, token=2))
 
+    def go_down(self) -> None:
+        """Close the relay's connection, and reject new ones while `is_down` is set."""
+        self.is_down = True
+        self.connection.close()
+
+    async def handle_like_a_thread(self, message: OutboxMessage) -> None:
+        """Continue after the first cancellation."""
+        call = asyncio.create_task(self._handle(message))
+        with contextlib.suppress(asyncio.CancelledError):
+            await asyncio.shield(call)
+        await call
+
     async def _connect(self) -> sqlite3.Connection:
-        connection = sqlite3.connect(self._uri, uri=True, factory=Immediate)
+        if self.is_down:
+            raise ConnectionRefusedError
+        connection = self.connection = sqlite3.connect(self._uri, uri=True, factory=Immediate)
         connection.set_trace_callback(self.statements.append)
         return connection
 
@@ -369,3 +385,144 @@ async def test_the_status_counts_a_message_whose_delivery_hangs(site: Site) -> N
     site.send(FOREVER_S)
     await asyncio.sleep(relay_module.STATUS_INTERVAL_S - 0.1)
     assert [status.backlog for status in site.published] == [1]
+
+
+@in_virtual_time
+async def test_a_coroutine_fails_at_its_time_limit(site: Site) -> None:
+    ids = [site.send(FOREVER_S), site.send()]
+    site.start(time_limit_s=2)
+    await asyncio.sleep(3)
+    assert (site.calls, site.rows("failures")) == (ids, [1])
+    assert "time_limit" in site.problems()[HealthReason.DELIVERY_FAILING]
+
+
+@in_virtual_time
+async def test_a_call_that_cannot_be_cancelled_blocks_only_its_key(site: Site) -> None:
+    quick = [site.send() for _ in range(3)]  # so that the others are claimed together
+    hung, _, other = site.send(FOREVER_S, key="a"), site.send(key="a"), site.send(key="b")
+    relay = site.start(function=site.handle_like_a_thread, time_limit_s=0.3, backoff_s=0)
+    await asyncio.sleep(0.6)
+    assert (site.calls, site.rows()) == ([*quick, hung, other], [Claim.SHARED, 0])
+    assert hung in site.problems()[HealthReason.RUN_OVERDUE]
+    site.run.should_stop = True
+    await asyncio.wait_for(relay, 1)
+    assert site.rows("failures, due >= 0") == [(1, True), (0, True)]
+
+
+@in_virtual_time
+async def test_overdue_calls_and_their_replacements_are_limited(site: Site) -> None:
+    for _ in range(4):
+        site.send(5)
+    with mock.patch.object(worker_pool, "OVERDUE_MAX", 2):
+        site.start(function=site.handle_like_a_thread, time_limit_s=0.3)
+        await asyncio.sleep(4)
+        assert len(site.calls) == 3
+        await asyncio.sleep(8)
+    assert site.rows("failures") == [1] * 4  # each has suppressed its cancellation
+
+
+@pytest.mark.parametrize("loses_claim", [False, True])
+@in_virtual_time
+async def test_a_relay_that_reconnects_repeats_no_delivery(site: Site, loses_claim: bool) -> None:
+    ids = [site.send(20), site.send(2), site.send(-2)]
+    site.start(concurrency=4)
+    await asyncio.sleep(1)
+    site.go_down()
+    if loses_claim:
+        site.update(ids[0], "due = 0")
+    await asyncio.sleep(10)
+    assert HealthReason.SINGLETON_FAILING in site.problems()
+    site.is_down = False
+    await asyncio.sleep(10)
+    assert (site.calls, site.rows("failures, crashes")) == (ids, [(1, 0)])
+    assert list(site.problems()) == [HealthReason.DELIVERY_FAILING]
+
+
+@pytest.mark.parametrize("commits", [False, True])
+@pytest.mark.parametrize("interrupted", range(2, 9))
+@in_virtual_time
+async def test_each_result_counts_once_whichever_transaction_is_interrupted(
+    site: Site, interrupted: int, commits: bool
+) -> None:
+    transaction, numbers = RelayConnection.transaction, iter(range(1, FOREVER_S))
+
+    @contextlib.asynccontextmanager
+    async def unreliable(connection: RelayConnection) -> AsyncIterator[None]:
+        fails = next(numbers) == interrupted
+        async with transaction(connection):
+            yield
+            if fails and not commits:
+                raise ConnectionResetError
+        if fails:
+            raise ConnectionResetError
+
+    first, second, bad, _ = (site.send(payload, key="a") for payload in (0.01, 0.01, -0.01, 0))
+    with mock.patch.object(RelayConnection, "transaction", unreliable):
+        relay = site.start(backoff_s=0, attempts=3)
+        await asyncio.sleep(1)
+    assert site.calls == [first, second, bad, bad, bad]
+    assert site.rows("due, failures, crashes") == [(NEVER, 3, 0), (0, 0, 0)]
+    site.run.should_stop = True
+    await asyncio.wait_for(relay, 1)
+
+
+@pytest.mark.parametrize(("call_s", "limit_s"), [(0, 1), (2, RECONNECT_S), (250, 249)])
+@in_virtual_time
+async def test_a_relay_that_cannot_reconnect_makes_way_in_the_end(
+    site: Site, call_s: float, limit_s: float
+) -> None:
+    site.send(call_s)
+    relay = site.start(concurrency=2, time_limit_s=FOREVER_S)
+    await asyncio.sleep(1)
+    site.go_down()
+    await asyncio.sleep(limit_s - 0.5)
+    assert not relay.done()
+    with pytest.raises(ConnectionRefusedError):
+        await asyncio.wait_for(relay, 4)
+
+
+@in_virtual_time
+async def test_a_relay_that_reconnects_leaves_the_claims_of_its_successor(site: Site) -> None:
+    relay = site.start()
+    await asyncio.sleep(1)
+    site.connection.close()
+    site.take_over()
+    site.update(site.send(), f"due = {Claim.SHARED}")
+    with pytest.raises(Fenced):
+        await asyncio.wait_for(relay, 0.5)
+    assert site.rows() == [Claim.SHARED]
+
+
+@in_virtual_time
+async def test_the_first_and_the_last_failure_are_logged_with_a_traceback(site: Site) -> None:
+    id = site.send(-0.1)
+    with mock.patch.object(relay_module, "log") as log:
+        site.start(attempts=3, backoff_s=0)
+        await asyncio.sleep(1)
+    assert [bool(call.kwargs["exc_info"]) for call in log.mock_calls] == [True, False, True]
+    assert {id, f"{__name__}.Site._handle"} <= set(log.mock_calls[0].args)
+
+
+@in_virtual_time
+async def test_a_large_backlog_is_counted_only_as_it_shrinks(site: Site) -> None:
+    for payload in [-1] + [1] * 5 + [0] * 200:
+        site.send(payload)
+    with mock.patch.object(backlog, "ROWS_PER_S", 1):
+        site.start(attempts=1)
+        await asyncio.sleep(5)
+        assert (site.count("count(*)"), site.published[-1].dead) == (1, 1)
+        await asyncio.sleep(4)
+    assert site.published[-1] == OutboxStatus(OUTBOX.name, dead=1)
+
+
+@pytest.mark.parametrize("options", [{}, {"at": PAST}], ids=["immediate", "scheduled"])
+@in_virtual_time
+async def test_a_distant_database_gets_batches(site: Site, options: dict[str, Any]) -> None:
+    for _ in range(200):
+        site.send(0.01, **options)
+    round_trips = mock.Mock(side_effect=lambda: asyncio.sleep(0.4))
+    with mock.patch.object(RelayConnection, "limit_idle_time", round_trips):
+        site.start(poll_s=5)
+        await asyncio.sleep(8)
+    assert site.rows() == []
+    assert len(site.statements) < 100

@@ -255,6 +255,9 @@ def test_scheduled_messages_belong_to_the_transaction(
         [left] = await resolve(OUTBOX.scheduled(connection))
         assert (left.payload, left.name) == ("second", AWKWARD)
         assert not await resolve(Outbox("Orders").cancel(connection, AWKWARD))
+        await sql.execute(f"UPDATE {schema.SCHEDULED} SET due = 1, scheduled = 1500000000000")
+        assert await ScheduledTable(sql, OUTBOX.name).enqueue_due(10) == 1
+        assert await resolve(OUTBOX.scheduled(connection)) == [left]
 
     run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
     run(create)

@@ -12,12 +12,12 @@ from unittest import mock
 
 import pytest
 
-from quorate import InvalidValue
+from quorate import InvalidValue, UsageError
 from quorate.service.sql.connection import adapt, run_blocking
-from quorate.service.sql.drivers import Dialect
+from quorate.service.sql.outbox.batches import CHARACTERS_MAX, ROWS_MAX, RowBatches
 from quorate.service.sql.outbox.scheduled import ScheduledTable
-from quorate.service.sql.outbox.table import IDS_MAX, Claim, MessageTable
-from quorate.sql import create_outbox
+from quorate.service.sql.outbox.table import Claim, MessageTable
+from quorate.sql import create_inbox, create_outbox
 from support.servers.server import Database
 from support.service.sql.outbox.shop import OUTBOX
 
@@ -51,13 +51,59 @@ def test_a_message_is_dropped_only_in_the_state_that_the_operator_expects(
         assert run_blocking(messages.drop(id, is_claimed=is_claimed))
 
 
-@pytest.mark.parametrize(("dialect", "count"), [(Dialect.MYSQL, IDS_MAX + 1), (Dialect.SQLITE, 2)])
-def test_innodb_gets_one_id_per_statement_so_that_it_waits_for_no_sender(
-    dialect: Dialect, count: int
+@pytest.mark.parametrize("kind", ["postgres", "mariadb", "mysql"])
+@pytest.mark.parametrize("count", [2, 40])
+def test_a_batch_takes_few_statements_and_waits_for_no_sender(
+    kind: str, count: int, request: pytest.FixtureRequest
 ) -> None:
-    sql = mock.AsyncMock(dialect=dialect)
-    run_blocking(MessageTable(sql, OUTBOX.name).delete(["id"] * (IDS_MAX + 1)))
-    assert sql.execute.call_count == count
+    async def deliver() -> list[int]:
+        messages = MessageTable(sql, OUTBOX.name)
+        await ScheduledTable(sql, OUTBOX.name).enqueue_due(100)
+        due = await messages.due(100)
+        await messages.claim([message.id for message in due], Claim.SHARED)
+        await messages.delete([message.id for message in due])
+        return [message.payload for message in due]
+
+    database = request.getfixturevalue(kind)
+    with database.connect() as relay, database.connect() as slow:
+        create_outbox(relay)
+        for number in range(count):
+            OUTBOX.send(relay, number, at=PAST)
+            OUTBOX.send(relay, count + number, repeat="@yearly", name=str(number))
+        sql = adapt(relay)
+        overdue = "UPDATE quorate_outbox_scheduled SET due = 1, scheduled = 1500000000000"
+        sql.run(sql.execute(f"{overdue} WHERE name IS NOT NULL"))
+        limit = "lock_timeout = 1000" if kind == "postgres" else "innodb_lock_wait_timeout = 1"
+        sql.run(sql.execute(f"SET {limit}"))
+        relay.commit()
+        OUTBOX.send(slow, "uncommitted")
+        OUTBOX.send(slow, "uncommitted", at=PAST)
+        with mock.patch.object(sql, "_execute", wraps=sql._execute) as statements:
+            assert sql.run(deliver()) == list(range(2 * count))
+        assert (statements.call_count, OUTBOX.waiting(relay)) == (10, [])
+        following = OUTBOX.scheduled(relay)
+        assert len({message.id for message in following}) == count
+        assert min(message.scheduled for message in following) > datetime.now(UTC)
+
+
+@pytest.mark.parametrize(("size", "count"), [(1, ROWS_MAX + 1), (CHARACTERS_MAX // 2, 3)])
+def test_an_insert_is_split_by_rows_and_by_size(size: int, count: int) -> None:
+    sql = mock.AsyncMock()
+    run_blocking(RowBatches(sql, "table", "id", index="id").insert("id", [("x" * size,)] * count))
+    assert [len(call.args) - 1 for call in sql.execute.mock_calls] == [count - 1, 1]
+
+
+@pytest.mark.parametrize("dialect", ["postgresql", "mysql", "sqlite"])
+def test_an_offline_migration_prints_the_tables_and_cannot_send(dialect: str) -> None:
+    from sqlalchemy import create_mock_engine
+
+    script = []
+    offline = create_mock_engine(f"{dialect}://", lambda clause, _: script.append(str(clause)))
+    create_outbox(offline)
+    create_inbox(offline)
+    with pytest.raises(UsageError, match="--sql"):
+        OUTBOX.send(offline, {})
+    assert ["CREATE TABLE" in statement for statement in script] == [True] * 5
 
 
 def test_a_payload_may_exceed_the_text_type_of_mariadb(mariadb: Database) -> None:

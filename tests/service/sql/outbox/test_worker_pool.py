@@ -47,7 +47,7 @@ class Tasks:
 
     def __init__(self, concurrency: int) -> None:
         self.run: Any = SimpleNamespace(should_stop=False)
-        self.pool = TaskWorkerPool(self._handle, concurrency, self.run, Hooks())
+        self.pool = TaskWorkerPool(self._handle, concurrency, self.run, Hooks(), HANG_S)
         self.running: list[str] = []
         self._ends: dict[str, asyncio.Future[None]] = defaultdict(asyncio.Future)
 
@@ -113,7 +113,9 @@ async def test_a_relay_that_is_stopping_gets_the_pending_messages_back() -> None
 
 
 @in_virtual_time
-async def test_the_demand_is_the_free_workers_and_the_recent_deliveries() -> None:
+async def test_the_demand_is_the_free_workers_and_as_many_as_the_handler_is_quick_to_deliver() -> (
+    None
+):
     tasks = Tasks(concurrency=2)
     await tasks.submit("a1", "a2")
     assert tasks.pool.demand() == 1
@@ -122,8 +124,12 @@ async def test_the_demand_is_the_free_workers_and_the_recent_deliveries() -> Non
     await tasks.submit("b1")
     assert tasks.pool.demand() == 0
     await tasks.end("b1")
-    await asyncio.sleep(2 * PREFETCH_S)
-    assert tasks.pool.demand() == 1
+    await asyncio.sleep(3 * PREFETCH_S)
+    assert tasks.pool.demand() == 3  # time in which the relay claims nothing does not count
+    await tasks.end("a2")
+    assert tasks.pool.demand() == 2
+    tasks.pool.note_transaction(PREFETCH_S)
+    assert tasks.pool.demand() == 5
 
 
 @in_virtual_time
@@ -160,7 +166,7 @@ class Thread:
         self.hooks.thread_wrappers.append(self._wrapper)
         self._handler = handler
         run: Any = SimpleNamespace(should_stop=False)
-        self.pool = ThreadWorkerPool(self._handle, 1, run, self.hooks)
+        self.pool = ThreadWorkerPool(self._handle, 1, run, self.hooks, HANG_S)
 
     def work(self, *ids: str, at_timeout: Sequence[str] = ()) -> None:
         """Deliver messages. Each timed wait times out, and the pool is closed during any other.

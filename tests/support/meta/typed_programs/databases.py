@@ -35,6 +35,7 @@ def blocking(
     assert_type(outbox.send(database, {}, repeat=timedelta(hours=1), name="sync-7"), str)
     assert_type(outbox.cancel(database, "sync-7"), bool)
     assert_type(outbox.scheduled(database), list[quorate.sql.OutboxMessage])
+    assert_type(outbox.waiting(database), list[quorate.sql.OutboxMessage])
     assert_type(outbox.dead(database), list[quorate.sql.OutboxMessage])
     assert_type(outbox.retry(database, id) or outbox.discard(database, id), bool)
     assert_type(quorate.sql.prune_inbox(database, older_than=timedelta(days=30)), int)

@@ -27,8 +27,20 @@ def _drop(_: Any, editor: Any) -> None:
         editor.execute(f"DROP TABLE IF EXISTS {table}")
 
 
+def _model(name: str, table: str, key: str, length: int, permissions: tuple[str, ...]) -> Any:
+    return migrations.CreateModel(
+        name=name,
+        fields=[(key, models.CharField(max_length=length, primary_key=True, serialize=False))],
+        options={
+            "db_table": table,
+            "default_permissions": permissions,
+            "base_manager_name": "objects",
+        },
+    )
+
+
 class Migration(migrations.Migration):
-    """The tables have no models, so that `flush` and `loaddata` cannot reset a fence's tokens.
+    """The fence has no model, so that `flush` and `loaddata` cannot reset its tokens.
     The model `Job` has no table: it gives the admin's pages their permissions."""
 
     initial = True
@@ -42,5 +54,12 @@ class Migration(migrations.Migration):
                 "default_permissions": ("view", "change"),
                 "base_manager_name": "objects",
             },
+        ),
+        migrations.SeparateDatabaseAndState(
+            state_operations=[
+                _model("DeadMessage", MESSAGES, "id", 36, ("view", "change", "delete")),
+                _model("ScheduledMessage", SCHEDULED, "slot", 250, ()),
+                _model("InboxEntry", INBOX, "name", 250, ()),
+            ]
         ),
     )

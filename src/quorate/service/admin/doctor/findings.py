@@ -73,6 +73,8 @@ class FindingCode(enum.StrEnum):
     TRANSACTION_IN_DOUBT = enum.auto()
     OUTBOX_LATE = enum.auto()
     OUTBOX_DEAD_MESSAGES = enum.auto()
+    OUTBOX_WITHOUT_RELAY = enum.auto()
+    OUTBOXES_UNAVAILABLE = enum.auto()
     UNSUITABLE_DATABASE = enum.auto()
 
 

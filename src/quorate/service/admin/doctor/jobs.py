@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Iterable, Iterator
 
 from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
+from quorate.service.admin.doctor.outboxes import examine_outboxes
 from quorate.service.api.errors import RequestFailed, StoreRetired
 from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.conditions import STATUS_CONDITIONS
@@ -17,13 +19,23 @@ FAILURES_MIN = 2
 """The number of consecutive failures that is reported. One may be just a crashed worker."""
 
 
-async def examine_jobs(where: Where, namespace: str | None, timeout_s: float) -> list[Finding]:
-    """Return the problems of the background work in a store, or in one of its namespaces."""
+async def examine_jobs(
+    where: Where, namespace: str | None, timeout_s: float, database: str | None = None
+) -> list[Finding]:
+    """Return the problems of the background work in a store, or in one of its namespaces.
+
+    `database` is the URL or the Django alias of a database whose outboxes should have relays.
+    """
     try:
         async with AsyncClient(where, namespace=namespace, timeout=timeout_s) as client:
             jobs = await client.jobs.list()
             statuses = await read_statuses(core_of(client))
-            return [*diagnose_jobs(jobs, client.namespace), *diagnose_statuses(statuses)]
+            findings = [*diagnose_jobs(jobs, client.namespace), *diagnose_statuses(statuses)]
+            if database is not None:  # in a thread, because Django rejects calls on an event loop
+                findings += await asyncio.to_thread(
+                    examine_outboxes, database, jobs, client.namespace
+                )
+            return findings
     except StoreRetired:
         return [retired_finding()]
     except RequestFailed as error:

@@ -6,9 +6,10 @@ two. So it inserts the message into a table as part of the transaction, and a re
 - `outbox` is the public API for senders and operators, and `inbox` the one for receivers.
 - `relay` is the singleton job that claims messages and records the results, on its own
   `relay_connection`. Its `worker_pool` calls the handler, and `isolation` decides which messages
-  must be delivered alone after a crash.
+  must be delivered alone after a crash. `backlog` counts the messages for its status.
 - `table` has the statements on the messages that are due, and `scheduled` those on the messages
   that wait for their `timing`. `message` has their types, and `schema` creates the tables.
+  `batches` changes many rows at once, and `catalog` finds the outboxes of a database.
 
 Invariants:
 

@@ -7,7 +7,7 @@ nothing else is, and is blamed if the relay then stops again.
 
 A handler may hang, so no delivery is waited for longer than the relay's `ttl`. A message that kills
 its process only after that time is no longer alone by then. The limit therefore doubles with each
-crash, and from the `ALWAYS_BLAMED`th in a row, a crash counts whether the message was alone or not.
+crash. After `CRASHES_MAX` in a row, the message is dead, whether it was alone or not.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from typing import NamedTuple
 
 from quorate.service.sql.outbox.table import Claim, MessageRow
 
-ALWAYS_BLAMED = 5
+CRASHES_MAX = 5
 
 
 class _Outstanding(NamedTuple):
@@ -29,7 +29,7 @@ class _Outstanding(NamedTuple):
 
 def is_to_blame(entry: MessageRow) -> bool:
     """Return whether a claim that a former relay has left counts as a failed delivery."""
-    return entry.due == Claim.ALONE or entry.crashes + 1 >= ALWAYS_BLAMED
+    return entry.due == Claim.ALONE or entry.crashes + 1 >= CRASHES_MAX
 
 
 class Isolation:
@@ -55,7 +55,7 @@ class Isolation:
             return due
         now = time.monotonic()
         for claimed_s, crashes in self._outstanding.values():
-            most = min(max(crashes, due[0].crashes), ALWAYS_BLAMED - 1)
+            most = min(max(crashes, due[0].crashes), CRASHES_MAX - 1)
             if most and now < claimed_s + self._ttl_s * 2 ** (most - 1):
                 return []
         if due[0].crashes:
@@ -75,3 +75,8 @@ class Isolation:
         self._outstanding.pop(id, None)
         if self.alone == id:
             self.alone = None
+
+    def retain(self, ids: set[str]) -> None:
+        """Note that no messages but these are claimed."""
+        for id in self._outstanding.keys() - ids:
+            self.remove(id)

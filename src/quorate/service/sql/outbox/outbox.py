@@ -30,7 +30,7 @@ from quorate.service.sql.outbox.schema import (
 )
 from quorate.service.sql.outbox.table import MessageTable
 from quorate.service.sql.outbox.timing import MessageTiming, check_name
-from quorate.service.sql.sources import Source, check_source, connector
+from quorate.service.sql.sources import Source, check_source, connector, is_alias
 
 if TYPE_CHECKING:
     from quorate.service.client.async_client import AsyncClient
@@ -38,6 +38,9 @@ if TYPE_CHECKING:
     from quorate.service.recipes.jobs.context import SingletonRun
 
 Handler = TypeVar("Handler", bound=Callable[[OutboxMessage], object])
+
+relayed_aliases: dict[str, str] = {}
+"""The Django alias of each outbox whose relay was given one, for Django's checks and admin."""
 
 
 class Outbox:
@@ -244,12 +247,54 @@ class Outbox:
         sql = adapt(connection)
         return _run(sql, lambda: ScheduledTable(sql, self.name).messages(limit))
 
+    @overload
+    def waiting(self, connection: Blocking, *, limit: int = 1000) -> list[OutboxMessage]: ...
+    @overload
+    def waiting(
+        self, connection: Asynchronous, *, limit: int = 1000
+    ) -> Awaited[list[OutboxMessage]]: ...
+    @overload
+    def waiting(self, connection: Any, *, limit: int = 1000) -> Any: ...
+    def waiting(self, connection: Any, *, limit: int = 1000) -> Any:
+        """List the messages that are next in line, are being delivered, or await a retry.
+
+        In a test that runs no relay, these are all that were sent without a time.
+
+        Args:
+            connection: A connection to the database of the outbox.
+            limit: The maximum number of messages to return.
+
+        Returns:
+            A list of `OutboxMessage`, oldest first.
+
+        Raises:
+            UsageError: If the tables are missing; see `create_outbox`.
+            InvalidType: If the driver or the database is not supported.
+
+        Example:
+            >>> import sqlite3, quorate.sql
+            >>> database = sqlite3.connect(":memory:")
+            >>> quorate.sql.create_outbox(database)
+            >>> outbox = quorate.sql.Outbox("mail")
+            >>> id = outbox.send(database, "ada")
+            >>> [message.payload for message in outbox.waiting(database)]
+            ['ada']
+            >>> database.close()
+        """
+        sql = adapt(connection)
+
+        async def read() -> list[OutboxMessage]:
+            return [row.message for row in await MessageTable(sql, self.name).waiting(limit)]
+
+        return _run(sql, read)
+
     def relay(
         self,
         client: Client | AsyncClient,
         database: Source,
         *,
         concurrency: int = 1,
+        time_limit: Duration = 60.0,
         attempts: int = 20,
         backoff: Duration = 1.0,
         poll: Duration = 0.2,
@@ -268,12 +313,17 @@ class Outbox:
             database: A URL, a Django alias, a SQLAlchemy engine, or a function that returns a new
                 connection. An `async def` handler needs a URL, or an asynchronous engine or
                 function. A plain `def` handler runs in a thread, and needs a blocking one.
+                The relay takes no connection from the pool of an engine or an alias.
             concurrency: The maximum number of messages that are delivered at the same time, each in
                 its own thread or task. Messages with the same key are delivered one at a time.
+            time_limit: Seconds after which a call of an `async def` handler is cancelled, and
+                counts as failed. A thread cannot be cancelled, so its call is reported in `health`,
+                and blocks its key until it ends. Another thread delivers the other keys in the
+                meantime, even with a `concurrency` of 1.
             attempts: The number of failed deliveries after which a message is dead. A delivery
                 fails if the handler raises, or if it kills the process. A dead message stays in the
                 outbox, and blocks later messages with its key, until you call `retry` or
-                `discard`.
+                `discard`. Five deaths of the process in a row always make a message dead.
             backoff: The maximum delay in seconds before the first retry. The delay then doubles, up
                 to five minutes.
             poll: The polling interval in seconds while no message is due.
@@ -306,6 +356,8 @@ class Outbox:
             raise InvalidValue(f"backoff must not be negative, got {backoff}")
         if seconds(poll) <= 0:
             raise InvalidValue(f"poll must be positive, got {poll}")
+        if seconds(time_limit, "time_limit") <= 0:
+            raise InvalidValue(f"time_limit must be positive, got {time_limit}")
         owner = async_client_of(client)
 
         def decorate(function: Handler) -> Handler:
@@ -314,7 +366,7 @@ class Outbox:
             is_async = inspect.iscoroutinefunction(function)
             spec = RelaySpec(
                 name=self.name,
-                connect=connector(database, is_async=is_async, use_pool=True),
+                connect=connector(database, is_async=is_async, wrapped=True),
                 is_async=is_async,
                 function=function,
                 concurrency=concurrency,
@@ -322,6 +374,7 @@ class Outbox:
                 backoff_s=seconds(backoff),
                 poll_s=seconds(poll),
                 ttl_s=seconds(ttl),
+                time_limit_s=seconds(time_limit),
             )
 
             async def relay(run: SingletonRun) -> None:
@@ -329,6 +382,8 @@ class Outbox:
 
             relay.__module__ = module_of(function)  # so that two programs' relays can be told apart
             owner.singleton(self.name, ttl=ttl)(relay)
+            if is_alias(database):
+                relayed_aliases[self.name] = database
             return function
 
         return decorate

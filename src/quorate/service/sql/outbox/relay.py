@@ -6,6 +6,9 @@ transaction. A handler that hangs therefore holds none of the relay's database l
 
 Ordering does not depend on there being only one relay. Every relay, even a former one that has just
 resumed from a pause, delivers a message only after all earlier ones with its key were delivered.
+
+The worker pool outlives the relay's connection. After an error of the database, the relay
+reconnects, and makes the claims in the table agree with the pool.
 """
 
 from __future__ import annotations
@@ -14,12 +17,11 @@ import asyncio
 import logging
 import math
 import time
-import zlib
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from quorate._util.backoff import Backoff
-from quorate.errors import UsageError
+from quorate.errors import QuorateError, UsageError
 from quorate.service.health.problems import HealthReason
 from quorate.service.health.registry import STALL_S
 from quorate.service.recipes.core import ClientCore
@@ -27,10 +29,13 @@ from quorate.service.recipes.fencing.tokens import storage_name
 from quorate.service.recipes.jobs.context import SingletonRun
 from quorate.service.recipes.jobs.hooks import Hooks
 from quorate.service.recipes.jobs.invocation import JobInvocation, describe
+from quorate.service.recipes.jobs.name_clash import module_of
 from quorate.service.sql.connection import resolve, run_blocking
 from quorate.service.sql.drivers import Dialect
 from quorate.service.sql.fence import TABLE, claim, fence
-from quorate.service.sql.outbox.isolation import Isolation, is_to_blame
+from quorate.service.sql.outbox.backlog import STATUS_INTERVAL_S, BacklogCounter
+from quorate.service.sql.outbox.catalog import NAMESPACE_SUFFIX, namespace_id
+from quorate.service.sql.outbox.isolation import CRASHES_MAX, Isolation, is_to_blame
 from quorate.service.sql.outbox.message import OutboxMessage
 from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.scheduled import ScheduledTable
@@ -48,7 +53,9 @@ from quorate.service.sql.status import OutboxStatus, StatusPublisher
 log = logging.getLogger("quorate")
 
 BACKOFF_MAX_S = 300.0
-STATUS_INTERVAL_S = 1.0
+RECONNECT_BACKOFF = Backoff(0.1, 2.0)
+RECONNECT_S = 180.0
+"""How long a relay with unrecorded results tries to reconnect. This outlasts a usual failover."""
 STOP_CHECK_S = 0.2
 ERROR_LENGTH_MAX = 1000
 CRASHED = (
@@ -68,8 +75,16 @@ class RelaySpec:
     backoff_s: float
     poll_s: float
     ttl_s: float
+    time_limit_s: float
     is_async: bool
     """Whether the relay runs on the event loop, and not in a thread."""
+
+    @property
+    def handler_name(self) -> str:
+        """The name of the handler, for the log."""
+        function = getattr(self.function, "func", self.function)  # of a `functools.partial`
+        name = getattr(function, "__qualname__", type(function).__qualname__)
+        return f"{module_of(function)}.{name}"
 
 
 class Relay:
@@ -83,11 +98,14 @@ class Relay:
         self._spec = spec
         self._run = run
         kind = TaskWorkerPool if spec.is_async else ThreadWorkerPool
-        self._pool = kind(spec.function, spec.concurrency, run, hooks)
+        self._pool = kind(spec.function, spec.concurrency, run, hooks, spec.time_limit_s)
         self._isolation = Isolation(spec.ttl_s)
         self._next_enqueue_s = -math.inf
-        self._status: OutboxStatus | None = None
-        self._counted_s = -math.inf
+        self._backlog = BacklogCounter()
+        self._has_started = False
+        self._unrecorded = Results()  # taken from the pool, and not known to be committed
+        self._errors = 0  # of the database, in a row
+        self._first_error_s = 0.0
         self._retrying: dict[str, str] = {}  # the id and the latest error of each such message
 
     async def serve(self, core: ClientCore) -> None:
@@ -95,6 +113,7 @@ class Relay:
         self._progress = core.health.indicator(f"outbox {self._spec.name!r}")
         self._deliveries = core.health.indicator(f"outbox {self._spec.name!r}")
         self._handler = core.health.indicator(f"outbox {self._spec.name!r}")
+        self._database = core.health.indicator(f"outbox {self._spec.name!r}")
         publishing = asyncio.create_task(self._publish(StatusPublisher(core)))
         try:
             if self._spec.is_async:
@@ -109,12 +128,13 @@ class Relay:
         self._progress.close()
         self._deliveries.close()
         self._handler.close()
+        self._database.close()
 
     async def _publish(self, publisher: StatusPublisher) -> None:
         while True:
             await asyncio.sleep(STATUS_INTERVAL_S)
-            if self._status is not None:
-                await publisher.publish(self._status)
+            if self._backlog.status is not None:
+                await publisher.publish(self._backlog.status)
 
     def _work_in_thread(self) -> None:
         try:
@@ -123,32 +143,100 @@ class Relay:
             self._close_indicators()  # the thread may outlive `serve`
 
     async def _work(self) -> None:
+        try:
+            while not self._is_done():
+                try:
+                    await self._connect_and_deliver()
+                except Exception as error:
+                    self._progress.close()
+                    if not self._errors:
+                        self._first_error_s = time.monotonic()
+                    if not self._should_reconnect(error):
+                        raise
+                    await self._back_off(error)
+        except (Exception, asyncio.CancelledError):
+            await self._pool.close(self._spec.ttl_s)
+            raise
+        await self._pool.close(self._spec.ttl_s)
+
+    async def _connect_and_deliver(self) -> None:
         spec = self._spec
         self._expect_response()
         opening = RelayConnection.open(spec.connect, is_async=spec.is_async, idle_s=spec.ttl_s)
         async with opening as connection:
             self._table = MessageTable(connection.sql, spec.name)
             self._scheduled = ScheduledTable(connection.sql, spec.name)
-            async with connection.transaction():
-                await self._fence(connection)
-                await self._claim_outbox(connection)
-                await self._scheduled.has_due()  # so that a missing table is reported at once
-                await self._recover_claims()
-            try:
-                while not self._is_done():
-                    self._expect_response()
-                    self._report_slow_handler()
-                    if not await self._iterate(connection) and not self._is_done():
-                        await self._wait()
-            except (Exception, asyncio.CancelledError):
-                self._progress.close()
-                await self._pool.close(spec.ttl_s)
-                raise
-            await self._pool.close(spec.ttl_s)
+            await (self._resume(connection) if self._has_started else self._start(connection))
+            while not self._is_done():
+                self._expect_response()
+                self._supervise_handler()
+                has_more = await self._iterate(connection)
+                self._errors = 0
+                self._database.recover()
+                if not has_more and not self._is_done():
+                    await self._wait()
+
+    async def _start(self, connection: RelayConnection) -> None:
+        async with connection.transaction():
+            await self._fence(connection)
+            await self._claim_outbox(connection)
+            await self._scheduled.has_due()  # so that a missing table is reported at once
+            await self._recover_claims()
+        self._has_started = True
+
+    async def _resume(self, connection: RelayConnection) -> None:
+        """Make the table agree with the pool, whether or not the last transaction has committed."""
+        held, results = self._pool.held_ids(), self._unrecorded
+        async with connection.transaction():
+            # The fence waits for the end of the interrupted transaction, and proves that no other
+            # relay has run since. So all claims are this relay's, and none of them means a crash.
+            await self._fence(connection)
+            claimed = {row.message.id: row.message.failures for row in await self._table.claimed()}
+            # If only the response to COMMIT was lost, the table has claims that no worker has got,
+            # which would block their keys for good. Its failures have been counted already, too.
+            await self._table.release(sorted(claimed.keys() - held))
+            results.failed = [
+                (message, error)
+                for message, error in results.failed
+                if claimed.get(message.id) == message.failures
+            ]
+            await self._record(results)
+            # A failover may have lost the latest claims. A message that is being delivered would
+            # then look due, and be started again.
+            await self._table.claim(sorted(held - claimed.keys()), Claim.SHARED)
+        self._unrecorded = Results()
+        self._isolation.retain(held)
+        self._backlog.invalidate()
+
+    def _should_reconnect(self, error: Exception) -> bool:
+        is_of_database = not isinstance(error, QuorateError) and self._pool.worker_error is None
+        if not (self._has_started and is_of_database):
+            return False
+        # A successor would deliver the claimed messages again. But only this host may be cut off
+        # from the database, so the relay must not keep its lock forever.
+        is_needed = self._may_have_claims() and not self._run.should_stop
+        deadline_s = self._first_error_s + (RECONNECT_S if is_needed else self._spec.ttl_s)
+        if delivery := self._pool.oldest_delivery():
+            deadline_s = max(deadline_s, delivery.started_s + self._spec.time_limit_s)
+        return time.monotonic() < deadline_s
+
+    async def _back_off(self, error: Exception) -> None:
+        self._database.report(
+            HealthReason.SINGLETON_FAILING,
+            f"the relay is reconnecting to its database after {describe(error)}",
+            "check the database",
+        )
+        self._supervise_handler()
+        self._pool.reset_wakeup()
+        await self._pool.wait(RECONNECT_BACKOFF.delay_s(self._errors))
+        self._errors += 1
 
     def _is_done(self) -> bool:
         """A relay that stops leaves no claims behind, which would look like a crash."""
-        return self._run.should_stop and self._isolation.is_idle
+        return self._run.should_stop and not self._may_have_claims()
+
+    def _may_have_claims(self) -> bool:
+        return not self._isolation.is_idle or bool(self._unrecorded)
 
     async def _iterate(self, connection: RelayConnection) -> bool:
         """Do what there is to do in the database. Return whether there may be more at once."""
@@ -157,13 +245,14 @@ class Relay:
         if is_busy and connection.sql.dialect is Dialect.SQLITE:
             # SQLite has one writer at a time, and the handler may be using the same file.
             return False
-        results = self._pool.take_results()
+        results = self._unrecorded = self._pool.take_results()
         if not results:
             async with connection.transaction():  # an idle relay only reads
                 has_work = await self._has_work()
                 await self._count(has_news=False)
             if not has_work:
                 return False
+        started_s = time.monotonic()
         async with connection.transaction():
             await self._fence(connection)
             await self._record(results)
@@ -171,6 +260,8 @@ class Relay:
             due = await self._admissible()
             messages = await self._claim(due)
             await self._count(has_news=bool(messages))
+        self._unrecorded = Results()
+        self._pool.note_transaction(time.monotonic() - started_s)
         self._pool.submit(messages)
         return has_enqueued or bool(due and self._pool.demand())
 
@@ -197,14 +288,10 @@ class Relay:
 
     async def _claim(self, due: Sequence[MessageRow]) -> list[OutboxMessage]:
         """Claim messages and return them, but delete those of a cancelled repetition."""
-        entries = []
-        for entry in due:
-            name = entry.message.name
-            if name is None or await self._scheduled.is_repeating(name):
-                entries.append(entry)
-            else:
-                self._retrying.pop(entry.message.id, None)
-                await self._table.delete([entry.message.id])
+        names = {entry.message.name for entry in due if entry.message.name is not None}
+        cancelled = names - await self._scheduled.repeating(sorted(names))
+        await self._delete([entry.message for entry in due if entry.message.name in cancelled])
+        entries = [entry for entry in due if entry.message.name not in cancelled]
         if entries:
             if self._isolation.alone is not None:
                 await self._table.claim([self._isolation.alone], Claim.SHARED)
@@ -238,7 +325,16 @@ class Relay:
             if await self._pool.wait(timeout_s) or self._run.should_stop:
                 return
 
-    def _report_slow_handler(self) -> None:
+    def _supervise_handler(self) -> None:
+        """Apply the time limit, and report calls that are overdue or slow."""
+        if overdue := self._pool.replace_overdue():
+            return self._handler.report(
+                HealthReason.RUN_OVERDUE,
+                f"{len(overdue)} call(s) of {self._spec.handler_name} have exceeded the time_limit "
+                f"of {self._spec.time_limit_s:g} s and block their keys, the first with message "
+                f"{overdue[0].message.id}",
+                "restart this process to retry them, and give the handler's requests a timeout",
+            )
         delivery = self._pool.oldest_delivery()
         if delivery is None or time.monotonic() < delivery.started_s + STALL_S:
             return self._handler.recover()
@@ -258,8 +354,6 @@ class Relay:
         )
 
     def _report_deliveries(self, status: OutboxStatus) -> None:
-        if not status.backlog:  # an operator may have deleted the messages
-            self._retrying.clear()
         if self._retrying:
             error = next(reversed(self._retrying.values()))
             cause = f"{len(self._retrying)} message(s) will be retried after {error}"
@@ -284,8 +378,8 @@ class Relay:
         # Senders have no client, so messages have no namespace. If billing and search each had an
         # outbox "mail" in one database, their relays would hold different locks, and each would
         # deliver and delete the other's messages.
-        row = f"{storage_name(self._spec.name)}.ns"
-        mine = zlib.crc32(self._run.namespace.encode())
+        row = f"{storage_name(self._spec.name)}{NAMESPACE_SUFFIX}"
+        mine = namespace_id(self._run.namespace)
         if await claim(connection.sql, row, mine) != mine:
             raise UsageError(
                 f"outbox {self._spec.name!r} in this database is already relayed by a namespace "
@@ -295,27 +389,26 @@ class Relay:
             )
 
     async def _count(self, *, has_news: bool) -> None:
-        # Count again before delivering if the last count was 0. Otherwise a handler that hangs
-        # could leave a published status that says nothing is waiting.
-        is_outdated = has_news and self._status is not None and not self._status.backlog
-        if is_outdated or time.monotonic() >= self._counted_s + STATUS_INTERVAL_S:
-            self._status = await self._table.status()
-            self._counted_s = time.monotonic()
-            self._report_deliveries(self._status)
+        is_exact = await self._backlog.refresh(self._table, has_news=has_news)
+        status = self._backlog.status
+        assert status is not None
+        if is_exact and not status.backlog:  # an operator may have deleted the messages
+            self._retrying.clear()
+        self._report_deliveries(status)
 
     async def _record(self, results: Results) -> None:
-        for message in results.delivered:
-            self._retrying.pop(message.id, None)
-        await self._table.delete([message.id for message in results.delivered])
+        await self._delete(results.delivered)
         await self._table.release([message.id for message in results.released])
         for message, error in results.failed:
             await self._record_failure(message, describe(error), error)
-        for message in (
-            *results.delivered,
-            *results.released,
-            *(failed for failed, _ in results.failed),
-        ):
-            self._isolation.remove(message.id)
+        for id in results.ids():
+            self._isolation.remove(id)
+
+    async def _delete(self, messages: Sequence[OutboxMessage]) -> None:
+        for message in messages:
+            self._retrying.pop(message.id, None)
+        await self._table.delete([message.id for message in messages])
+        self._backlog.note_delivered(len(messages))
 
     async def _record_failure(
         self,
@@ -324,16 +417,21 @@ class Relay:
         error: BaseException | None = None,
         crashes: int = 0,
     ) -> None:
-        name = self._spec.name
         # PostgreSQL rejects text that contains NUL or lone surrogates.
         text = text.replace("\0", "").encode(errors="replace").decode()[:ERROR_LENGTH_MAX]
         self._retrying.pop(message.id, None)
-        if message.failures + 1 >= self._spec.attempts:
-            template = "outbox %r: message %s is dead after its last attempt: %s"
-            log.error(template, name, message.id, text, exc_info=error)
+        # The payload is not logged, because it may hold personal data.
+        template = "outbox %r: %s failed on message %s (key %r), which %s: %s"
+        subject = self._spec.name, self._spec.handler_name, message.id, message.key
+        if message.failures + 1 >= self._spec.attempts or crashes >= CRASHES_MAX:
+            log.error(template, *subject, "is now dead", text, exc_info=error)
+            self._backlog.note_dead()
             due = NEVER
         else:
-            log.warning("outbox %r: message %s will be retried: %s", name, message.id, text)
+            is_new = not message.failures or text != message.error
+            log.warning(
+                template, *subject, "will be retried", text, exc_info=error if is_new else None
+            )
             delay_s = Backoff(self._spec.backoff_s, BACKOFF_MAX_S).delay_s(message.failures)
             due = now_ms() + int(delay_s * 1000)
             self._retrying[message.id] = text

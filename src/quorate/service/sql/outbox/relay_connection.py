@@ -84,7 +84,7 @@ class RelayConnection:
 
     async def _close(self) -> None:
         with contextlib.suppress(Exception):  # the connection may be broken or closed already
-            if self.sql.dialect is Dialect.MYSQL:
-                # The idle timeout may still be set. Keep it out of SQLAlchemy's pool.
-                await resolve(self.sql.discard())
+            # SQLAlchemy's `close` alone would leave the connection open in a pool, in MySQL perhaps
+            # with the idle timeout still set.
+            await resolve(self.sql.discard())
             await resolve(self.raw.close())

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import logging
 import uuid
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import msgspec
@@ -21,6 +22,7 @@ from quorate.errors import BadMessage, InvalidValue
 from quorate.service.recipes.fencing.tokens import storage_name
 from quorate.service.sql.connection import SqlConnection
 from quorate.service.sql.drivers import Dialect
+from quorate.service.sql.outbox.batches import RowBatches
 from quorate.service.sql.outbox.message import Content, OutboxMessage, StoredMessage, as_datetime
 from quorate.service.sql.outbox.schema import (
     SCHEDULED,
@@ -48,13 +50,17 @@ class ScheduledRow(NamedTuple):
 
 
 class ScheduledTable:
-    """The scheduled messages of one outbox. Each method works within the caller's transaction."""
+    """The scheduled messages of one outbox. Each method works within the caller's transaction.
 
-    def __init__(self, sql: SqlConnection, name: str) -> None:
+    `stored_as` is as for `MessageTable`.
+    """
+
+    def __init__(self, sql: SqlConnection, name: str, *, stored_as: str | None = None) -> None:
         self._sql = sql
         self._name = name
-        self._outbox = storage_name(name)
-        self._messages = MessageTable(sql, name)
+        self._outbox = stored_as or storage_name(name)
+        self._messages = MessageTable(sql, name, stored_as=stored_as)
+        self._rows = RowBatches(sql, SCHEDULED, "slot", index="PRIMARY")
 
     # For senders.
 
@@ -121,27 +127,36 @@ class ScheduledTable:
     async def enqueue_due(self, limit: int) -> int:
         """Move up to `limit` due messages to the message table, in order. Return their number."""
         now = await database_now_ms(self._sql)
+        candidates = await self._due(now, limit)
+        # A sender may be replacing or cancelling a message. Waiting for its transaction would stop
+        # all deliveries, so skip the row. That transaction may yet roll back, so the later messages
+        # of the key must not go ahead either. The rows are read again because the sender may also
+        # have committed since the query above.
+        rows = await self._rows.select(
+            f"slot, due, repetition, {_COLUMNS}",
+            [slot for slot, _ in candidates],
+            self._locking(" SKIP LOCKED"),
+        )
+        locked = {slot: columns for slot, time, *columns in rows if time <= now}
         skipped_keys = set()
         due: list[StoredMessage] = []
-        for slot, key in await self._due(now, limit):
-            if key is not None and key in skipped_keys:
-                continue
-            # A sender may be replacing or cancelling this message. Waiting for its transaction
-            # would stop all deliveries, so skip the row. That transaction may yet roll back, so the
-            # later messages of the key must not go ahead either. The row is read again because the
-            # sender may also have committed since the query above.
-            rows = await self._sql.fetch(
-                f"SELECT due, repetition, {_COLUMNS} FROM {SCHEDULED} "
-                f"WHERE slot = ?{self._locking(' SKIP LOCKED')}",
-                slot,
-            )
-            if not rows or rows[0][0] > now:
+        finished: list[str] = []
+        following: dict[str, int] = {}
+        for slot, key in candidates:
+            if slot not in locked or (key is not None and key in skipped_keys):
                 skipped_keys.add(key)
                 continue
-            _, repetition, *columns = rows[0]
-            due += await self._take(slot, StoredMessage(*columns), repetition, now)
-        for message in sorted(due, key=lambda message: message.scheduled or 0):
-            await self._messages.enqueue(message)
+            repetition, *columns = locked[slot]
+            message = StoredMessage(*columns)
+            if repetition is None:
+                finished.append(slot)
+                due.append(message._replace(name=None))
+            elif found := await self._times(slot, message, repetition, now):
+                times, following[slot] = found
+                due += [message._replace(id=_id_of(slot, time), scheduled=time) for time in times]
+        await self._rows.delete(finished)
+        await self._advance(following)
+        await self._messages.enqueue(sorted(due, key=lambda message: message.scheduled or 0))
         return len(due)
 
     async def _due(self, now: int, limit: int) -> list[tuple[str, str | None]]:
@@ -149,13 +164,10 @@ class ScheduledTable:
         order = f"ORDER BY due, number LIMIT {limit:d}"
         return await self._sql.fetch(f"{query} {order}", self._outbox, now)
 
-    async def _take(
-        self, slot: str, message: StoredMessage, encoded: str | None, now: int
-    ) -> list[StoredMessage]:
-        """Delete a locked row that is due, or advance it. Return the messages to deliver."""
-        if encoded is None:
-            await self._delete(slot)
-            return [message._replace(name=None)]
+    async def _times(
+        self, slot: str, message: StoredMessage, encoded: str, now: int
+    ) -> tuple[list[int], int] | None:
+        """Return the due times of a repeating row and the next, or postpone an unreadable row."""
         first = message.scheduled or 0
         try:
             repetition = _decode(encoded)
@@ -164,21 +176,36 @@ class ScheduledTable:
         except (InvalidValue, BadMessage) as error:  # such as a time zone that this host lacks
             log.error("outbox %r: cannot repeat %r: %s", self._name, message.name, error)
             await self._update(slot, due=now + UNREADABLE_RETRY_MS, error=str(error))
-            return []
+            return None
         if times and times[0] > first:
             log.warning(
                 "outbox %r: %r has missed its times from %s, and resumes at %s (catch_up=%d)",
                 *(self._name, message.name, as_datetime(first), as_datetime(times[0])),
                 repetition.catch_up,
             )
-        id = _id_of(slot, following)
-        await self._update(slot, id=id, scheduled=following, due=following, error=None)
-        return [message._replace(id=_id_of(slot, time), scheduled=time) for time in times]
+        return times, following
 
-    async def is_repeating(self, name: str) -> bool:
-        """Return whether there is a repeating message with this name."""
-        query = f"SELECT 1 FROM {SCHEDULED} WHERE slot = ? AND repetition IS NOT NULL"
-        return bool(await self._sql.fetch(query, self._slot(name)))
+    async def _advance(self, following: dict[str, int]) -> None:
+        """Set the next time of the repeating message in each slot."""
+        slots = list(following)
+        ids = [value for slot, time in following.items() for value in (slot, _id_of(slot, time))]
+        id_cases = "WHEN ? THEN ? " * len(slots)
+        time_cases = "".join(f"WHEN ? THEN {time:d} " for time in following.values())
+        changes = (
+            f"id = CASE slot {id_cases}END, scheduled = CASE slot {time_cases}END, "
+            f"due = CASE slot {time_cases}END, error = NULL"
+        )
+        await self._rows.update(changes, slots, *ids, *slots, *slots)
+
+    async def repeating(self, names: Sequence[str]) -> set[str]:
+        """Return those of the names that a repeating message has."""
+        slots = {self._slot(name): name for name in names}
+        rows = await self._rows.select("slot", list(slots), " AND repetition IS NOT NULL")
+        return {slots[slot] for (slot,) in rows}
+
+    async def is_cancelled(self, message: OutboxMessage) -> bool:
+        """Return whether a message is a time of a repeating message that no longer exists."""
+        return message.name is not None and not await self.repeating([message.name])
 
     # For operators.
 

@@ -84,13 +84,18 @@ async def create_table(sql: SqlConnection, table: str) -> None:
     await sql.create_table(table, f"CREATE TABLE IF NOT EXISTS {table} ({columns})")
 
 
+def is_missing_table(error: Exception) -> bool:
+    """Return whether a driver's error says that a table of the outbox does not exist."""
+    return bool(_MISSING_TABLE.search(str(error)))
+
+
 @contextlib.contextmanager
 def explaining_missing_tables() -> Iterator[None]:
     """Turn a driver's error about a table that `create_outbox` creates into a UsageError."""
     try:
         yield
     except Exception as error:
-        if not _MISSING_TABLE.search(str(error)):
+        if not is_missing_table(error):
             raise
         raise UsageError(
             "the tables of the outbox are missing; call quorate.sql.create_outbox(), "

@@ -16,16 +16,16 @@ from typing import NamedTuple
 from quorate.service.recipes.fencing.tokens import storage_name
 from quorate.service.sql.connection import SqlConnection
 from quorate.service.sql.drivers import Dialect
+from quorate.service.sql.outbox.batches import RowBatches
 from quorate.service.sql.outbox.message import Content, OutboxMessage, StoredMessage
 from quorate.service.sql.outbox.schema import KEYS, MESSAGES, now_ms, require_transaction
 from quorate.service.sql.status import OutboxStatus
 
 NEVER = 2**62
 """The due time of a dead message: one that has used up its delivery attempts."""
-IDS_MAX = 100
-"""The maximum number of ids in one statement."""
 
-_COLUMNS = "id, message_key, payload, headers, created, scheduled, repeat_name, error, failures"
+_SENT_COLUMNS = "id, message_key, payload, headers, created, scheduled, repeat_name"
+_COLUMNS = f"{_SENT_COLUMNS}, error, failures"
 
 
 class Claim(enum.IntEnum):
@@ -51,12 +51,16 @@ class MessageRow(NamedTuple):
 
 
 class MessageTable:
-    """The messages of one outbox. Each method works within the caller's transaction."""
+    """The messages of one outbox. Each method works within the caller's transaction.
 
-    def __init__(self, sql: SqlConnection, name: str) -> None:
+    `stored_as` is the value of the column `outbox`, for a caller that has found the outbox there.
+    """
+
+    def __init__(self, sql: SqlConnection, name: str, *, stored_as: str | None = None) -> None:
         self._sql = sql
         self._name = name
-        self._outbox = storage_name(name)
+        self._outbox = stored_as or storage_name(name)
+        self._rows = RowBatches(sql, MESSAGES, "id", index="id")
 
     # For senders.
 
@@ -66,7 +70,7 @@ class MessageTable:
         if key_name := self._key_name(content.key):
             await self._lock_key(key_name)
         id = str(uuid.uuid4())
-        await self._insert(StoredMessage(id, *content, now_ms(), None, None))
+        await self._insert([StoredMessage(id, *content, now_ms(), None, None)])
         return id
 
     async def _lock_key(self, key_name: str) -> None:
@@ -81,38 +85,28 @@ class MessageTable:
         now = now_ms()
         await self._sql.execute(upsert, key_name, now, now)
 
-    async def _insert(self, message: StoredMessage) -> None:
-        values = {
-            "id": message.id,
-            "outbox": self._outbox,
-            "key_name": self._key_name(message.key),
-            "message_key": message.key,
-            "payload": message.payload,
-            "created": message.created,
-            "headers": message.headers,
-            "scheduled": message.scheduled,
-            "repeat_name": message.name,
-        }
-        insert = (
-            f"INSERT INTO {MESSAGES} ({', '.join(values)}) VALUES ({_placeholders(len(values))})"
-        )
-        await self._sql.execute(insert, *values.values())
+    async def _insert(self, messages: Sequence[StoredMessage]) -> None:
+        rows = [
+            (self._outbox, self._key_name(key), id, key, *content)
+            for id, key, *content, _error, _failures in messages
+        ]
+        await self._rows.insert(f"outbox, key_name, {_SENT_COLUMNS}", rows)
 
     def _key_name(self, key: str | None) -> str | None:
         return None if key is None else storage_name(f"{self._outbox}/{key}")
 
     # For the relay.
 
-    async def enqueue(self, message: StoredMessage) -> None:
-        """Add a scheduled message whose time has come, unless it is here already."""
+    async def enqueue(self, messages: Sequence[StoredMessage]) -> None:
+        """Add scheduled messages whose time has come, unless they are here already."""
         # The key is not locked, because a slow sender would then stop the whole relay. The order
-        # between this message and those of uncommitted transactions is undefined anyway.
+        # between these messages and those of uncommitted transactions is undefined anyway.
         #
         # The id of a repeating message follows from its name and time. It can be here already if
         # the database's clock was set back, and the message was then sent again.
-        query = f"SELECT 1 FROM {MESSAGES} WHERE id = ?"
-        if message.name is None or not await self._sql.fetch(query, message.id):
-            await self._insert(message)
+        repeated = [message.id for message in messages if message.name is not None]
+        present = {id for (id,) in await self._rows.select("id", repeated)}
+        await self._insert([message for message in messages if message.id not in present])
 
     async def due(self, limit: int) -> list[OutboxMessage]:
         """Return the oldest messages that can be delivered now, in order."""
@@ -143,11 +137,11 @@ class MessageTable:
 
     async def claim(self, ids: Sequence[str], claim: Claim) -> None:
         """Record that the relay is about to deliver these messages."""
-        await self._change(f"UPDATE {MESSAGES} SET due = {claim.value}", ids)
+        await self._rows.update(f"due = {claim.value}", ids)
 
     async def release(self, ids: Sequence[str]) -> None:
         """Undo the claim of messages that were not passed to the handler."""
-        await self._change(f"UPDATE {MESSAGES} SET due = 0", ids)
+        await self._rows.update("due = 0", ids)
 
     async def claimed(self) -> list[MessageRow]:
         """Return the messages that a relay has claimed."""
@@ -155,25 +149,17 @@ class MessageTable:
 
     async def note_crash(self, ids: Sequence[str]) -> None:
         """Release messages that a former relay had claimed, and remember that."""
-        await self._change(f"UPDATE {MESSAGES} SET due = 0, crashes = crashes + 1", ids)
+        await self._rows.update("due = 0, crashes = crashes + 1", ids)
 
     async def delete(self, ids: Sequence[str]) -> None:
         """Remove messages that have been delivered."""
-        await self._change(f"DELETE FROM {MESSAGES}", ids)
+        await self._rows.delete(ids)
 
     async def postpone(self, id: str, error: str, due: int, *, crashes: int = 0) -> None:
         """Count a failure, and set the time of the next attempt."""
         changes = "failures = failures + 1, error = ?, due = ?, crashes = ?"
         update = f"UPDATE {MESSAGES} SET {changes} WHERE id = ?"
         await self._sql.execute(update, error, due, crashes, id)
-
-    async def _change(self, change: str, ids: Sequence[str]) -> None:
-        # For a list of ids, InnoDB might scan the table, and would then wait for the uncommitted
-        # rows of slow senders. So it gets one row per statement.
-        size = 1 if self._sql.dialect is Dialect.MYSQL else IDS_MAX
-        for start in range(0, len(ids), size):
-            some = ids[start : start + size]
-            await self._sql.execute(f"{change} WHERE id IN ({_placeholders(len(some))})", *some)
 
     # For operators.
 
@@ -201,7 +187,9 @@ class MessageTable:
 
     async def requeue(self, id: str) -> bool:
         """Make a dead message due. Return whether there was one."""
-        change = f"UPDATE {MESSAGES} SET due = 0, failures = 0"
+        # A message that has killed relays stays a suspect, and so is delivered alone.
+        crashes = "CASE WHEN crashes > 0 THEN 1 ELSE 0 END"
+        change = f"UPDATE {MESSAGES} SET due = 0, failures = 0, crashes = {crashes}"
         return await self._change_if(change, id, f"due = {NEVER}")
 
     async def end_backoff(self, id: str) -> bool:
@@ -238,7 +226,3 @@ def _query(condition: str, limit: int) -> str:
         f"SELECT number, due, crashes, {_COLUMNS} FROM {MESSAGES} "
         f"WHERE outbox = ? AND {condition} ORDER BY number LIMIT {limit:d}"
     )
-
-
-def _placeholders(count: int) -> str:
-    return ", ".join("?" * count)

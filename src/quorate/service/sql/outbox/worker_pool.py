@@ -2,6 +2,9 @@
 
 A worker takes the oldest message whose key no other worker has. Workers never use the relay's
 connection: they leave their results here, and the relay records them.
+
+A call that exceeds its time limit is *overdue*. A coroutine is cancelled then. A thread cannot be,
+so another worker takes its place, and its message stays claimed until the call ends.
 """
 
 from __future__ import annotations
@@ -12,6 +15,7 @@ import contextlib
 import contextvars
 import functools
 import inspect
+import itertools
 import math
 import time
 from collections import deque
@@ -29,10 +33,16 @@ from quorate.service.sql.outbox.message import OutboxMessage
 
 BATCH_MAX = 100
 PREFETCH_S = 0.2
-"""The relay claims ahead as many messages as were delivered in this time. With more, a crash would
-cause more duplicates and suspects; with none, each fast delivery would wait for a commit."""
+"""The relay claims ahead as many messages as the handler delivers in this time. With more, a crash
+would cause more duplicates and suspects; with none, each fast delivery would wait for a commit."""
+PREFETCH_TRANSACTIONS = 4
+"""With a distant database, a batch lasts as long as this many of the relay's transactions."""
+PREFETCH_MAX_S = 2.0
+OVERDUE_MAX = 100
+"""How many overdue calls get a replacement. A receiver that hangs must not exhaust the threads."""
 PENDING_MAX_S = 1.0
-"""A message that no worker has started in this time is released. It may have been cancelled."""
+"""A message that no worker has started in this time, or in that of two batches, is released. It may
+have been cancelled."""
 WRAPPED_S = 1.0
 """How long a thread stays within the thread wrappers, and so keeps its Django connections."""
 
@@ -55,9 +65,18 @@ class Results:
     def __bool__(self) -> bool:
         return bool(self.delivered or self.failed or self.released)
 
+    def ids(self) -> list[str]:
+        """Return the ids of the messages of all three kinds."""
+        failed = [message for message, _ in self.failed]
+        return [message.id for message in (*self.delivered, *failed, *self.released)]
+
 
 class WorkerPool(abc.ABC):
-    """The claimed messages of one relay, and the workers that deliver them. It is thread-safe."""
+    """The claimed messages of one relay, and the workers that deliver them. It is thread-safe.
+
+    Attributes:
+        worker_error: The error of a thread wrapper that has ended a worker, if any.
+    """
 
     def __init__(
         self,
@@ -65,22 +84,26 @@ class WorkerPool(abc.ABC):
         concurrency: int,
         run: SingletonRun,
         hooks: Hooks,
+        time_limit_s: float,
     ) -> None:
         self._function = function
         self._concurrency = concurrency
         self._run = run
         self._hooks = hooks
+        self._time_limit_s = time_limit_s
+        self._prefetch_s = PREFETCH_S
         self._mutex = threads.native_mutex()
         self._pending: list[OutboxMessage] = []
         self._submitted_s: dict[str, float] = {}  # of each pending message
         self._running: dict[str, Delivery] = {}
+        self._overdue: dict[str, Delivery] = {}
         self._results = Results()
-        self._finished_s = deque[float](maxlen=BATCH_MAX)
+        self._durations_s = deque[float](maxlen=BATCH_MAX)  # of the latest calls, newest first
         self._workers = 0
         self._idle: list[Any] = []  # the event for which each idle worker waits
         self._out_of_work = self._new_event()
         self._is_closed = False
-        self._worker_error: BaseException | None = None
+        self.worker_error: BaseException | None = None
 
     # For the relay.
 
@@ -93,7 +116,8 @@ class WorkerPool(abc.ABC):
             )
             wanted = len(self._startable())
             woken = [self._idle.pop() for _ in range(min(wanted, len(self._idle)))]
-            new = min(wanted - len(woken), self._concurrency - self._workers)
+            vacancies = max(self._concurrency + len(self._overdue) - self._workers, 0)
+            new = min(wanted - len(woken), vacancies)
             self._workers += new
         for event in woken:
             event.set()
@@ -104,21 +128,49 @@ class WorkerPool(abc.ABC):
         """Return how many messages the relay should claim: none while every worker has work."""
         with self._mutex:
             free = self._concurrency - len(self._running) - len(self._startable())
-            since = time.monotonic() - PREFETCH_S
-            recent = sum(finished_s > since for finished_s in self._finished_s)
-        return min(free + recent, BATCH_MAX) if free > 0 else 0
+            # Only the handler's own time counts. By the clock on the wall, a relay whose
+            # transactions are slow would see few deliveries, claim few, and so stay slow.
+            budget_s = self._prefetch_s * self._concurrency
+            ahead = sum(total_s <= budget_s for total_s in itertools.accumulate(self._durations_s))
+        return min(free + ahead, BATCH_MAX) if free > 0 else 0
+
+    def note_transaction(self, duration_s: float) -> None:
+        """Adapt the size of a batch to the time that the relay has needed to claim one."""
+        self._prefetch_s = min(max(PREFETCH_TRANSACTIONS * duration_s, PREFETCH_S), PREFETCH_MAX_S)
+
+    def replace_overdue(self) -> list[Delivery]:
+        """Replace the workers whose calls have exceeded the limit. Return all replaced calls."""
+        limit_s = time.monotonic() - self._time_limit_s
+        with self._mutex:
+            late = [call for call in self._running.values() if call.started_s < limit_s]
+            for message, _ in late[: OVERDUE_MAX - len(self._overdue)]:
+                self._overdue[message.id] = self._running.pop(message.id)
+                # From now on, only the claim in the database blocks this key. A later message of
+                # the key that stayed pending would overtake the overdue one.
+                self._hold_back(message.key)
+            overdue = list(self._overdue.values())
+        if late:
+            self.submit([])
+        return overdue
+
+    def held_ids(self) -> set[str]:
+        """Return the ids of the submitted messages whose results have not been taken."""
+        with self._mutex:
+            return {*self._submitted_s, *self._running, *self._overdue, *self._results.ids()}
 
     def take_results(self) -> Results:
         """Return the results since the last call. A relay that is stopping gets the rest back."""
-        if self._worker_error is not None:
-            raise self._worker_error
+        if self.worker_error is not None:
+            raise self.worker_error
         with self._mutex:
             self._release_stale()
+            if self._run.should_stop:
+                self._abandon_overdue()
             results, self._results = self._results, Results()
         return results
 
     def oldest_delivery(self) -> Delivery | None:
-        """Return the call of the handler that has been running for the longest time."""
+        """Return the longest-running call of the handler that occupies a worker."""
         with self._mutex:
             return next(iter(self._running.values()), None)
 
@@ -161,7 +213,7 @@ class WorkerPool(abc.ABC):
                 if self._is_closed:
                     return None
                 self._release_stale()
-                if startable := self._startable():
+                if len(self._running) < self._concurrency and (startable := self._startable()):
                     message = startable[0]
                     self._pending.remove(message)
                     del self._submitted_s[message.id]
@@ -179,13 +231,24 @@ class WorkerPool(abc.ABC):
 
     def _finish(self, message: OutboxMessage, error: BaseException | None) -> None:
         with self._mutex:
-            del self._running[message.id]
-            self._finished_s.append(time.monotonic())
+            delivery = self._running.pop(message.id, None) or self._overdue.pop(message.id, None)
+            if delivery is None:  # abandoned
+                return
+            self._durations_s.appendleft(time.monotonic() - delivery.started_s)
             if error is None:
                 self._results.delivered.append(message)
             else:
                 self._results.failed.append((message, error))
                 self._hold_back(message.key)
+
+    def _abandon_overdue(self) -> None:
+        """Count the overdue calls as failed, so that the relay can stop and leave no claims."""
+        for delivery in self._overdue.values():
+            self._results.failed.append((delivery.message, self._timeout_error()))
+        self._overdue.clear()
+
+    def _timeout_error(self) -> TimeoutError:
+        return TimeoutError(f"the handler exceeded its time_limit of {self._time_limit_s:g} s")
 
     def _hold_back(self, key: str | None) -> None:
         """Give back the pending messages of a key, which must not overtake one that has failed."""
@@ -194,7 +257,8 @@ class WorkerPool(abc.ABC):
 
     def _release_stale(self) -> None:
         # The pending messages of a key were submitted together, so they are released together.
-        limit_s = math.inf if self._run.should_stop else time.monotonic() - PENDING_MAX_S
+        wait_s = max(PENDING_MAX_S, 2 * self._prefetch_s)
+        limit_s = math.inf if self._run.should_stop else time.monotonic() - wait_s
         if self._pending and self._submitted_s[self._pending[0].id] < limit_s:
             self._release(lambda message: self._submitted_s[message.id] < limit_s)
 
@@ -239,9 +303,14 @@ class TaskWorkerPool(WorkerPool):
             call = functools.partial(self._function, message)
             invocation = JobInvocation(call, self._hooks.wrappers_for(message))
             self._tasks.add(invocation.task)
-            await asyncio.wait([invocation.task])
+            _, late = await asyncio.wait([invocation.task], timeout=self._time_limit_s)
+            if late:
+                invocation.cancel()
+                await asyncio.wait(late)
             self._tasks.remove(invocation.task)
-            self._finish(message, invocation.error)
+            # A handler that suppresses its cancellation returns without having done its work. If
+            # that counted as a delivery, the message would be lost.
+            self._finish(message, self._timeout_error() if late else invocation.error)
 
     async def _join(self, timeout_s: float) -> None:
         for task in self._tasks:
@@ -272,7 +341,7 @@ class ThreadWorkerPool(WorkerPool):
                     while message and self._deliver(message) and time.monotonic() < deadline:
                         message = await self._next(WRAPPED_S)
         except BaseException as error:  # from a thread wrapper
-            self._worker_error = error
+            self.worker_error = error
 
     def _deliver(self, message: OutboxMessage) -> bool:
         try:

@@ -26,6 +26,7 @@ class Shop:
     def __init__(self, world: World, uri: str, database: sqlite3.Connection) -> None:
         self._world = world
         self._uri = uri
+        self._connections: list[sqlite3.Connection] = []
         self.database = database
         self.endpoints = start_service(world, ["n1"])
 
@@ -33,9 +34,14 @@ class Shop:
         with self.database:
             return OUTBOX.send(self.database, payload, key=key, **options)
 
+    def drop_connections(self) -> None:
+        while self._connections:
+            self._connections.pop().close()
+
     def client(self, handler: Handler, **options: Any) -> AsyncClient:
         async def connect() -> sqlite3.Connection:
-            return sqlite3.connect(self._uri, uri=True, factory=Immediate)
+            self._connections.append(sqlite3.connect(self._uri, uri=True, factory=Immediate))
+            return self._connections[-1]
 
         client = AsyncClient(self.endpoints)
         OUTBOX.relay(client, connect, ttl=1, **options)(handler)

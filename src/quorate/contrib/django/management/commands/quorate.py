@@ -8,9 +8,11 @@ import sys
 from typing import Any
 
 from django.core.management.base import BaseCommand
+from django.db import connection
 
 from quorate import cli
 from quorate.contrib.django.conf import export_settings
+from quorate.service.sql.drivers import DIALECT_NAMES
 
 
 class Command(BaseCommand):
@@ -28,6 +30,7 @@ class Command(BaseCommand):
 
     def handle(self, *, command: list[str], **options: Any) -> None:
         export_settings()
-        os.environ.setdefault("QUORATE_OUTBOX_DATABASE", "default")
+        if connection.vendor in DIALECT_NAMES:
+            os.environ.setdefault("QUORATE_OUTBOX_DATABASE", "default")
         if code := cli.run(command):
             sys.exit(code)
