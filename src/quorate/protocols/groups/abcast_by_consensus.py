@@ -192,6 +192,9 @@ class Orderer(Actor):
         require_at_least(2, nodes=len(self.nodes))
         require_at_least(1, window=self.window)
         require_at_least(0, slots_max=self.slots_max)
+        self.template = msgspec.structs.replace(
+            self.template, me=self.me, quorum=Majority(self.nodes)
+        )
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         if not self.said:
@@ -279,9 +282,7 @@ class Orderer(Actor):
     # The instances of consensus.
 
     def instance(self, slot: int) -> Instance:
-        return self.instances.get(slot) or msgspec.structs.replace(
-            self.template, me=self.me, quorum=Majority(self.nodes)
-        )
+        return self.instances.get(slot) or self.template
 
     def run(self, ctx: Context, slot: int, event: Event) -> None:
         """Let an instance take a step, and label its messages and timers with its slot."""
@@ -381,7 +382,7 @@ def small(
     return world(nodes, messages, senders, rounds, crashes)
 
 
-def equal(nodes: int = 3, messages: int = 40, window: int = 2) -> World:
+def equal(nodes: int = 3, messages: int = 18, window: int = 1) -> World:
     """All messages have the same text, and are so many that slots are discarded."""
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     processes = tuple(Orderer(name, names, ("+1",) * messages, window) for name in names)
