@@ -728,6 +728,27 @@ def _campaigns() -> Parts:
             [(*map(each.get, columns), len(each["failures"])) for each in found["walks"]["rows"]],
         ),
         **_ablation(found["ablation"]),
+        **_long_runs(load_result("long-runs")),
+    }
+
+
+def _long_runs(result: dict[str, Any]) -> Parts:
+    columns = {
+        "processor_us": "processor time, µs",
+        "written_bytes": "bytes written",
+        "memory_mb": "memory, MB",
+        "state_kb": "actor's state, kB",
+        "log_kb": "log, kB",
+    }
+    rows = [
+        (row["protocol"], *(f"{row['start'][key]:,} → {row['end'][key]:,}" for key in columns))
+        for row in result["rows"]
+    ]
+    return {
+        "long_runs.inputs": f"{result['inputs']:,}",
+        "long_runs.machine": result["machine"],
+        "long_runs.load": str(result["load"]),
+        "long_runs.table": table(("protocol", *columns.values()), rows),
     }
 
 

@@ -233,7 +233,8 @@ def measure(name: str, inputs: int) -> dict[str, Any]:
     print(row, file=sys.stderr)
     if inputs >= JUDGED_INPUTS:
         assert end["memory_mb"] < start["memory_mb"] + 5, "memory grows"
-        assert end["written_bytes"] < 2 * start["written_bytes"] + 10, "writes grow"
+        if SUBJECTS[name].is_durable:  # a group writes for view changes, which depend on the load
+            assert end["written_bytes"] < 2 * start["written_bytes"] + 10, "writes grow"
     return row
 
 
