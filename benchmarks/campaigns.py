@@ -39,7 +39,8 @@ LINES_SEEDS = 20
 
 def simulate(*arguments: str) -> tuple[str, Any]:
     """Run `quorate simulate`; returns the command and the JSON that it prints."""
-    words = ["quorate", "simulate", *arguments, "--jobs", str(os.cpu_count() or 1), "--json"]
+    words = ["quorate", "simulate", *arguments, "--keep-going", "--json"]
+    words += ["--jobs", str(os.cpu_count() or 1)]
     ran = subprocess.run(
         [sys.executable, "-m", *words], stdout=subprocess.PIPE, text=True, check=False
     )

@@ -92,7 +92,7 @@ def _finding(finding: Finding) -> str:
     title = f"{escape(finding.what)} → **{escape(outcome)}**"
     if finding.detail:
         title += f" ({escape(finding.detail)})"
-    body = []
+    body = [block("\n".join(finding.rows), "text")] if finding.rows else []
     if finding.command:
         body.append(block(finding.command, "sh"))
     if finding.trace is not None:

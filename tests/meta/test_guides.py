@@ -42,7 +42,7 @@ VARIES = (
     (re.compile(r"\(\S+, .* UTC\)"), "(#)"),  # the origin of a backup
     (re.compile(r"\d+\.\d s\b"), "# s"),  # durations
     (re.compile(r'(?<="seconds": )[\d.]+'), "#"),
-    (re.compile(r"(\$ quorate simulate .*\n.*: \d+ seeds), .*"), r"\1"),  # random results
+    (re.compile(r"(\$ quorate simulate .*\n.*: \d+ seeds?), .*"), r"\1"),  # random results
     (re.compile(r"\bby \d+ seeds\b"), "by # seeds"),
     (re.compile(r"(^seed \d+ .*\n)+", re.MULTILINE), "seed # …\n"),
     (re.compile(r"(?<=last run\n)─+|\d{4}-\d\d-\d\d(?= )|\S+(?= ago$)", re.MULTILINE), "#"),  # jobs

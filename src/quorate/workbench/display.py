@@ -18,6 +18,9 @@ if TYPE_CHECKING:
     from quorate.kernel import Trace
     from quorate.workbench.traces.diagram_model import SpaceTime
 
+CONCISE_STEP_MAX = 240
+"""The most characters that the steps of a concise report may take on average."""
+
 PROTOCOL_HELP = "A name from `quorate protocols`, or your own FILE.py."
 
 ProtocolName = Annotated[str, Argument(metavar="PROTOCOL", help="A name from `quorate protocols`.")]
@@ -132,16 +135,23 @@ def print_diagram(trace: Trace, lines_max: int = 0) -> SpaceTime:
     return diagram
 
 
-def print_run(trace: Trace, lines_max: int = 0, last: int | None = None, hint: str = "") -> None:
+def print_run(
+    trace: Trace, lines_max: int = 0, last: int | None = None, hint: str = "", concise: bool = False
+) -> None:
     """Print the diagram of a run, its steps, and the explanation of its violation, if any.
 
     `lines_max` limits the diagram as in `print_diagram`, and `last` the steps as in `print_steps`.
+    If `concise`, the steps are left out where their changes of state would bury the explanation.
     """
     from quorate.workbench.traces.text_diagram import step_marks
 
     diagram = print_diagram(trace, lines_max)
     print()
-    print_steps(narration(diagram), last, hint, trace.header.loop, step_marks(diagram))
+    lines = narration(diagram)
+    if concise and sum(map(len, lines)) > CONCISE_STEP_MAX * len(lines):
+        print(wrapped("The changes of state are too long to list; `quorate replay` has them.", ""))
+    else:
+        print_steps(lines, last, hint, trace.header.loop, step_marks(diagram))
     print_explanation(diagram)
 
 

@@ -27,6 +27,17 @@ def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(
     assert results[0]["seeds"] == 12
 
 
+@pytest.mark.parametrize("jobs", [1, 2])
+def test_the_first_violation_ends_the_command(quorate: Quorate, jobs: int) -> None:
+    broken = ("simulate", "paxos", "--set", "rounds=1", "--set", "drop=1.0", "--no-shrink")
+    code, out, _ = quorate(*broken, "--seeds", 100_000, "--jobs", jobs)
+    assert (code, out.count("violates termination")) == (1, 1)
+    assert "--keep-going" in out
+    code, out, _ = quorate(*broken, "--seeds", 4, "--keep-going")
+    assert (code, out.count("violates termination")) == (1, 4)
+    assert "--keep-going" not in out
+
+
 def test_settings_of_the_world_and_of_the_faults_are_distinguished(quorate: Quorate) -> None:
     code, out, _ = quorate(
         "simulate", "paxos", "--calm", "--seeds", 2, "--set", "proposers=1",

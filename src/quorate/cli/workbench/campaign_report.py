@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Collection, Sequence
 from concurrent.futures import Executor
 from pathlib import Path
@@ -26,34 +27,40 @@ def run_and_report(
     tasks: Sequence[Task],
     total: int,
     executor: Executor | None,
+    keep_going: bool,
     shrinking: bool,
     path: Path | None,
     json: bool,
 ) -> int:
     """Divide seeds over tasks, run and report them, and return the exit code."""
     results: list[tuple[Task, Campaign]] = []
-    shrunk: Shrunk | None = None
+    stops = False
     for number, task in enumerate(tasks):
         share = (total + len(tasks) - 1 - number) // len(tasks)
         if not share:
             continue
-        result = _seeds(task, share, executor, f"{task.protocol}: " if len(tasks) > 1 else "")
+        label = f"{task.protocol}: " if len(tasks) > 1 else ""
+        result = _seeds(task, share, executor, keep_going, label)
         results.append((task, result))
-        shrunk = shrunk or _shortest(task, result, shrinking, path)
-        if result.interrupted:
+        stops = bool(result.failures) and not keep_going
+        if stops or result.interrupted:
             break
-    if json:
-        rows = [_as_data(task, result) for task, result in results]
-        data = rows[0] if len(tasks) == 1 else {**_sums(results), "rows": rows}
-        terminal.print_json({**data, "shrunk": shrunk and shrunk_as_data(shrunk)})
-    else:
+    if not json:
         if len(tasks) == 1:
             _table(*results[0])
         else:
             _sum_table(results)
-        if shrunk is not None:
-            print()
-            print_shrunk(shrunk, path)
+        if stops and sum(result.seeds for _, result in results) < total:
+            terminal.say(f"Stopped at the first violation; --keep-going runs all {total:,} seeds.")
+        sys.stdout.flush()  # shrinking takes a while, and a pipe would hold the verdict back
+    shrunk = next(filter(None, (_shortest(*pair, shrinking, path) for pair in results)), None)
+    if json:
+        rows = [_as_data(task, result) for task, result in results]
+        data = rows[0] if len(tasks) == 1 else {**_sums(results), "rows": rows}
+        terminal.print_json({**data, "shrunk": shrunk and shrunk_as_data(shrunk)})
+    elif shrunk is not None:
+        print()
+        print_shrunk(shrunk, path)
     if path is not None and not any(result.failures for _, result in results):
         terminal.warn(
             f"{path} was not written, because no seed failed; use --seed N to write the trace of "
@@ -62,13 +69,16 @@ def run_and_report(
     return _exit_code(results)
 
 
-def _seeds(task: Task, total: int, executor: Executor | None, what: str) -> Campaign:
+def _seeds(
+    task: Task, total: int, executor: Executor | None, keep_going: bool, what: str
+) -> Campaign:
     with terminal.ticker() as tick:
         result = campaign(
             task,
             first=0,
             count=total,
             executor=executor,
+            stop_at_failure=not keep_going,
             progress=(lambda n: tick.show(f"{what}{n:,} of {total:,} seeds")) if tick else None,
         )
     if result.interrupted:
@@ -145,7 +155,7 @@ def _table(task: Task, result: Campaign) -> None:
     cut = f"after {task.steps_max:,} steps, before a verdict"
     walks = f"{result.walks:,} walks, " if result.walks else ""
     terminal.say(
-        f"{task.protocol}, {what}{failing}: {result.seeds} seeds, {result.steps:,} steps, "
+        f"{task.protocol}, {what}{failing}: {_counted(result.seeds)}, {result.steps:,} steps, "
         f"{result.deliveries:,} deliveries, {walks}{result.seconds:.1f} s"
         + (f"; {result.bounded} seeds cut off {cut}" if result.bounded else "")
     )
@@ -155,7 +165,7 @@ def _table(task: Task, result: Campaign) -> None:
     for prop in world.properties:
         count = broken.count(prop.name)
         verdict = "violated" if count else "unknown" if result.bounded else "holds"
-        note = f"by {count} seeds" if count else ""
+        note = f"by {_counted(count)}" if count else ""
         if prop.kind is Kind.EVENTUALLY and not count:
             note = "once faults cease"
         if prop.kind is Kind.SOMETIMES and prop.name not in result.reached:
@@ -165,6 +175,10 @@ def _table(task: Task, result: Campaign) -> None:
     terminal.table(("property", "kind", "verdict in these runs", ""), rows)
     display.print_warnings(warnings_in(task, result.noted, result.seeds))
     _print_failures(task, result)
+
+
+def _counted(seeds: int) -> str:
+    return "1 seed" if seeds == 1 else f"{seeds} seeds"
 
 
 def _print_failures(task: Task, result: Campaign) -> None:
@@ -179,7 +193,7 @@ def _sum_table(results: Sequence[tuple[Task, Campaign]]) -> None:
     for task, result in results:
         code = _exit_code([(task, result)])
         verdict = ("holds", "violated", "unknown")[code]
-        note = f"{len(result.failures)} seeds" if result.failures else ""
+        note = _counted(len(result.failures)) if result.failures else ""
         if code == 2:
             note = "cut off" if result.bounded or result.interrupted else "a goal is not reached"
         figures = (f"{result.seeds:,}", f"{result.deliveries:,}", f"{result.cpu_seconds:,.1f}")

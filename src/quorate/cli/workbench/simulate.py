@@ -37,6 +37,9 @@ Everything = Annotated[bool, Option("--all", help="Divide the seeds over all pro
 WorldName = Annotated[str, Option(metavar="NAME", help="The world to run.")]
 Seed = Annotated[int | None, Option(help="Run only this seed.")]
 Seeds = Annotated[int | None, Option(min=1, help=f"Run seeds 0 to N-1. [default: {SEEDS}]")]
+KeepGoing = Annotated[
+    bool, Option("--keep-going", help="Run the remaining seeds after the first violation.")
+]
 Calm = Annotated[bool, Option("--calm", help="Inject only the faults given with --set.")]
 Jobs = Annotated[int, Option(min=1, help="The number of worker processes.")]
 Dask = Annotated[str | None, Option(metavar="ADDRESS", help="Run the seeds on a Dask cluster.")]
@@ -78,6 +81,7 @@ def simulate_command(
     world: WorldName = "main",
     seed: Seed = None,
     seeds: Seeds = None,
+    keep_going: KeepGoing = False,
     settings: display.Settings = [],  # noqa: B006 - the parser copies it
     calm: Calm = False,
     jobs: Jobs = 1,
@@ -94,7 +98,8 @@ def simulate_command(
     """Simulate a protocol in virtual time under seeded faults, then heal and check liveness.
 
     Each seed also takes a few walks: short runs without time, which find deep violations of
-    invariants. With --calm or a fault setting, there are only timed runs.
+    invariants. With --calm or a fault setting, there are only timed runs. The command ends with the
+    first seed that violates a property, unless --keep-going is given.
 
     --set accepts both fault settings and settings of the world. PROTOCOL may be a built-in protocol
     or your own FILE.py.
@@ -118,6 +123,7 @@ def simulate_command(
             {
                 "--world": world != "main",
                 "--calm": calm,
+                "--keep-going": keep_going,
                 "--jobs": jobs > 1,
                 "--dask": dask,
                 "--adversary": adversaries,
@@ -156,7 +162,9 @@ def simulate_command(
     if seed is not None:
         return _run_one_seed(tasks[0], seed, bool(shrinking), trace, json)
     with executor_for(jobs, dask, watch) as running, checking_determinism(tasks[0]):
-        return run_and_report(tasks, seeds or SEEDS, running, shrinking is not False, trace, json)
+        return run_and_report(
+            tasks, seeds or SEEDS, running, keep_going, shrinking is not False, trace, json
+        )
 
 
 def _walks(

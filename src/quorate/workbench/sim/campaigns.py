@@ -275,8 +275,8 @@ class Batch(msgspec.Struct, frozen=True):
     noted: frozenset[Noted]
 
 
-def run_seeds(task: Task, seeds: Iterable[int]) -> Batch:
-    """Run some seeds, in this process."""
+def run_seeds(task: Task, seeds: Iterable[int], stop_at_failure: bool = False) -> Batch:
+    """Run some seeds in this process; with `stop_at_failure`, only up to the first violation."""
     began = time.process_time()
     forget()
     world = task.build()
@@ -285,6 +285,8 @@ def run_seeds(task: Task, seeds: Iterable[int]) -> Batch:
         for seed in seeds:
             with _naming_command(task, seed):
                 runs.append(task.run(seed, world))
+            if stop_at_failure and runs[-1].violated:
+                break
     return Batch(tuple(runs), time.process_time() - began, frozenset(noted))
 
 
@@ -298,12 +300,14 @@ def _naming_command(task: Task, seed: int) -> Iterator[None]:
         raise
 
 
-def _batches(task: Task, seeds: range, executor: Executor | None) -> Generator[Batch, None, None]:
+def _batches(
+    task: Task, seeds: range, executor: Executor | None, stop_at_failure: bool
+) -> Generator[Batch, None, None]:
     """The runs of all seeds, in order.
 
     The first few run alone: if all of them are cut off, the campaign ends there.
     """
-    run = partial(run_seeds, task)
+    run = partial(run_seeds, task, stop_at_failure=stop_at_failure)
     yield from spread(run, [seeds[:UNDECIDED_MAX]], executor)
     ends = UNDECIDED_MAX, *range(CHUNK, len(seeds), CHUNK), len(seeds)
     yield from spread(run, [seeds[at:end] for at, end in pairwise(ends) if at < end], executor)
@@ -329,7 +333,7 @@ def campaign(
         count: The number of seeds.
         executor: Where to run them, as from `executor_for`. None runs them in this process.
         progress: Called now and then with the number of seeds that are done.
-        stop_at_failure: End soon after the first violation.
+        stop_at_failure: End with the first seed that violates a property.
 
     Returns:
         The failures and the totals, which do not depend on the executor.
@@ -344,8 +348,9 @@ def campaign(
     runs: list[SimulationResult] = []
     cpu_seconds = 0.0
     noted: set[Noted] = set()
+    cut = 0
     killed = False
-    batches = _batches(task, range(first, first + count), executor)
+    batches = _batches(task, range(first, first + count), executor, stop_at_failure)
     try:
         for batch in batches:
             runs.extend(batch.runs)
@@ -353,7 +358,7 @@ def campaign(
             noted |= batch.noted
             if progress is not None:
                 progress(len(runs))
-            cut = sum(run.bounded for run in runs)
+            cut += sum(run.bounded for run in batch.runs)
             mostly_cut_off = cut >= UNDECIDED_MAX and 2 * cut > len(runs)
             if mostly_cut_off or (stop_at_failure and any(run.violated for run in batch.runs)):
                 count = len(runs)
@@ -366,7 +371,7 @@ def campaign(
         asked=count,
         seeds=len(runs),
         failures=tuple(run for run in runs if run.violated),
-        bounded=sum(run.bounded for run in runs),
+        bounded=cut,
         reached=tuple(sorted({name for run in runs for name in run.reached})),
         steps=sum(run.steps for run in runs),
         deliveries=sum(run.deliveries for run in runs),

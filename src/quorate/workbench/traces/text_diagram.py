@@ -117,7 +117,7 @@ class _Drawing:
         for index, step in enumerate(self.diagram.steps):
             while notes and self.diagram.timed and notes[0].at_us <= step.at_us:
                 yield None, [self._fit(" " * self.gutter + f"── {notes.pop(0).note} ──")]
-            lines = list(self._step(step))
+            lines = list(self._step(step, is_marked=index in self.marks))
             if index in self.marks and not lines:
                 lines = [self._note(step.node, step.title.removeprefix(f"{step.role} "))]
             if lines:
@@ -137,11 +137,13 @@ class _Drawing:
         line = line.rstrip()
         return line if len(line) <= self.width else line[: self.width - 1] + "…"
 
-    def _step(self, step: Step) -> Iterator[str]:
+    def _step(self, step: Step, is_marked: bool) -> Iterator[str]:
         event = core(step.event)
         received = None if step.received is None else self.diagram.messages[step.received]
         if received is not None and not received.local:
-            yield self._arrow(received)
+            yield (arrow := self._arrow(received))
+            if is_marked:
+                yield from self._contents(received, arrow)
         if isinstance(event, Crash):
             yield self._note(step.node, "✖" + step.title.removeprefix(step.role))
         elif isinstance(event, Start) and event.recovered:
@@ -160,6 +162,15 @@ class _Drawing:
             fits = len(full) <= max(at + 1, self.width - self.gutter - at)
             yield self._note(step.node, full if fits else f"● {by}{self.diagram.compact(output)}")
         yield from self._lost(step)
+
+    def _contents(self, message: Sent, arrow: str) -> Iterator[str]:
+        """A line with the fields of a message, if its arrow has no room for them but a line has."""
+        labels = self.diagram.labels(message)
+        if not any(label in arrow for label in labels):
+            left = min(message.source, message.target)
+            notes = [f"│ {label}" for label in labels]
+            room = self.width - self.gutter - left * self.column
+            yield from [self._note(left, note) for note in notes if len(note) <= room][:1]
 
     def _lost(self, step: Step) -> Iterator[str]:
         """One line for all messages of a kind that a step sent and no node received."""

@@ -32,6 +32,8 @@ GILBERT = (
 )
 TERRY = "Terry et al., Managing Update Conflicts in Bayou, SOSP 1995"
 SATYA = "Satyanarayanan et al., Coda, IEEE Trans. Computers 39(4) 1990"
+REORDERED = "merged, in another order than clients saw"
+LOST = "in conflict, and some are lost"
 PLAN = Plan()
 UNCUT = Plan(cut=15, mend=15)
 MINORITY = Partition(side=frozenset({"s3", "c3"}))
@@ -70,6 +72,19 @@ def _consistent(kind: str, expected: str, what: str, plan: Plan = PLAN) -> Findi
     )
 
 
+def _after_healing(kind: str, expected: str) -> Finding:
+    """What becomes of the writes that both sides of a partition have served."""
+    row = _ran(kind, PLAN)
+    return Finding(
+        what=f"{kind}, partitioned and healed: the writes of both sides",
+        expected=expected,
+        found=LOST if row.lost else REORDERED if row.moved else "unchanged",
+        detail=f"{row.moved} moved, {row.lost} lost; linearizable in "
+        f"{row.holds['linearizable']} of {RUNS} runs",
+        command=f"quorate lecture cap --runs {RUNS}",
+    )
+
+
 def _left_alone(votes: int, expected: str) -> Finding:
     """Two of three replicas stop, and nothing else happens."""
     world = build_world(CODA, settings={"tasks": "w", "votes": votes})
@@ -89,17 +104,15 @@ CLAIMS = (
         says="A partitioned store either rejects some clients or is inconsistent.",
         source=GILBERT,
         protocols=(PAXOS, BAYOU, CODA),
-        show=lambda: tuple(
-            finding
-            for kind, served, verdict in (
-                ("CP", "0%", "holds"),
-                ("AP", "100%", "violated"),
-                ("CA", "100%", "violated"),
-            )
-            for finding in (
-                _minority(kind, served),
-                _consistent(kind, verdict, "partitioned and healed"),
-            )
+        show=lambda: (
+            _minority("CP", "0%"),
+            _consistent("CP", "holds", "partitioned and healed"),
+            _minority("AP", "100%"),
+            _consistent("AP", "violated", "never partitioned", UNCUT),
+            _after_healing("AP", REORDERED),
+            _minority("CA", "100%"),
+            _consistent("CA", "holds", "never partitioned", UNCUT),
+            _after_healing("CA", LOST),
         ),
     ),
     Claim(

@@ -27,13 +27,15 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True):
 
     `command` repeats the run; `detail` does not depend on the machine. `trace` is a run that can be
     played, and `caption` says which one, unless it is the evidence itself. A finding that sums up
-    many runs has an `example` instead, which produces one of them on demand.
+    many runs has an `example` instead, which produces one of them on demand. `rows` are lines of
+    evidence, such as the state of each node.
     """
 
     what: str
     expected: str
     found: str
     detail: str = ""
+    rows: tuple[str, ...] = ()
     command: str = ""
     trace: Trace | None = None
     caption: str = ""

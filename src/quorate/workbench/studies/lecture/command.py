@@ -120,6 +120,8 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
         print(terminal.wrapped(f"{_mark(finding.agrees)} {finding.what}", "  "))
         detail = f" ({finding.detail})" if finding.detail else ""
         print(terminal.wrapped(f"  {_result(finding)}{detail}", "  "))
+        for row in finding.rows:
+            print(f"    {row}")
         if finding.command:
             print(f"  $ {finding.command}")
         if finding.trace is not None:
@@ -155,6 +157,7 @@ def _data(claim: Claim, findings: tuple[Finding, ...]) -> dict[str, Any]:
                 "expected": f.expected,
                 "found": f.found,
                 "detail": f.detail,
+                "rows": f.rows,
                 "command": f.command,
                 "trace_length": len(f.trace.records) if f.trace else None,
             }

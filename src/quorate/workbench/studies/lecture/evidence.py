@@ -161,6 +161,8 @@ def simulated(
         found = "violated" if broken else "unknown" if bounded else "holds"
     # The command of seed 0, changed to run all seeds.
     command = task.command(0).replace("--seed 0", f"--seeds {seeds}")
+    if breaks and next(iter(broken), breaks) != breaks:
+        command += " --keep-going"  # an earlier seed violates another property
     return Finding(
         what=f"{what}: {breaks}" if breaks else what,
         expected="violated" if breaks else "holds",

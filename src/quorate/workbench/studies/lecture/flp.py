@@ -41,9 +41,9 @@ def _stalled(what: str, protocol: str, world: str, stages: int) -> Finding:
     run = stall(build_world(protocol, world), stages, header=header)
     turns = min(count for count in run.turns.values() if count)
     return Finding(
-        what=f"{what}: stages without a decision, a failure or starvation",
-        expected=str(stages),
-        found=str(run.stages),
+        what=f"{what}: no node fails or starves, but an adversary orders the events",
+        expected=f"still undecided after {stages} stages of the proof",
+        found=f"still undecided after {run.stages} stages of the proof",
         detail=f"at least {turns} turns for each node that has work; at first, it could decide "
         f"{' or '.join(map(str, run.decisions))}",
         command=f"quorate flp {protocol} --world {world} --stages {stages}",
@@ -61,9 +61,9 @@ def _unordered() -> Finding:
     world = build_world(ABCAST, settings={"messages": 1, "senders": 2})
     run = stall(world, 30, decision=_first)
     return Finding(
-        what="ordered multicast: stages without a delivery, a failure or starvation",
-        expected="30",
-        found=str(run.stages),
+        what="ordered multicast: no node fails or starves, but an adversary orders the events",
+        expected="nothing is delivered in 30 stages of the proof",
+        found=f"nothing is delivered in {run.stages} stages of the proof",
         detail=f"at first {' or '.join(map(str, run.decisions))} could have been delivered",
     )
 

@@ -19,6 +19,7 @@ from quorate.workbench.studies.flp.trilemma import NEVER
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Example, Finding
 from quorate.workbench.studies.lecture.evidence import checked, gives_up, simulated
+from quorate.workbench.studies.lecture.state_machines import replicated_states
 from quorate.workbench.studies.paxos_timeouts import DELAY_MS, sweep, traced_run
 from quorate.workbench.traces.cost import measure
 
@@ -402,7 +403,10 @@ CLAIMS = (
         says="Servers run a sequence of consensus instances, each of which selects one command.",
         source="Lamport, Paxos Made Simple, 2001, section 3",
         protocols=("multi_paxos",),
-        show=lambda: (simulated("random crashes, partitions and message loss", "multi_paxos", 50),),
+        show=lambda: (
+            *replicated_states(),
+            simulated("random crashes, partitions and message loss", "multi_paxos", 20),
+        ),
     ),
     Claim(
         name="paxos-is-not-so-slow",

@@ -2,10 +2,35 @@
 
 from __future__ import annotations
 
-from quorate.workbench.studies.lecture.claim import Claim
+from quorate.kernel import Header
+from quorate.properties.generals import Attacks, Waits
+from quorate.protocols import build_world
+from quorate.workbench.sim.fault_script import Delivery, run_scripted
+from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, simulated
 
 BALANCE = "cash issued = money deducted"
+
+
+def _last_letter_lost() -> Finding:
+    """The run in which the second letter to a, the last of all four, does not arrive."""
+    header = Header(protocol="two_generals", executor="sim")
+    lost = Delivery(arrives_ms=(), to="a", nth=2)
+    run = run_scripted(build_world(header.protocol), (lost,), header=header)
+    state = run.monitor.global_state()
+    decisions = (
+        f"{node} {kind.__name__.lower()}"
+        for kind in (Attacks, Waits)
+        for node, _ in state.outputs(kind)
+    )
+    return Finding(
+        what="the last of four letters is lost (✗)",
+        expected="b attacks, a waits",
+        found=", ".join(decisions),
+        detail="b cannot tell this run from the one in which its letter arrives",
+        trace=run.trace,
+    )
+
 
 CLAIMS = (
     Claim(
@@ -15,6 +40,7 @@ CLAIMS = (
         source="Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3.1",
         protocols=("two_generals",),
         show=lambda: (
+            _last_letter_lost(),
             checked("some pattern of lost letters", "two_generals", "one attacks alone", "holds"),
             checked(
                 "generals who do nothing unless they are certain",
