@@ -17,7 +17,7 @@ import msgspec
 from campaigns.labs.designs import Module
 from campaigns.labs.solution_mutants import SolutionMutant
 from quorate.errors import ProtocolBug
-from quorate.workbench.labs import Exhaustive, OnSockets, Simulated, Walks, find_lab
+from quorate.workbench.labs import Exhaustive, OnSockets, Outages, Simulated, Walks, find_lab
 from quorate.workbench.labs.stages import Stage
 
 ABRIDGED = 0.05
@@ -43,6 +43,8 @@ def abridged(stage: Stage, share: float) -> Stage:
     if isinstance(stage, Simulated):
         runs = max(len(stage.cases), int(stage.runs * share))
         return msgspec.structs.replace(stage, runs=runs)
+    if isinstance(stage, Outages) and share < 1:
+        return msgspec.structs.replace(stage, starts_ms=stage.starts_ms[:1], isolated=())
     if isinstance(stage, Walks):
         return msgspec.structs.replace(stage, walks=max(3, int(stage.walks * share)))
     if isinstance(stage, Exhaustive):

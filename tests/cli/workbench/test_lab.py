@@ -86,10 +86,10 @@ def test_a_failure_is_shrunk_saved_for_the_playground_and_reported(quorate: Quor
 @pytest.mark.slow
 def test_stages_after_a_failure_are_skipped_and_earn_nothing(quorate: Quorate) -> None:
     report = grade(quorate, "--junit", "grades.xml")
-    assert [stage["mark"] for stage in report["stages"]] == ["failed", *["skipped"] * 5]
-    assert (report["score"], report["max_score"]) == (0, 6)
+    assert [stage["mark"] for stage in report["stages"]] == ["failed", *["skipped"] * 7]
+    assert (report["score"], report["max_score"]) == (0, 8)
     suite = ElementTree.parse("grades.xml").getroot()[0]
-    assert [suite.get(count) for count in ("tests", "failures", "skipped")] == ["6", "1", "5"]
+    assert [suite.get(count) for count in ("tests", "failures", "skipped")] == ["8", "1", "7"]
 
 
 @pytest.mark.slow
@@ -121,6 +121,6 @@ def test_an_endless_loop_fails_a_stage(quorate: Quorate) -> None:
 @pytest.mark.slow
 def test_a_solution_of_another_lab_fails_every_stage(quorate: Quorate) -> None:
     report = grade(quorate, "--lab", "paxos", "--keep-going")
-    assert (report["lab"], report["max_score"]) == ("paxos", 8)
+    assert (report["lab"], report["max_score"]) == ("paxos", 9)
     assert all("reliable_link" in stage["detail"] for stage in report["stages"])
     assert {stage["mark"] for stage in report["stages"]} == {"failed"}

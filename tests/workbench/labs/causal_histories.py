@@ -3,9 +3,12 @@
 from quorate.workbench import Actor, Context, Map, Message, NodeId
 from quorate.workbench.labs.causal_multicast import LAB, Deliver, Multicast
 
+Text = tuple[NodeId, int, str]
+"""The sender, the position in its history, and the content."""
+
 
 class History(Message, frozen=True):
-    texts: tuple[str, ...]
+    texts: tuple[Text, ...]
 
 
 class Received(Message, frozen=True):
@@ -14,12 +17,12 @@ class Received(Message, frozen=True):
 
 class Member(Actor):
     members: tuple[NodeId, ...]
-    delivered: tuple[str, ...] = ()
+    delivered: tuple[Text, ...] = ()
     published: int = 0
     acknowledged: Map[NodeId, int] = Map()
 
     def on_multicast(self, ctx: Context, src: NodeId, m: Multicast) -> None:
-        self.deliver(ctx, m.text)
+        self.deliver(ctx, (self.me, len(self.delivered), m.text))
         self.published = len(self.delivered)
         self.on_timer(ctx, "resend")
 
@@ -38,10 +41,10 @@ class Member(Actor):
         if m.length == self.published:
             self.acknowledged = self.acknowledged.put(src, m.length)
 
-    def deliver(self, ctx: Context, text: str) -> None:
+    def deliver(self, ctx: Context, text: Text) -> None:
         if text not in self.delivered:
             self.delivered += (text,)
-            ctx.output(Deliver(text))
+            ctx.output(Deliver(text[2]))
 
 
 WORLDS = LAB.solution(member=Member)

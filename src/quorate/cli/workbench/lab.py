@@ -198,4 +198,6 @@ def _print_ending(report: LabReport) -> None:
     cut_short = [stage.stage for stage in report.stages if stage.mark is Mark.CUT_SHORT]
     caveat = f" ({', '.join(cut_short)} was cut short)" if cut_short else ""
     print()
+    if report.passed:
+        terminal.say("This is no proof: only the runs and states named above were tried.")
     terminal.say(f"Stages passed: {report.score} of {len(report.stages)}{caveat}")

@@ -40,6 +40,8 @@ SHRINK_STEPS_MAX = 150_000
 MEMORY_MAX_BYTES = 4 << 30
 LINES_DRAWN = 40
 STEPS_SHOWN = 20
+SHRUNK_SHOWN_MAX = 100
+"""A longer run, such as one in which a node gives up after many retries, is abridged."""
 EXPLANATION_MAX = 100_000
 """The most characters of an explanation, which includes what the student's handlers print."""
 
@@ -197,14 +199,18 @@ def _shrink(trace: Trace) -> Shrunk | None:
 
 def _explain(grade: Grade, trace: Trace, shrunk: Shrunk | None, path: Path | None) -> None:
     """Print a failing run as `quorate check` and `quorate simulate` do."""
-    if shrunk is not None:
+    if shrunk is not None and shrunk.after > SHRUNK_SHOWN_MAX:
+        display.print_run(shrunk.trace, LINES_DRAWN, STEPS_SHOWN, "the playground has them all")
+    elif shrunk is not None:
         print_shrunk(shrunk, path)
     elif trace.header.executor == "check":
         # Imported here because these load the checker, which a failed simulation does not need.
         from quorate.cli.workbench.check_world import print_counterexample
         from quorate.workbench.modelcheck import Status, Verdict
 
-        verdict = Verdict(str(grade.violated), Kind.ALWAYS.value, Status.VIOLATED, trace=trace)
+        kinds = {prop.name: prop.kind for prop in world_of(trace.header).properties}
+        name = str(grade.violated)
+        verdict = Verdict(name, kinds.get(name, Kind.ALWAYS).value, Status.VIOLATED, trace=trace)
         print_counterexample(verdict, trace, path, reduced=True)
     else:
         display.print_run(trace, LINES_DRAWN, STEPS_SHOWN, "the playground has them all")

@@ -13,13 +13,14 @@ from quorate.protocols import load_module, unknown
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import Stopped, limited, stopping, with_inputs
 from quorate.workbench.labs.lab import Lab, Roles
+from quorate.workbench.labs.outages import Outages
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
 __all__ = [
-    "Case", "Exhaustive", "Lab", "MessageCost", "OnSockets", "Roles", "Simulated", "Stopped",
-    "Walks", "all_labs", "crashing", "find_lab", "limited", "lossy", "no_faults", "stopping",
-    "with_inputs",
+    "Case", "Exhaustive", "Lab", "MessageCost", "OnSockets", "Outages", "Roles", "Simulated",
+    "Stopped", "Walks", "all_labs", "crashing", "find_lab", "limited", "lossy", "no_faults",
+    "stopping", "with_inputs",
 ]  # fmt: skip
 
 NAMES = (

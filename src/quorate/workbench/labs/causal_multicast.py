@@ -17,6 +17,7 @@ from quorate.properties import delivery
 from quorate.workbench.labs.fault_models import lossy, no_faults
 from quorate.workbench.labs.harness import limited
 from quorate.workbench.labs.lab import Lab, Roles
+from quorate.workbench.labs.outages import Outages
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
@@ -35,7 +36,8 @@ HANDOUT = """
     - The application asks for a multicast with the message `Multicast(text)`. This
       message is local, so it arrives exactly once.
     - A member delivers a text with `ctx.output(Deliver(text))`. Every member
-      delivers every text, including its own.
+      delivers every text, including its own. Texts may be equal: a text that is
+      multicast twice, by one member or by two, must be delivered twice.
 
     ## Fault model
 
@@ -46,7 +48,8 @@ HANDOUT = """
     ## Properties
 
     - **no creation** (invariant): a delivered text was multicast.
-    - **no duplication** (invariant): no member delivers a text twice.
+    - **no duplication** (invariant): no member delivers a text more often than it
+      was multicast.
     - **causal order** (invariant): a text is delivered only after every text that
       its sender had multicast or delivered before it multicast this one.
     - **delivery** (liveness): every member delivers every text.
@@ -112,6 +115,7 @@ class Chatter(Actor):
     """The application, which multicasts texts at random times and numbers the deliveries."""
 
     texts: int
+    repeats: bool = False
     sent: int = 0
     delivered: int = 0
 
@@ -121,8 +125,8 @@ class Chatter(Actor):
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         self.sent += 1
-        text = f"{self.me}-{self.sent}"
-        ctx.output(delivery.Multicast(text))
+        text = "+1" if self.repeats else f"{self.me}-{self.sent}"
+        ctx.output(delivery.Multicast(text, self.sent))
         ctx.send(instance(self.me, "cast"), Multicast(text))
         if self.sent < self.texts:
             ctx.set_timer("multicast", MULTICAST_MS)
@@ -145,9 +149,9 @@ def _member(roles: Roles, node: NodeId) -> Actor:
     return roles.create("member", instance(node, "cast"), members=members)
 
 
-def world(roles: Roles, texts: int = 4) -> World:
-    """Three members, each of which multicasts `texts`."""
-    nodes = (Process(name, (Chatter(name, texts), _member(roles, name))) for name in NODES)
+def world(roles: Roles, texts: int = 4, repeats: bool = False) -> World:
+    """Three members, each of which multicasts `texts`. `repeats`: all texts are equal."""
+    nodes = (Process(name, (Chatter(name, texts, repeats), _member(roles, name))) for name in NODES)
     return World(processes=tuple(nodes), properties=PROPERTIES, crashable=frozenset())
 
 
@@ -187,6 +191,14 @@ LAB = Lab(
             summary="Messages are lost, duplicated, delayed and reordered.",
             faults=lossy,
             runs=80,
+        ),
+        Outages(starts_ms=(0, 500), isolated=("n3",)),
+        Simulated(
+            name="repeats",
+            summary='The faults of the stage loss, and every text is "+1".',
+            cases=(Case(settings={"repeats": True}),),
+            faults=lossy,
+            runs=10,
         ),
         Walks(
             name="walks",

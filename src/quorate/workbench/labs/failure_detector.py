@@ -7,6 +7,7 @@ import random
 import msgspec
 
 from quorate.kernel import (
+    Actor,
     Context,
     GlobalState,
     NodeId,
@@ -24,6 +25,7 @@ from quorate.workbench.labs.harness import Stopped, with_state
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, MessageCost, Simulated, Walks
+from quorate.workbench.labs.stalls import Stalls
 from quorate.workbench.sim import Faults
 
 HANDOUT = """
@@ -46,7 +48,7 @@ HANDOUT = """
     For a while, messages may be lost, duplicated, reordered and delayed, and nodes
     may pause, or crash and restart. A node may also crash for good, even before it
     has sent anything. In the end, every message arrives within some bound, but you
-    do not know that bound: it may be milliseconds or seconds.
+    do not know that bound: it may be milliseconds or minutes.
 
     ## Properties
 
@@ -91,6 +93,8 @@ SKELETON = """
 
 NODES = ("n1", "n2", "n3")
 TICK_MS = 350
+AUDIT_MS = 20_000
+SLOW_HEAL_MS = 300_000
 PROMPT_TICKS = 3
 """The ticks after which a node that never started must be suspected: just over one second."""
 
@@ -145,6 +149,24 @@ class Application(detection.Detector):
         return self.quiet_ticks
 
 
+class Auditor(Application):
+    """Notes the suspects at `AUDIT_MS` in `unrevoked`, and removes each one that is trusted."""
+
+    unrevoked: frozenset[NodeId] | None = None
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        ctx.set_timer("audit", AUDIT_MS)
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        if timer == "audit":
+            self.unrevoked = self.suspected
+
+    def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
+        Application.on_instance_output(self, ctx, role, output)
+        if self.unrevoked is not None:
+            self.unrevoked &= self.suspected
+
+
 def _as_reported(state: GlobalState) -> GlobalState:
     """Keep only the applications, and so only what the detectors have reported."""
     return GlobalState(
@@ -152,17 +174,21 @@ def _as_reported(state: GlobalState) -> GlobalState:
     )
 
 
-def world(roles: Roles, down: str = "") -> World:
-    """Three nodes that monitor each other. `down`: one that has crashed before the start."""
+def _nodes(roles: Roles, kind: type[Application], down: str = "") -> tuple[Actor, ...]:
     nodes = []
     for name in NODES:
         me = instance(name, "fd")
         peers = tuple(instance(other, "fd") for other in NODES if other != name)
         detector = roles.create("detector", me, peers=peers)
-        application = Application(name, Threshold(NODES, 1))
+        application = kind(name, Threshold(NODES, 1))
         nodes.append(Stopped(me) if name == down else Process(name, (application, detector)))
+    return tuple(nodes)
+
+
+def world(roles: Roles, down: str = "") -> World:
+    """Three nodes that monitor each other. `down`: one that has crashed before the start."""
     return World(
-        processes=tuple(nodes),
+        processes=_nodes(roles, Application, down),
         properties=(
             with_state(detection.completeness, _as_reported),
             with_state(detection.eventual_accuracy, _as_reported),
@@ -188,14 +214,29 @@ def prompt(roles: Roles) -> World:
     )
 
 
+def slow(roles: Roles) -> World:
+    """A suspicion has to end, but may come back: `Stalls` judges whether a detector learns."""
+
+    def is_revoked(state: GlobalState) -> bool:
+        """No running node is suspected for good, however long its messages take."""
+        return all(auditor.unrevoked == frozenset() for auditor in state.roles(Auditor))
+
+    accuracy = msgspec.structs.replace(detection.eventual_accuracy, holds=is_revoked)
+    return World(processes=_nodes(roles, Auditor), properties=(accuracy,))
+
+
 def _slow(draw: random.Random) -> Faults:
-    """Delays that vary widely, and go on doing so after the other faults have ended."""
-    return Faults(delay_us=(1_000, draw.choice((1, 4, 8)) * 1_000_000), unsafe_ms=40_000)
+    """Delays that vary widely, and go on doing so."""
+    return Faults(
+        delay_us=(1_000, draw.choice((400, 1_000, 4_000)) * 1_000),
+        unsafe_ms=AUDIT_MS,
+        heal_ms=SLOW_HEAL_MS,
+    )
 
 
-def _sluggish(draw: random.Random) -> Faults:
-    """Delays that only just exceed the usual first timeouts, and go on doing so."""
-    return Faults(delay_us=(1_000, draw.randrange(200_000, 500_000)), unsafe_ms=20_000)
+def _distant(draw: random.Random) -> Faults:
+    """Round trips that always take longer than a prompt detector waits at first."""
+    return Faults(delay_us=(700_000, 900_000), unsafe_ms=AUDIT_MS, heal_ms=SLOW_HEAL_MS)
 
 
 def _stopping(draw: random.Random) -> Faults:
@@ -210,7 +251,7 @@ LAB = Lab(
     handout=HANDOUT,
     skeleton=SKELETON,
     roles=("detector",),
-    worlds={"main": world, "prompt": prompt},
+    worlds={"main": world, "prompt": prompt, "slow": slow},
     stages=(
         Simulated(
             name="no-faults",
@@ -226,17 +267,28 @@ LAB = Lab(
             faults=lossy,
             runs=20,
         ),
+        Stalls(
+            name="stalls",
+            summary="n3 is down. The messages of n2 are held back until n1 suspects it, again and "
+            "again. The silence that n1 tolerates must keep growing, by small or large steps.",
+            cases=(Case(settings={"down": "n3"}),),
+            observer="n1",
+            peer="n2",
+        ),
         Simulated(
             name="jitter",
-            summary="Each message takes a random time of up to some tenths of a second, forever.",
-            faults=_sluggish,
-            runs=12,
+            summary="Each message takes a random time of up to several seconds, forever. Mistakes "
+            "may go on, but a suspicion must end within five minutes.",
+            cases=(Case("slow"),),
+            faults=_slow,
+            runs=6,
         ),
         Simulated(
             name="slow-network",
-            summary="Each message takes a random time of up to several seconds, forever.",
-            faults=_slow,
-            runs=6,
+            summary="The same, but every message takes almost a second.",
+            cases=(Case("slow"),),
+            faults=_distant,
+            runs=2,
         ),
         Simulated(
             name="crashes",

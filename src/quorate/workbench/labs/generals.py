@@ -9,6 +9,7 @@ import msgspec
 from quorate.kernel import GlobalState, Message, Network, NodeId, World
 from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import no_faults
+from quorate.workbench.labs.forgery import Forger
 from quorate.workbench.labs.harness import observed_messages, with_inputs, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
@@ -42,7 +43,9 @@ HANDOUT = """
 
     A traitor does not run your code. It may stay silent, or send to anyone, at any
     time and repeatedly, any message that any general sends in a run without
-    traitors, with either order. It cannot forge `src`. There are no signatures.
+    traitors, with either order. It may also change one field of such a message, to
+    a value that the field has in another message, or from a general's name to its
+    own. It cannot forge `src`. There are no signatures.
 
     ## Properties
 
@@ -151,7 +154,10 @@ def world(roles: Roles, order: str = "attack", traitor: str = "p3") -> World:
     if not traitor:
         return base
     loyal: list[NodeId] = [name for name in LIEUTENANTS if name != traitor]
-    lies = tuple((to, message) for message in _vocabulary(roles) for to in loyal)
+    vocabulary = _vocabulary(roles)
+    forger = Forger(vocabulary, (COMMANDER, *LIEUTENANTS), traitor)
+    forged = (variant for message in vocabulary for variant in forger.variants(message))
+    lies = tuple((to, message) for message in dict.fromkeys((*vocabulary, *forged)) for to in loyal)
     return msgspec.structs.replace(base, byzantine={traitor: lies})
 
 
@@ -215,6 +221,7 @@ LAB = Lab(
             name="model-check",
             summary="Everything that the commander, or the lieutenant p3, can do as a traitor.",
             cases=_cases("main", COMMANDER, "p3"),
+            liveness=True,
         ),
         MessageCost(
             name="cost",

@@ -11,6 +11,7 @@ from quorate.properties import lease
 from quorate.workbench.labs.fault_models import FaultModel, crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, never_early, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
+from quorate.workbench.labs.outages import Outages
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 from quorate.workbench.sim import Faults
@@ -289,6 +290,7 @@ LAB = Lab(
             faults=_with_clocks(lossy),
             runs=150,
         ),
+        Outages(starts_ms=(0, 1), isolated=("r",)),
         Simulated(
             name="crashes",
             summary="Nodes also crash and restart, and one acceptor may be down for good.",

@@ -9,6 +9,7 @@ from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, with_inputs, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
+from quorate.workbench.labs.outages import Outages
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
@@ -183,6 +184,7 @@ LAB = Lab(
             faults=lossy,
             runs=800,
         ),
+        Outages(isolated=("p1",)),
         Simulated(
             name="crashes",
             summary="Nodes also crash and restart, and one may be down for good.",

@@ -13,6 +13,7 @@ from quorate.properties import ordering
 from quorate.properties.replication import Proof
 from quorate.runtime.signing import rewritten
 from quorate.workbench.labs.fault_models import no_faults
+from quorate.workbench.labs.forgery import Forger
 from quorate.workbench.labs.harness import Stopped, observed_messages, with_inputs, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
@@ -48,7 +49,8 @@ HANDOUT = """
     A traitor does not run your code. It may stay silent, or send to anyone, at any
     time and repeatedly, any message that any node sends in a run without traitors,
     with the requests in either order, or with an operation that nobody has requested.
-    It cannot forge `src`.
+    It may also change one field of a replica's message, to a value that the field has
+    in another message, or from a node's name to its own. It cannot forge `src`.
 
     Clients may sign, and replicas may not. `ctx.sign(message)` returns a `Signed[…]`
     with the fields `signer` and `content`, which can be a field of your messages. The
@@ -161,6 +163,25 @@ def _observed(roles: Roles, *requests: tuple[NodeId, str]) -> tuple[Envelope, ..
     return tuple(dict.fromkeys(envelope for run in runs for envelope in run))
 
 
+def _known(roles: Roles, colluding: bool) -> tuple[Envelope, ...]:
+    """Return the messages that a traitor knows."""
+    return _observed(roles, *OPERATIONS.items()) + (() if colluding else _observed(roles, FORGED))
+
+
+def _as_client(roles: Roles, traitor: NodeId) -> tuple[Envelope, ...]:
+    """Return the messages of a run in which the other replicas take the traitor for a client.
+
+    A digest may cover the signer, and only the student's code can compute the digest of a request
+    that the traitor has signed. Without it, a backup that accepts any signer would pass.
+    """
+    others = tuple(name for name in REPLICAS if name != traitor)
+    names, clients = (*others, traitor), (*OPERATIONS, traitor)
+    replicas = (roles.create("replica", name, replicas=names, clients=clients) for name in others)
+    client = roles.create("client", traitor, replicas=names, operation=FORGED[1])
+    run = World(processes=(*replicas, client, *map(Stopped, OPERATIONS)), properties=())
+    return tuple(observed_messages(run, seed=0, unsafe_ms=1_000, steps_max=OBSERVED_STEPS_MAX))
+
+
 def _signed_by(traitor: NodeId, proof: Proof) -> Proof:
     """Return the traitor's own signature or MAC in place of a client's."""
     if proof.author not in OPERATIONS:
@@ -202,8 +223,21 @@ def world(roles: Roles, traitor: str = "", colluding: bool = False, absent: str 
     )
     if not traitor:
         return base
-    forged = () if colluding else _observed(roles, FORGED)
-    return _attacked(base, _observed(roles, *OPERATIONS.items()) + forged, traitor, colluding)
+    return _attacked(base, _known(roles, colluding), traitor, colluding)
+
+
+def forging(roles: Roles, traitor: str = PRIMARY, colluding: bool = True) -> World:
+    """The traitor also changes single fields of the messages of replicas."""
+    known = _known(roles, colluding) + (() if colluding else _as_client(roles, traitor))
+    forger = Forger((message for _, _, message in known), (*REPLICAS, *OPERATIONS), traitor)
+    # The requests of clients stay as they are. If c1 requested the operation of c2, a replica that
+    # rightly serves each client once would seem to execute one operation twice.
+    lies = (
+        (src, receiver, variant)
+        for src, receiver, message in known
+        for variant in (forger.variants(message) if src in REPLICAS else (message,))
+    )
+    return _attacked(world(roles), dict.fromkeys(lies), traitor, colluding)
 
 
 def silent(roles: Roles, traitor: str = "r3") -> World:
@@ -248,7 +282,7 @@ LAB = Lab(
     handout=HANDOUT,
     skeleton=SKELETON,
     roles=("replica", "client"),
-    worlds={"main": world, "silent": silent, "small": small},
+    worlds={"main": world, "forging": forging, "silent": silent, "small": small},
     stages=(
         Simulated(
             name="no-faults",
@@ -277,6 +311,13 @@ LAB = Lab(
             cases=_cases(*REPLICAS[1:]),
             faults=_late,
             runs=120,
+        ),
+        Simulated(
+            name="forgery",
+            summary="The primary or a backup also changes single fields of messages.",
+            cases=tuple(Case("forging", case.settings) for case in _cases(PRIMARY, PRIMARY, "r4")),
+            faults=_late,
+            runs=60,
         ),
         Walks(
             name="walks",

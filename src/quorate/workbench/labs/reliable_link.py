@@ -17,6 +17,7 @@ from quorate.kernel import (
 from quorate.properties import link
 from quorate.workbench.labs.fault_models import lossy, no_faults
 from quorate.workbench.labs.lab import Lab, Roles
+from quorate.workbench.labs.outages import Outages
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
@@ -34,7 +35,8 @@ HANDOUT = """
     - `Sender.receiver` is the name of the receiver.
     - The application hands its sender one item at a time, in the message
       `Submit(item)`. This message is local, so it arrives exactly once. The next
-      one may come before the previous item has been delivered.
+      one may come before the previous item has been delivered. Items may be equal:
+      an item that is submitted twice must be delivered twice.
     - The receiver delivers an item with `ctx.output(Deliver(sender, item))`, where
       `sender` is the name of the actor that sent it.
 
@@ -47,7 +49,8 @@ HANDOUT = """
     ## Properties
 
     - **no creation** (invariant): a delivered item was submitted by that sender.
-    - **no duplication** (invariant): no item is delivered twice.
+    - **no duplication** (invariant): no item is delivered more often than it was
+      submitted.
     - **fifo order** (invariant): the items of each sender are delivered in the
       order in which they were submitted.
     - **delivery** (liveness): every submitted item is delivered.
@@ -87,6 +90,7 @@ SKELETON = """
 """
 
 SUBMIT_MS = (0, 60)
+REPEATED = ("ok", "ok", "no")
 
 
 class Submit(Message, frozen=True):
@@ -106,6 +110,7 @@ class Producer(Actor):
     """The sending application, which submits its items at random times."""
 
     items: int
+    repeats: bool
     submitted: int = 0
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -114,6 +119,8 @@ class Producer(Actor):
     def on_timer(self, ctx: Context, timer: str) -> None:
         self.submitted += 1
         item = f"{self.me}-{self.submitted}"
+        if self.repeats:
+            item = REPEATED[self.submitted % len(REPEATED)]
         ctx.output(link.Sent("r", self.submitted, item))
         ctx.send(instance(self.me, "link"), Submit(item))
         if self.submitted < self.items:
@@ -136,13 +143,13 @@ class Consumer(Actor):
         ctx.output(link.Delivered(node, self.counts[node], output.item))
 
 
-def world(roles: Roles, senders: int = 2, items: int = 10) -> World:
-    """Senders s1…, each with `items` for the receiver r."""
+def world(roles: Roles, senders: int = 2, items: int = 10, repeats: bool = False) -> World:
+    """Senders s1…, each with `items` for the receiver r. `repeats`: many items are equal."""
     receiver = instance("r", "link")
     nodes = []
     for name in (f"s{number}" for number in range(1, senders + 1)):
         sender = roles.create("sender", instance(name, "link"), receiver=receiver)
-        nodes.append(Process(name, (Producer(name, items), sender)))
+        nodes.append(Process(name, (Producer(name, items, repeats), sender)))
     return World(
         processes=(*nodes, Process("r", (Consumer("r"), roles.create("receiver", receiver)))),
         properties=(link.no_creation, link.no_duplication, link.fifo_order, link.delivery),
@@ -178,13 +185,25 @@ LAB = Lab(
             faults=lossy,
             runs=150,
         ),
+        Outages(cases=(Case(settings={"senders": 1}),), starts_ms=(0, 100, 200)),
+        Simulated(
+            name="repeats",
+            summary="The faults of the stage loss, with 40 items for each sender, of which many "
+            "are equal.",
+            cases=(Case(settings={"items": 40, "repeats": True}),),
+            faults=lossy,
+            runs=20,
+        ),
         Walks(
             name="walks",
             summary="Messages and timers come in any order.",
             walks=150,
         ),
         Exhaustive(
-            name="model-check", summary="One sender with four items.", cases=(Case("small"),)
+            name="model-check",
+            summary="One sender with four items.",
+            cases=(Case("small"),),
+            liveness=True,
         ),
         MessageCost(
             name="cost",

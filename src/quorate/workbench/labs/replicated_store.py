@@ -13,7 +13,8 @@ from quorate.properties.log import log_agreement
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
-from quorate.workbench.labs.reelection import Reelection
+from quorate.workbench.labs.outages import Outages
+from quorate.workbench.labs.reelection import Alternation, Reelection, StaleReads
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 from quorate.workbench.sim import Faults
@@ -283,6 +284,7 @@ LAB = Lab(
             faults=lossy,
             runs=100,
         ),
+        Outages(starts_ms=(0, 1_000), isolated=("n1",)),
         Simulated(
             name="crashes",
             summary="Replicas also crash and restart, and one may be down for good.",
@@ -296,6 +298,19 @@ LAB = Lab(
             cases=_STOPS,
             faults=no_faults,
             runs=3 * len(_STOPS),
+        ),
+        StaleReads(
+            name="stale-reads",
+            summary="A client asks a leader that has been replaced without knowing it, or one "
+            "that has only just been elected.",
+            walks=60,
+        ),
+        Alternation(
+            name="alternation",
+            summary="Two replicas take turns as the leader, each with a request that the other "
+            "lacks. A turn may end right after the election, or after the first commit.",
+            walks=100,
+            crashes=3,
         ),
         Simulated(
             name="split-brain",

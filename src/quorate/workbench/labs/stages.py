@@ -18,6 +18,7 @@ from quorate.workbench.labs.fault_models import FaultModel, no_faults
 from quorate.workbench.lint.shared_state import shared_state_warnings, watch_shared_state
 from quorate.workbench.sim import Faults, SimulationResult, simulate
 from quorate.workbench.sim.editable_trace import is_timed
+from quorate.workbench.sim.fault_schedule import Act
 from quorate.workbench.sim.walk import Allowance, Walk, is_walkable
 from quorate.workbench.sim.walk_schedulers import SCHEDULERS, Schedulers, take_walk
 from quorate.workbench.traces.cost import measure
@@ -130,7 +131,9 @@ class Simulated(Stage, frozen=True, kw_only=True):
                 break
             if sum(run.steps for run in failures) >= FURTHER_STEPS:
                 break
-            run = _simulate(worlds[seed % len(worlds)], seed, self.faults(random.Random(seed)))
+            run = simulate_solution(
+                worlds[seed % len(worlds)], seed, self.faults(random.Random(seed))
+            )
             if run.violated:
                 failures.append(run)
             elif run.bounded and not failures:
@@ -140,7 +143,9 @@ class Simulated(Stage, frozen=True, kw_only=True):
         shortest = min(failures, key=lambda run: run.steps)
         seed = shortest.seed
         header = header_for(file, self.cases[seed % len(worlds)], "sim")
-        run = _simulate(worlds[seed % len(worlds)], seed, self.faults(random.Random(seed)), header)
+        run = simulate_solution(
+            worlds[seed % len(worlds)], seed, self.faults(random.Random(seed)), header
+        )
         if run.violated != shortest.violated:
             raise ProtocolBug(
                 f"handlers must be deterministic, but a violation of {shortest.violated} could "
@@ -195,7 +200,7 @@ class Walks(Stage, frozen=True, kw_only=True):
         worlds = [(case, self._world(file, case)) for case in self.cases]
         for seed, (case, world) in itertools.product(range(self.walks), worlds):
             allowance = Allowance(max(world.crashes, self.crashes))
-            with _rejecting_shared_state(world):
+            with rejecting_shared_state(world):
                 walk = take_walk(world, seed, allowance, self._schedulers)
             yield case, walk
 
@@ -230,10 +235,14 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
         states_max: The most states to explore in each configuration. The limit is a count and not
             a time, so that a solution gets the same grade on every machine.
         reduce: Whether to skip the steps that no property can observe, as `check` does.
+        liveness: Whether `eventually` properties must hold in every fair schedule, too. The task
+            must be solvable without assumptions on timing, which consensus is not, and the actors
+            must not be `limited`. Otherwise, use `Outages` to fail a solution that gives up.
     """
 
     states_max: int = 100_000
     reduce: bool = False
+    liveness: bool = False
 
     def grade(self, file: str) -> Grade:
         # Imported here because the checker needs numpy, which listing and starting labs do not.
@@ -247,7 +256,11 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
         gaps = []
         for case in self.cases:
             world = world_for(file, case)
-            checked = (prop for prop in world.properties if prop.kind is not Kind.EVENTUALLY)
+            checked = (
+                prop
+                for prop in world.properties
+                if self.liveness or prop.kind is not Kind.EVENTUALLY
+            )
             result = check(
                 msgspec.structs.replace(world, properties=tuple(checked)),
                 header=header_for(file, case, "check"),
@@ -263,9 +276,12 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
                 bounds["up to the bound `within`"] = None
             if result.stop_reason:
                 gaps.append(f"ended at {result.stop_reason}")
-            elif result.exit_code:  # a Sometimes property, which has no counterexample
-                name = next(v.name for v in result.verdicts if v.verdict is not Status.HOLDS)
-                gaps.append(f"never got to {name!r} within the bounds")
+            elif unmet := next((v for v in result.verdicts if v.verdict is not Status.HOLDS), None):
+                gaps.append(
+                    f"never got to {unmet.name!r} within the bounds"
+                    if unmet.kind == Kind.SOMETIMES.value
+                    else f"left {unmet.name!r} open ({unmet.reason})"
+                )
         if gaps:
             return Grade(
                 Mark.CUT_SHORT,
@@ -273,7 +289,8 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
                 f"{len(self.cases)} searches {', or '.join(dict.fromkeys(gaps))}",
             )
         within = f" ({'; '.join(bounds)})" if bounds else ""
-        return Grade(Mark.PASSED, f"the invariants hold in all {states:,} states{within}")
+        judged = "the invariants and liveness" if self.liveness else "the invariants"
+        return Grade(Mark.PASSED, f"{judged} hold in all {states:,} states{within}")
 
     def extent(self) -> str:
         return "model checking"
@@ -305,7 +322,7 @@ class MessageCost(Stage, frozen=True, kw_only=True):
             for seed in range(COST_SEEDS):
                 faults = no_faults(random.Random(seed))
                 faults = msgspec.structs.replace(faults, unsafe_ms=self.during_ms)
-                run = _simulate(world, seed, faults, header_for(file, case, "sim"))
+                run = simulate_solution(world, seed, faults, header_for(file, case, "sim"))
                 if run.violated:  # otherwise a solution that sends nothing would be the cheapest
                     return violation(run.violated, run.trace)
                 if run.bounded:
@@ -359,15 +376,23 @@ def _without_faults(file: str) -> Grade:
     return Simulated(name="", summary="", faults=no_faults, runs=1).grade(file)
 
 
-def _simulate(
-    world: World, seed: int, faults: Faults, header: Header | None = None
+def simulate_solution(
+    world: World,
+    seed: int,
+    faults: Faults,
+    header: Header | None = None,
+    acts: tuple[Act, ...] = (),
 ) -> SimulationResult:
-    with _rejecting_shared_state(world):
-        return simulate(world, seed=seed, faults=faults, header=header, steps_max=STEPS_MAX)
+    """Simulate one run of a solution, within the limit on steps that the handout names."""
+    with rejecting_shared_state(world):
+        return simulate(
+            world, seed=seed, faults=faults, header=header, steps_max=STEPS_MAX, acts=acts
+        )
 
 
 @contextmanager
-def _rejecting_shared_state(world: World) -> Iterator[None]:
+def rejecting_shared_state(world: World) -> Iterator[None]:
+    """Raise ProtocolBug if the actors change a global variable within the block."""
     with watch_shared_state(world):
         yield
     # All nodes of a run share one Python process. Nodes that agree through a global variable would

@@ -9,6 +9,7 @@ from quorate.properties import commit
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, with_inputs
 from quorate.workbench.labs.lab import Lab, Roles
+from quorate.workbench.labs.outages import Outages
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
@@ -172,6 +173,7 @@ LAB = Lab(
             faults=lossy,
             runs=300,
         ),
+        Outages(isolated=("rm1",)),
         Simulated(
             name="crashes",
             summary="Nodes also crash and restart.",

@@ -1,0 +1,65 @@
+"""Messages that no correct node sends, made by changing one field of a message that one does send.
+
+A traitor that only replays never sends a request with the digest of another request, so a solution
+that does not compare the two would pass. A lab does not know what the student's fields mean, so a
+field gets the values that it has in other messages, which are sure to have the right type.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import Authenticated, Message, NodeId, Signed
+
+FieldPath = tuple[str | int, ...]
+"""The names of fields and the positions in tuples that lead from a message to one of its parts."""
+
+
+class Forger:
+    """Knows the values of each field of the observed messages.
+
+    A field that names one of `nodes` can also be changed to the name of `traitor`.
+    """
+
+    def __init__(
+        self, observed: Iterable[Message], nodes: Collection[NodeId], traitor: NodeId
+    ) -> None:
+        self._values: dict[tuple[type, FieldPath], dict[Any, None]] = {}
+        for message in observed:
+            for path, value in _parts(message):
+                values = self._values.setdefault((type(message), path), {})
+                values[value] = None
+                if value in nodes:
+                    values[traitor] = None
+
+    def variants(self, message: Message) -> Iterator[Message]:
+        """Return an observed message, and all messages that differ from it in one field."""
+        yield message
+        for path, genuine in _parts(message):
+            for value in self._values[type(message), path]:
+                if value != genuine:
+                    yield _replaced(message, path, value)
+
+
+def _parts(value: Any, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:
+    """Return the parts of a value at any depth. What is signed can only be replaced as a whole."""
+    children: Iterable[tuple[str | int, Any]] = ()
+    if isinstance(value, msgspec.Struct) and not isinstance(value, Signed | Authenticated):
+        children = msgspec.structs.asdict(value).items()
+    elif type(value) is tuple:
+        children = enumerate(value)
+    for key, child in children:
+        yield (*path, key), child
+        yield from _parts(child, (*path, key))
+
+
+def _replaced(value: Any, path: FieldPath, new: Any) -> Any:
+    if not path:
+        return new
+    key, rest = path[0], path[1:]
+    if isinstance(key, int):
+        return (*value[:key], _replaced(value[key], rest, new), *value[key + 1 :])
+    return msgspec.structs.replace(value, **{key: _replaced(getattr(value, key), rest, new)})

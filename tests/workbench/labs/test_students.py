@@ -1,0 +1,102 @@
+"""The textbook's solution of each lab passes, and each mistake fails where the site says."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+from msgspec.structs import replace
+
+from campaigns.labs.grading import abridged, first_failure, repeatable_stages
+from quorate.workbench.labs import NAMES
+from quorate.workbench.labs.stages import Mark, Stage
+from support.paths import ROOT
+from support.workbench.labs.submissions import TEXTBOOK, mistakes, write_submission
+
+PAGE = (ROOT / "docs/measurements/labs.md").read_text()
+FAILS_AT = dict(re.findall(r"^\| `(\S+)` \|.*\| fails `(\S+)`", PAGE, re.MULTILINE))
+CHEAP = [
+    "reliable_link.GivesUp",
+    "reliable_link.DeduplicatesByContent",
+    "causal_multicast.GivesUp",
+    "causal_multicast.DeduplicatesByContent",
+    "failure_detector.CapsTheTimeout",
+    "failure_detector.ResetsTheTimeout",
+    "two_phase_commit.AbortsInDoubt",
+    "paxos.GivesUp",
+    "replicated_store.ReadsLocally",
+    "replicated_store.CommitsEarlierTerms",
+    "lease.GivesUp",
+    "generals.LetsTheCommanderRelay",
+    "pbft.TrustsTheDigest",
+]
+
+
+def stage_of(lab: str, name: str) -> Stage:
+    return next(stage for stage in repeatable_stages(lab) if stage.name == name)
+
+
+def edited(folder: Path, lab: str, *edits: tuple[str, str]) -> str:
+    """Write the textbook's solution with some changes, and return its path."""
+    source = (ROOT / f"tests/support/workbench/labs/students/{lab}.py").read_text()
+    for old, new in edits:
+        assert old in source
+        source = source.replace(old, new)
+    (folder / "solution.py").write_text(source)
+    return str(folder / "solution.py")
+
+
+def test_the_grades_of_five_mistakes_in_each_lab_are_published() -> None:
+    assert {len(mistakes(lab)) for lab in NAMES} == {5}
+    assert set(FAILS_AT) == {f"{lab}.{name}" for lab in NAMES for name in mistakes(lab)}
+
+
+@pytest.mark.nightly(except_for=CHEAP)
+@pytest.mark.parametrize("mistake", FAILS_AT)
+def test_a_mistake_fails(mistake: str, tmp_path: Path) -> None:
+    lab, name = mistake.split(".")
+    grade = stage_of(lab, FAILS_AT[mistake]).grade(write_submission(tmp_path, lab, name))
+    assert (grade.mark, bool(grade.violated)) == (Mark.FAILED, True)
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("lab", NAMES)
+def test_the_textbook_passes(lab: str, tmp_path: Path) -> None:
+    verdict = first_failure(repeatable_stages(lab), write_submission(tmp_path, lab, TEXTBOOK))
+    assert (verdict.stage, verdict.detail) == (None, "")
+
+
+@pytest.mark.parametrize("stage", ["stalls", "jitter", "slow-network"])
+def test_a_detector_may_learn_one_millisecond_at_a_time(stage: str, tmp_path: Path) -> None:
+    file = edited(tmp_path, "failure_detector", ("50 * mistakes", "mistakes"))
+    assert abridged(stage_of("failure_detector", stage), 0.5).grade(file).mark is Mark.PASSED
+
+
+def test_a_detector_that_never_suspects_earns_no_credit_for_stalls(tmp_path: Path) -> None:
+    file = edited(tmp_path, "failure_detector", ("ctx.output(Suspect(timer[1]))", "pass"))
+    assert stage_of("failure_detector", "stalls").grade(file).violated == "strong completeness"
+
+
+@pytest.mark.parametrize("stage", ["stalls", "slow-network"])
+def test_a_suspicion_must_end(stage: str, tmp_path: Path) -> None:
+    edits = ("ctx.output(Trust(src))", "pass"), ('ctx.set_timer("beat", 100)', "pass")
+    grade = stage_of("failure_detector", stage).grade(edited(tmp_path, "failure_detector", *edits))
+    assert grade.violated == "eventual strong accuracy"
+
+
+def test_a_sender_may_back_off_without_a_limit(tmp_path: Path) -> None:
+    field = "    sent: int = 0\n", "    sent: int = 0\n    wait_ms: int = 1\n"
+    doubles = (
+        'ctx.set_timer("resend", 100)',
+        'self.wait_ms *= 2; ctx.set_timer("resend", self.wait_ms)',
+    )
+    file = edited(tmp_path, "reliable_link", field, doubles)
+    assert stage_of("reliable_link", "outages").grade(file).mark is Mark.PASSED
+
+
+def test_the_checker_fails_a_link_that_gives_up(tmp_path: Path) -> None:
+    file = edited(tmp_path, "reliable_link", ("if self.unacked:", "if False:"))
+    stage = stage_of("reliable_link", "model-check")
+    one_item = replace(stage.cases[0], settings={"items": 1})
+    assert replace(stage, cases=(one_item,)).grade(file).violated == "delivery"
