@@ -66,6 +66,12 @@ class CountsOn(Node):
         Node.hear(self, ctx, node, incarnation)
         self.note(node, number=number)
 
+    def on_beat(self, ctx: Context, src: NodeId, m: Beat) -> None:
+        watch = self.watches[src]
+        if (m.incarnation, m.number) < (watch.incarnation, watch.number):
+            return ctx.ignore("an earlier heartbeat")  # and its sender is not told
+        Node.on_beat(self, ctx, src, m)
+
 
 @live(breaks="eventual strong accuracy")
 class FallsSilent(Node):
