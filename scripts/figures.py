@@ -14,7 +14,6 @@ import subprocess
 import sys
 import tempfile
 import threading
-import time
 from collections.abc import Callable
 from html import escape
 from pathlib import Path
@@ -48,13 +47,12 @@ THEME = (
 class Line(NamedTuple):
     """A line that appeared in one of two terminals."""
 
-    at_s: float
     terminal: int
     text: str
 
 
-def record_takeover() -> tuple[list[Line], float]:
-    """Run the README's first program twice, and kill the active one. Also returns when."""
+def record_tickets() -> list[Line]:
+    """Run the README's first program twice, and kill and restart the first process."""
     readme = (ROOT / "README.md").read_text()
     program = re.findall(r"^```python\n(.*?)^```$", readme, re.MULTILINE | re.DOTALL)[0]
     os.environ.pop("QUORATE", None)
@@ -62,64 +60,65 @@ def record_takeover() -> tuple[list[Line], float]:
     lines: list[Line] = []
 
     def start() -> None:
-        command = [sys.executable, "worker.py"]
+        lines.append(Line(len(workers) % 2, "$ python tickets.py"))
+        command = [sys.executable, "tickets.py"]
         workers.append(subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, bufsize=0))
 
     def read(count: int) -> None:
         terminals: dict[Any, int] = {
-            worker.stdout: number for number, worker in enumerate(workers) if not worker.returncode
+            worker.stdout: number % 2
+            for number, worker in enumerate(workers)
+            if not worker.returncode
         }
         for _ in range(count):
             pipe = select.select(terminals, [], [], 60)[0][0]
-            lines.append(Line(time.monotonic(), terminals[pipe], pipe.readline().decode().strip()))
+            lines.append(Line(terminals[pipe], pipe.readline().decode().strip()))
 
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
-        Path(folder, "worker.py").write_text(program)
+        Path(folder, "tickets.py").write_text(program)
         try:
             start()
             read(1)
             start()
             read(2)
-            time.sleep(0.9)
+            while lines[-1].terminal != 1:
+                read(1)
             workers[0].kill()
-            killed_at = time.monotonic()
+            lines.append(Line(0, "# kill -9"))
             workers[0].wait()
             read(2)
+            start()
+            read(1)
+            while lines[-1].terminal != 0:
+                read(1)
         finally:
             for worker in workers:
                 worker.kill()
                 worker.communicate()
-    assert [line.terminal for line in lines] == [0, 0, 0, 1, 1], lines
-    return lines, killed_at
+    numbers = [line.text for line in lines if line.text.startswith("sold")]
+    assert len(set(numbers)) == len(numbers), lines
+    return lines
 
 
-def takeover() -> str:
-    """Two terminals side by side, with each line at the height of the time when it appeared."""
-    lines, killed_at = record_takeover()
+def tickets() -> str:
+    """Two terminals side by side, whose lines appear from top to bottom."""
+    lines = record_tickets()
     width = 400
     left = (0, width + 16)
-
-    def y(at_s: float) -> float:
-        return 80 + 21 * (at_s - lines[0].at_s)
+    colours = {"$": "#79c0ff", "#": "#ff7b72"}
 
     def text(terminal: int, top: float, words: str, colour: str) -> str:
         position = f'x="{left[terminal] + 18}" y="{top:.0f}"'
         return f'<text {position} fill="{colour}">{escape(words)}</text>'
 
-    height = round(y(lines[-1].at_s)) + 20
+    height = 58 + 21 * len(lines)
     shapes = []
-    for terminal, x in enumerate(left):
+    for x in left:
         shapes.append(f'<rect x="{x}" width="{width}" height="{height}" rx="9" fill="#1c2128"/>')
         for number, colour in enumerate(("#ff5f57", "#febc2e", "#28c840")):
             shapes.append(f'<circle cx="{x + 22 + 18 * number}" cy="20" r="5.5" fill="{colour}"/>')
-        shapes.append(text(terminal, 58, "$ python worker.py", "#79c0ff"))
-    shapes += [text(line.terminal, y(line.at_s), line.text, "#e6edf3") for line in lines]
-    successor = next(line for line in lines if line.terminal == 1)
-    began_s = successor.at_s - 1  # the program sleeps before it prints
-    note = f"# takes over {began_s - killed_at:.1f} s after the kill"
-    shapes.append(text(0, y(killed_at), "# kill -9", "#ff7b72"))
-    shapes.append(text(1, y(lines[0].at_s), "# stands by", "#9198a1"))
-    shapes.append(text(1, y(began_s), note, "#56d364"))
+    for row, (terminal, words) in enumerate(lines):
+        shapes.append(text(terminal, 58 + 21 * row, words, colours.get(words[0], "#e6edf3")))
     size = f'width="{left[1] + width}" height="{height}" viewBox="0 0 {left[1] + width} {height}"'
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" {size} font-family="{FONT}" font-size="15">\n'
@@ -216,7 +215,7 @@ def playground() -> bytes:
 
 
 PICTURES: dict[str, Callable[[], str | bytes]] = {
-    "takeover": takeover,
+    "tickets": tickets,
     "benchmark": benchmark,
     "counterexample": counterexample,
     "playground": playground,

@@ -1,4 +1,4 @@
-"""Locks, scheduled jobs and leader election for Python, with no server to set up.
+"""Consensus for Python programs: replicated objects, groups, locks and jobs.
 
 Start with `Client` or `AsyncClient`. Their store is a folder, a PostgreSQL database or a cluster,
 as the environment variable `QUORATE` says.

@@ -3,7 +3,7 @@
 The tests follow the README from top to bottom, and then the guides to a cluster, in a copy of the
 repository and a new virtual environment. Programs and commands come from those pages; only the
 ports and the addresses of stores are replaced. They need the package index. `make test` only runs
-the first program, in its own environment, and looks up the names in the lecture's table.
+the two programs, in its own environment, and looks up the names in the lecture's table.
 """
 
 from __future__ import annotations
@@ -37,22 +37,39 @@ pytestmark = pytest.mark.slow
 
 README = (ROOT / "README.md").read_text()
 # If the README gains a command that no test runs, this fails, already in `make test`.
-PROGRAM, DJANGO_SETTINGS, DJANGO_JOBS = [
-    it[3] for it in BLOCK.finditer(README) if it[1] == "python"
-]
+TICKETS, PROGRAM, DJANGO_SETTINGS = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
 (
-    (CREATE_ENVIRONMENT, ACTIVATE, INSTALL, WORKER),
-    (INSTALL_POSTGRES, MIGRATE, DJANGO_WORKER, TRIGGER, SHOW, SIGN_UP),
+    (CREATE_ENVIRONMENT, ACTIVATE, INSTALL, SELL),
     (INSTALL_LAB, CHECK),
 ) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
-DOCTOR, UI, *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS, PLAY = re.findall(
+*SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS, PLAY, DOCTOR, UI = re.findall(
     r"`(quorate [^`]+)`", README
 )
 SYSTEMS = {
-    command: re.findall(r"\(src/quorate/protocols/(\w+)", links)
-    for command, links in re.findall(r"^\|.*\| `(quorate .*)` \|(.*)\|$", README, re.MULTILINE)
+    command: re.findall(r"\(src/quorate/protocols/\w+/(\w+)", links)
+    for links, command in re.findall(r"^\|(.*)\| `(quorate .*)` \|$", README, re.MULTILINE)
 }
 """The table of the lecture's systems: each command, with the protocols whose source it links."""
+
+WORKER = "python worker.py"
+INSTALL_POSTGRES = "pip install '.[postgres]'"
+MIGRATE, DJANGO_WORKER, TRIGGER, SHOW = (
+    f"python manage.py {words}"
+    for words in (
+        "migrate",
+        "quorate_worker",
+        "quorate jobs trigger nightly",
+        "quorate jobs show nightly",
+    )
+)
+DJANGO_JOBS = """
+from django.core.management import call_command
+from quorate.contrib.django import client
+
+@client.cron("0 3 * * *")
+def nightly():
+    call_command("clearsessions")
+"""
 
 MOVE_GUIDE = (ROOT / "docs/guides/without-a-server.md").read_text()
 RETIRE_FOLDER, RESTORE_TO_POSTGRES, RETIRE_POSTGRES, RESTORE_TO_CLUSTER = re.findall(
@@ -150,7 +167,29 @@ def with_free_ports(command: str) -> str:
     return re.sub(r"(?<=:)\d+", lambda _: str(next(ports)), command)
 
 
-def test_the_program_of_the_readme(tmp_path: Path) -> None:
+def test_the_replicated_class_of_the_readme(tmp_path: Path) -> None:
+    (folder := tmp_path / "project").mkdir()
+    sell_tickets(Terminal(folder, f'PATH="{Path(sys.executable).parent}:$PATH"'))
+
+
+@pytest.mark.nightly
+def test_a_replicated_class_needs_no_extra(terminal: Terminal) -> None:
+    sell_tickets(terminal)
+
+
+def sell_tickets(terminal: Terminal) -> None:
+    (terminal.folder / "tickets.py").write_text(TICKETS)
+    with terminal.start(SELL) as first, terminal.start(SELL) as second:
+        wait_until(lambda: "sold" in first.output and "sold" in second.output)
+        first.kill()
+        sold = second.output.count("sold")
+        wait_until(lambda: second.output.count("sold") > sold + 1)
+        second.kill()
+    numbers = re.findall(r"ticket (\d+)", first.output + second.output)
+    assert len(set(numbers)) == len(numbers) >= 4
+
+
+def test_the_worker_of_the_readme(tmp_path: Path) -> None:
     (folder := tmp_path / "project").mkdir()
     (folder / "worker.py").write_text(PROGRAM)
     kill_the_active_worker(Terminal(folder, f'PATH="{Path(sys.executable).parent}:$PATH"'))
@@ -191,7 +230,6 @@ def test_a_django_project_coordinates_through_its_database(
     terminal.run(INSTALL_POSTGRES)
     project.run(MIGRATE)
     assert run_the_nightly_job(project) == 1
-    welcome_a_new_user(project)
     assert not (terminal.folder.parent / "on_postgres" / ".quorate").exists()
 
 
@@ -202,7 +240,6 @@ def test_a_django_project_moves_from_a_folder_to_postgresql_and_to_a_cluster(
     on_folder = create_django_project(terminal, "shop", DJANGO_SETTINGS.splitlines()[0])
     on_folder.run(MIGRATE)
     assert run_the_nightly_job(on_folder) == 1
-    welcome_a_new_user(on_folder)
 
     url = role_url(postgres_server.create_role_database()).replace(f":{PASSWORD}", "")
     on_folder = on_folder.after(f"export PGPASSWORD={PASSWORD}")
@@ -228,7 +265,7 @@ def test_a_django_project_moves_from_a_folder_to_postgresql_and_to_a_cluster(
 
 
 def create_django_project(terminal: Terminal, name: str, settings: str) -> Terminal:
-    """Return a terminal in a new project outside the clone, with the README's `jobs.py`."""
+    """Return a terminal in a new project outside the clone, with a nightly job."""
     terminal.run("pip install django")
     terminal.run(f"env -C .. django-admin startproject {name}")
     project = terminal.after(f"cd ../{name}")
@@ -241,18 +278,11 @@ def create_django_project(terminal: Terminal, name: str, settings: str) -> Termi
     return project
 
 
-def welcome_a_new_user(project: Terminal) -> None:
-    with project.start(DJANGO_WORKER) as worker:
-        project.run(SIGN_UP)
-        wait_until(lambda: "Welcome, ada" in worker.output)
-        assert "nothing is wrong" in project.run(f"python manage.py {DOCTOR}")
-
-
 def run_the_nightly_job(project: Terminal) -> int:
     """Start a worker, trigger its job, and return how many runs the store then has on record."""
 
     def runs() -> list[dict[str, object]]:
-        return json.loads(project.run(SHOW.partition("#")[0] + "--json"))["runs"]
+        return json.loads(project.run(f"{SHOW} --json"))["runs"]
 
     with project.start(DJANGO_WORKER):
         # Until the worker has created the store, the command fails.
@@ -262,6 +292,7 @@ def run_the_nightly_job(project: Terminal) -> int:
         project.run(TRIGGER)
         wait_until(lambda: len(runs()) > before)
         assert {run["outcome"] for run in runs()} == {"done"}
+        assert "nothing is wrong" in project.run(f"python manage.py {DOCTOR}")
         return len(runs())
 
 

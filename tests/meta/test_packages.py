@@ -152,7 +152,7 @@ def check_links(wheel: Path) -> None:
     assert {
         "https://owner.github.io/name/reference/limits.html",
         f"https://github.com/Owner/name/blob/{RELEASE.tag}/LICENSE",
-        f"https://raw.githubusercontent.com/Owner/name/{RELEASE.tag}/docs/assets/takeover.svg",
+        f"https://raw.githubusercontent.com/Owner/name/{RELEASE.tag}/docs/assets/tickets.svg",
     } < set(links)
 
 

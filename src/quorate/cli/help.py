@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorate._util import terminal
 from quorate.cli.commands import COMMON, GROUPS, SECTIONS, all_commands, format_examples
 
-SUMMARY = "Locks, scheduled jobs and leader election for Python, with no server to set up."
+SUMMARY = "Consensus for Python programs: replicated objects, groups, locks and jobs."
 OPTIONS = {
     "--version": "Print the version and exit.",
     "--debug": "Show the traceback of an unexpected error.",
@@ -13,9 +13,9 @@ OPTIONS = {
 }
 """The options of `quorate` itself, for completion. The help has them in its usage line."""
 EXAMPLES = [
+    "quorate objects show bank",
     "quorate worker app:client",
     "quorate lock migrate -- python manage.py migrate",
-    "quorate show paxos",
     "quorate check paxos --mutant quorum_too_small",
 ]
 
