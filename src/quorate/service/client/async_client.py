@@ -936,8 +936,8 @@ class AsyncClient:
             The object, which is loaded in an `async with` block or on first use.
 
         Raises:
-            UsageError: If a field or an argument has a type that cannot be stored, or a command
-                reads a clock or random numbers.
+            InvalidType: If a field or an argument has a type that cannot be stored.
+            UsageError: If a command reads a clock or random numbers.
 
         Example:
             >>> import dataclasses, quorate
