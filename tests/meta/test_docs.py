@@ -30,6 +30,7 @@ CREATED = {
     "n4.toml",
     "run.json",
     "run.py",
+    "tickets.py",
     "worker.py",
 }
 """Files that pages mention, but that exist only after a command has run."""
