@@ -728,7 +728,7 @@ def _campaigns() -> Parts:
             [(*map(each.get, columns), len(each["failures"])) for each in found["walks"]["rows"]],
         ),
         **_ablation(found["ablation"]),
-        **_long_runs(load_result("long-runs")),
+        "long_runs": _long_runs(load_result("long-runs")),
     }
 
 
@@ -745,10 +745,10 @@ def _long_runs(result: dict[str, Any]) -> Parts:
         for row in result["rows"]
     ]
     return {
-        "long_runs.inputs": f"{result['inputs']:,}",
-        "long_runs.machine": result["machine"],
-        "long_runs.load": str(result["load"]),
-        "long_runs.table": table(("protocol", *columns.values()), rows),
+        "inputs": f"{result['inputs']:,}",
+        "machine": result["machine"],
+        "load": str(result["load"]),
+        "table": table(("protocol", *columns.values()), rows),
     }
 
 
@@ -784,6 +784,7 @@ def _objects() -> Parts:
         "live": live,
         "live_counts": Counter(runs[1]) + Counter(runs[2]),
         "scale": scale,
+        "offline": load_result("offline-seeds") | load_result("offline-live"),
         "large": scale["large_state"],
         "rates": table(
             ("calls a second", *loads), [*rates, ("**Quorate ÷ the best of these**", *ratios)]

@@ -16,7 +16,7 @@ import msgspec
 
 from campaigns.labs.designs import Module
 from campaigns.labs.solution_mutants import SolutionMutant
-from quorate.errors import ProtocolBug
+from quorate.errors import ProtocolBug, UsageError
 from quorate.workbench.labs import Exhaustive, OnSockets, Outages, Simulated, Walks, find_lab
 from quorate.workbench.labs.stages import Stage
 
@@ -63,7 +63,7 @@ def first_failure(stages: Iterable[Stage], file: str) -> Verdict:
     for stage in stages:
         try:
             grade = stage.grade(file)
-        except (ProtocolBug, _Endless) as error:
+        except (ProtocolBug, UsageError, _Endless) as error:
             return Verdict(stage.name, repr(error), time.process_time() - began)
         if not grade.mark.passes:
             return Verdict(stage.name, grade.detail, time.process_time() - began)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import gc
 import itertools
 import json
 import random
@@ -120,6 +121,7 @@ async def scenario(world: World) -> set[str]:
 if __name__ == "__main__":
     counts = Counter(seeds=int(sys.argv[1]))
     for seed in range(counts["seeds"]):
+        gc.freeze()  # each run ends with a collection
         run = run_seed(scenario, seed)
         assert run.result == set(), f"seed {seed}: {run.result or run}"
         counts.update(run.counts)

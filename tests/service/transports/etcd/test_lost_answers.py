@@ -185,7 +185,7 @@ async def test_a_change_to_a_job_cannot_arrive_after_it_was_abandoned(etcd: Etcd
         commit = store.commit
         delayed: list[Any] = []
 
-        async def delay_first(reads: Mapping[bytes, int], *rest: Any) -> bool:
+        async def delay_first(reads: Mapping[bytes, int], *rest: Any, **_: bool) -> bool:
             if not delayed:
                 delayed.extend((reads, *rest))
                 raise quorate.OutcomeUnknown("it is on its way")
@@ -207,7 +207,7 @@ async def test_a_change_that_is_no_longer_needed_ends_without_any_response(etcd:
         commit = store.commit
         commits: list[Any] = []
 
-        async def delay_first_and_answer_none(*arguments: Any) -> bool:
+        async def delay_first_and_answer_none(*arguments: Any, **_: bool) -> bool:
             commits.append(arguments)
             assert len(commits) <= 2
             if len(commits) > 1:

@@ -257,4 +257,4 @@ def test_a_log_may_have_a_byte_order_mark_and_nan(
     log = tmp_path / "log"
     log.write_text('{"hour": 3, "took_s": NaN}\r\n{"hour": 4, "left_s": Infinity}\r\n', "utf-8-sig")
     assert run(["replay", str(log), "--model", f"{GALLERY / 'hour_clock.py'}"]) == 0
-    assert "allows all of" in capsys.readouterr().out
+    assert "allows all of" in " ".join(capsys.readouterr().out.split())
