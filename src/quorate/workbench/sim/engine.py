@@ -66,6 +66,8 @@ from quorate.workbench.sim.store_and_forward import ForwardingLinks
 from quorate.workbench.sim.topology import FULL
 from quorate.workbench.traces.step_descriptions import describe
 
+TIMER_US_MAX = 1 << 200
+"""A timeout that keeps doubling is cut off here, so that it still fits into a float."""
 CHECK_EVERY = 64  # steps between two checks of the state that no output has asked for
 
 
@@ -346,7 +348,9 @@ class Simulation:
             after_us = least * 1000 + int(
                 self._schedule_draw.random() * ((most - least) * 1000 + 1)
             )
-            at = self.queue.now_us + int(after_us / node.clock_rate) + node.lag_us
+            at = (
+                self.queue.now_us + int(min(after_us, TIMER_US_MAX) / node.clock_rate) + node.lag_us
+            )
             if self._strobe_us:
                 at += -at % self._strobe_us
             timer = (role, effect.timer)
