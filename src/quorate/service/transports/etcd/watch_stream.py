@@ -8,6 +8,7 @@ reader delays nobody else: `WatchFeeder` cancels that one watch, and resumes it 
 from __future__ import annotations
 
 import asyncio
+import itertools
 from collections import deque
 from collections.abc import Callable
 from typing import Self
@@ -96,6 +97,7 @@ class SharedStream:
         self._unsent: deque[Subscription] = deque()
         self._unconfirmed = deque([self.first])
         self._by_id: dict[int, Subscription] = {}
+        self._ids = itertools.count(1)
         self._has_rejected = False
         self._received_bytes = 0
         self._silent_ticks = 0
@@ -157,8 +159,12 @@ class SharedStream:
                 self._create(subscription)
 
     def _create(self, subscription: Subscription) -> None:
+        # When etcd 3.4.16 denies a watch, it cancels the id in the request. The default is 0, which
+        # the stream's first watch has, and that watch would silently get no more events.
+        request = schema.WatchRequest(create_request=subscription.request)
+        request.create_request.watch_id = next(self._ids)
         self._unconfirmed.append(subscription)
-        self._stream.send(schema.WatchRequest(create_request=subscription.request))
+        self._stream.send(request)
 
     def _dispatch(self, response: schema.WatchResponse) -> None:
         if response.created and self._unconfirmed:
