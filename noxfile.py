@@ -197,6 +197,14 @@ def nightly_live(session: Session) -> None:
 
 
 @part
+def nightly_groups(session: Session) -> None:
+    """After changing process groups. ARGS: messages, for the live run alone."""
+    record(session, "groups-live", "-m", "campaigns.groups.live", *sized(session, "100000"), *SEED)
+    if not session.posargs:
+        record(session, "groups-seeds", "-m", "campaigns.groups.seeded", "0", "1000")
+
+
+@part
 def nightly_objects(session: Session) -> None:
     """After changing replicated objects. ARGS: seconds, for the live run alone."""
     record(session, "objects-live", "-m", "campaigns.objects.live", *sized(session, "90"), *SEED)
@@ -428,6 +436,17 @@ def bench_workers(session: Session) -> None:
     """After changing how workers schedule jobs."""
     python(session, "-m", "pip", "install", "-qU", "--target", "benchmarks/peers/dbos", "dbos")
     record(session, "workers", "-m", "benchmarks.workers", *session.posargs)
+
+
+@part
+def bench_groups(session: Session) -> None:
+    """After changing the path of a message to a group."""
+    folder = ROOT / "build/redis-server"
+    if not (shutil.which("redis-server") or folder.exists()):
+        script(session, "conda-forge", "create", str(folder), "redis-server")
+    target = "benchmarks/peers/redis"
+    python(session, "-m", "pip", "install", "-qU", "--target", target, "redis[hiredis]")
+    record(session, "groups", "-m", "benchmarks.groups", *session.posargs)
 
 
 @part

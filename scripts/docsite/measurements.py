@@ -52,7 +52,7 @@ def pages() -> dict[str, str]:
     )
     parts = {
         "speed": _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
-        "objects": _objects(),
+        "objects": _objects() | _sections(groups=_groups()),
         "locks": _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over()),
         "service-under-faults": _faults() | _sections(floods=_floods()),
         "databases": _atomic_commit() | _sections(outbox=_outbox()),
@@ -749,6 +749,31 @@ def _long_runs(result: dict[str, Any]) -> Parts:
         "machine": result["machine"],
         "load": str(result["load"]),
         "table": table(("protocol", *columns.values()), rows),
+    }
+
+
+def _groups() -> Parts:
+    speed, seeds, live = (load_result(f"groups{part}") for part in ("", "-seeds", "-live"))
+    rates = [
+        (
+            f"{row['senders']}, {row['burst']}",
+            row["system"],
+            round(row["messages_per_s"]),
+            f"{row['median_ms']:.1f}",
+            f"{row['p99_ms']:.1f}",
+            round(row["cpu_us"]),
+        )
+        for row in sorted(speed["rows"], key=lambda row: (row["senders"], row["burst"]))
+    ]
+    samples = live["result"]["samples"]
+    sizes = [tuple(samples[(len(samples) - 1) * part // 4].values()) for part in range(5)]
+    heads = "messages a second", "median, ms", "p99, ms", "µs of processor time a message"
+    return {
+        "speed": speed,
+        "seeds": seeds,
+        "live": live["result"],
+        "rates": table(("senders, burst", "system", *heads), rates),
+        "sizes": table(("messages", "store, kB", "first member, MB", "largest replica, MB"), sizes),
     }
 
 

@@ -117,7 +117,10 @@ GATE_PACKAGES = (
 )
 """What `make test` needs, and `make setup` installs."""
 MYSQL = Package(("mysqld",), None, "mysql-server=8.4")
-PACKAGE_OF = {name: package for package in (*GATE_PACKAGES, MYSQL) for name in package.programs}
+REDIS = Package(("redis-server",), None, "redis-server")
+PACKAGE_OF = {
+    name: package for package in (*GATE_PACKAGES, MYSQL, REDIS) for name in package.programs
+}
 
 
 def is_strict() -> bool:

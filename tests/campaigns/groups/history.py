@@ -72,7 +72,9 @@ class GroupHistory:
         multicast = self._acknowledged | (set(order) - self._rejected)
         emitted = [pair for host in self.steps for pair in self._outputs(host, before, multicast)]
         state = GlobalState(dict.fromkeys(self.steps), tuple(emitted))
-        violated = {rule.name for rule in (*SAFETY, *LIVENESS) if not rule.holds_in(state)}
+        # `delivery` is false without a multicast, and an outage may leave no time for one.
+        rules = (*SAFETY, *LIVENESS) if multicast else SAFETY
+        violated = {rule.name for rule in rules if not rule.holds_in(state)}
         if views.self_inclusion.name not in violated and not views.rising.holds_in(state):
             violated.add(views.rising.name)
         if not self._acknowledged <= set(order):
