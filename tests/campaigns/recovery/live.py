@@ -57,6 +57,17 @@ class Site:
         """The endpoints for one of the programs."""
         return self._where
 
+    def start_victims(self) -> subprocess.Popen[bytes]:
+        """Start the process of the workers that are going to die."""
+        # Under the name `__main__`, their jobs would look like those of another program.
+        program = (
+            "import asyncio, sys; from campaigns.recovery.fleet import run_victims; "
+            "asyncio.run(run_victims(sys.argv[1]))"
+        )
+        process = subprocess.Popen([sys.executable, "-c", program, self.where("victims")])
+        self._stack.callback(self._stack.enter_context(process).kill)
+        return process
+
     def strike(self) -> None:
         """Cause the fault."""
         match self._fault:
@@ -199,7 +210,11 @@ async def _observe(site: Site, store: str, fault: LastingFault) -> Recovery:
     lasts_s = SLOW_LASTS_S if fault is LastingFault.SLOW_FLUSHES else LASTS_S
     async with asyncio.TaskGroup() as tasks:
         programs = [tasks.create_task(workload.run(name, site.where(name))) for name in PROGRAMS]
-        recovery = await workload.measure(lambda: asyncio.to_thread(site.strike), lasts_s)
+        if fault is LastingFault.DEAD_WORKERS:
+            victims = site.start_victims()
+            recovery = await workload.measure_takeover(site.where("survivor"), victims.kill)
+        else:
+            recovery = await workload.measure(lambda: asyncio.to_thread(site.strike), lasts_s)
         for program in programs:
             program.cancel()
     if fault is LastingFault.SLOW_FLUSHES:

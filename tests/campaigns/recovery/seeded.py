@@ -13,6 +13,7 @@ from typing import Any
 from unittest import mock
 
 from campaigns.postgres.seeded import database, fail_over
+from campaigns.recovery.fleet import run_victims
 from campaigns.recovery.workload import (
     CALLERS,
     FLUSH_S,
@@ -85,6 +86,10 @@ async def recovers(
         where = "postgresql://db/shop" if is_postgres else _start_replicas(world, store)
         for name in PROGRAMS:
             world.host(name).run(workload.run, name, where)
-        recovery = await workload.measure(strike, lasts_s)
+        if fault is LastingFault.DEAD_WORKERS:
+            world.host("victims").run(run_victims, where)
+            recovery = await workload.measure_takeover(where, world.host("victims").crash)
+        else:
+            recovery = await workload.measure(strike, lasts_s)
     recovery.check(store, fault)
     return recovery

@@ -14,6 +14,7 @@ import time
 from collections.abc import Awaitable, Callable
 from typing import Any, NamedTuple
 
+from campaigns.recovery.fleet import Survivor
 from quorate import AsyncClient, OutcomeUnknown, Unavailable
 from support.service.workload.setting import Violated
 from support.waiting import HANG_S, eventually
@@ -22,6 +23,8 @@ GRACE_S = 20.0
 """The default `failover_grace` of PostgreSQL, which adds to the bound for jobs."""
 FLUSH_S = 1.5
 ROUND_TRIP_S = 0.04
+TAKEOVER_S = 4.0
+"""A survivor steps in within 2 s. The rest is for its requests."""
 THINK_S = 0.5
 SILENCES = 3
 """More than the sessions that a process may leave in PostgreSQL."""
@@ -34,11 +37,12 @@ class LastingFault(enum.StrEnum):
     NEW_SERVER = "a new server at the old address"
     SLOW_FLUSHES = "slow flushes"
     LATENCY = "latency"
+    DEAD_WORKERS = "eight of nine workers die"
 
     @property
     def only_delays(self) -> bool:
         """Whether the store stays reachable, so that no call may fail."""
-        return self in (LastingFault.SLOW_FLUSHES, LastingFault.LATENCY)
+        return self not in (LastingFault.SILENCE, LastingFault.NEW_SERVER)
 
 
 class Bounds(NamedTuple):
@@ -54,6 +58,8 @@ class Bounds(NamedTuple):
             if store == "pbft":
                 return cls(30, 180, 90)
             return cls(20, 60, 45) if store in ("paxos", "etcd") else cls(15, 45, 20)
+        if fault is LastingFault.DEAD_WORKERS:
+            return cls(10, TAKEOVER_S, 20)
         has_grace = fault is LastingFault.NEW_SERVER and store in ("postgres", "pgbouncer")
         return cls(10, 15 + GRACE_S * has_grace, 20)
 
@@ -63,7 +69,8 @@ class Recovery(NamedTuple):
 
     Attributes:
         calls_s: The longest time for which a caller has completed no write.
-        jobs_s: The longest time without a run of a job that is due each second.
+        jobs_s: The longest time without a run of a job that is due each second. With dead workers,
+            how late the last of their jobs has started.
         failed_calls: How many calls have raised an error.
         is_lock_kept: Whether a lock from before the fault is still held.
     """
@@ -119,6 +126,12 @@ class Workload:
             calls_s = max(calls_s, *(self._longest_gap_s(name, since) for name in CALLERS))
             jobs_s = max(jobs_s, self._longest_gap_s("worker", since))
         return Recovery(round(calls_s, 1), round(jobs_s, 1), self._failed_calls, self._is_lock_kept)
+
+    async def measure_takeover(self, where: Any, kill: Callable[[], object]) -> Recovery:
+        """Like `measure`, where the fault is to `kill` the process of `fleet.run_victims`."""
+        survivor = Survivor(where, kill)
+        recovery = await self.measure(survivor.strike, TAKEOVER_S)
+        return recovery._replace(jobs_s=await survivor.finish())
 
     def _is_stuck(self, since: float) -> bool:
         # One success may have been on its way when the fault struck.
