@@ -115,8 +115,6 @@ class Appender:
                     return
                 if submission.is_untraceable:
                     raise Unavailable("this copy had to load a snapshot")
-            if not self._may_be_logged:
-                return
             _fail([call], self._unknown(self._log.core.timeout_message))
 
     async def _write(self, submission: Submission, entry: ObjectEntry, deadline: float) -> bool:

@@ -158,8 +158,8 @@ class ObjectFollower:
         return (self._loop.time() if self._busy_since is None else self._busy_since) - self._busy_s
 
     def is_readable(self) -> bool:
-        """Whether there is a state, and no thread is using it."""
-        return self.is_loaded and self._busy_since is None
+        """Whether no thread is using the state."""
+        return self._busy_since is None
 
     def check(self) -> None:
         """Raise the error of a copy that does not serve, or WritesLost once after each loss."""
