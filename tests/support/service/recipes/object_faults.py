@@ -1,0 +1,112 @@
+"""Faults for the copies of a replicated object on a `Site`."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import AsyncIterator, Awaitable, Callable
+from dataclasses import dataclass
+from typing import Any
+
+import quorate
+from quorate import AsyncClient, AsyncReplicated
+from quorate.service.api import messages
+from quorate.service.api.items import Item
+from quorate.service.recipes.replicated import snapshotter
+from quorate.service.recipes.replicated.follower import ObjectFollower
+from quorate.service.recipes.replicated.local_copy import LocalCopy
+from support.service.recipes.bank import Bank
+from support.service.recipes.objects import Site
+
+
+@dataclass
+class NewerBank(Bank):
+    """A bank with a field and a command that `Bank` lacks."""
+
+    motto: str = ""
+
+    @quorate.command
+    def set_motto(self, motto: Any) -> None:
+        self.motto = motto
+
+
+def copy_of(bank: AsyncReplicated) -> LocalCopy:
+    return bank._copies.get()
+
+
+def deposit(bank: AsyncReplicated, amount: int = 1) -> asyncio.Task[int]:
+    return asyncio.create_task(bank.call(Bank.deposit, "a", amount))
+
+
+def balance(state: Bank) -> int:
+    return state.balance("a")
+
+
+def no_idle_snapshots(site: Site) -> None:
+    site.patch(snapshotter, "DELAY_S", 1000)
+
+
+def with_directory(site: Site, client: AsyncClient, kind: type = Bank) -> AsyncReplicated:
+    return client.replicated("bank", kind, directory=site.world.host("app").directory / "bank")
+
+
+def offline(site: Site) -> AsyncReplicated:
+    """The copy of `with_directory`, with a client that cannot reach the store."""
+    return with_directory(site, site.new_client(endpoints="n1:1"))
+
+
+async def deposit_and_snapshot(site: Site, amount: int) -> None:
+    """Let another process make a call, and store a snapshot that covers the call."""
+    async with site.client.replicated("bank", Bank) as other:
+        await deposit(other, amount)
+
+
+def delayed(seconds: float) -> Callable[..., Awaitable[Any]]:
+    """For `Site.intercept_once`."""
+
+    async def around(real: Any) -> Any:
+        await asyncio.sleep(seconds)
+        return await real()
+
+    return around
+
+
+def raising(error: BaseException) -> Callable[..., Awaitable[Any]]:
+    """For `Site.intercept_once`."""
+
+    async def around(_real: Any) -> None:
+        raise error
+
+    return around
+
+
+@contextlib.asynccontextmanager
+async def without_watch(site: Site, bank: AsyncReplicated) -> AsyncIterator[None]:
+    """A copy misses all changes during this block, and then reads the whole log again."""
+    has_ended = asyncio.Event()
+
+    async def follow_later(follow: Any) -> None:
+        await has_ended.wait()
+        await follow()
+
+    site.intercept_once(ObjectFollower, "_follow", follow_later)
+    copy_of(bank).follower.resynchronize()
+    await asyncio.sleep(0.01)
+    yield
+    has_ended.set()
+    await asyncio.sleep(0.1)
+
+
+async def back_up(site: Site) -> list[Item]:
+    return await site.client.range(prefix="quorate/objects/")
+
+
+async def change_store_id(site: Site) -> None:
+    await site.log.core.write(messages.RaiseTokens(1 << 52))
+
+
+async def restore(site: Site, backup: list[Item]) -> None:
+    """Replace the object, and give the store a new id, as restoring a backup does."""
+    await site.log.delete()
+    await site.log.restore(backup)
+    await change_store_id(site)
