@@ -2,7 +2,7 @@
 
 import asyncio
 import itertools
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, make_dataclass
 from typing import Any
 
 import pytest
@@ -13,8 +13,17 @@ from quorate.service.api import messages
 from quorate.service.recipes.replicated import control, log, snapshotter
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.follower import ObjectFollower, _Resynchronize
+from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.log import ObjectLog
 from support.service.recipes.bank import Bank
+from support.service.recipes.object_faults import (
+    balance,
+    copy_of,
+    delayed,
+    deposit,
+    offline,
+    with_directory,
+)
 from support.service.recipes.objects import Site, on_site
 
 SNAPSHOT_S = 8
@@ -374,3 +383,83 @@ async def test_namespaces_separate_objects_and_decisions(site: Site) -> None:
         await client.propose("x", 1)
     objects = await control.list_objects(site.log.core)
     assert [summary.name for summary in objects] == ["a/bank", "b/bank"]
+
+
+@on_site
+async def test_a_waiter_times_out_although_calls_keep_arriving(site: Site) -> None:
+    async def flush_during_a_call(_journal: CallJournal) -> None:
+        await deposit(other)
+        await asyncio.sleep(0.3)
+
+    other = await site.open()
+    async with with_directory(site, site.client) as bank:
+        site.patch(CallJournal, "flush", flush_during_a_call)
+        with pytest.raises(TimeoutError, match="'bank'"):
+            await asyncio.wait_for(bank.wait_until(lambda _: False, wait=0.5), 1.5)
+
+
+@on_site
+async def test_a_copy_that_failed_to_load_is_loaded_again_on_the_next_use(site: Site) -> None:
+    async with site.client.replicated("bank", make_dataclass("Other", [])):
+        bank = site.client.replicated("bank", Bank)
+        with pytest.raises(quorate.InvalidType, match="Other"):
+            await bank.read(balance)
+    await site.log.delete()
+    assert await bank.read(balance) == 0
+
+
+@on_site
+async def test_a_client_that_is_reset_gets_a_new_copy_at_once(site: Site) -> None:
+    bank = await site.open(Bank, site.client)
+    old = copy_of(bank)
+    site.log.core.reset()
+    await bank.read_local(balance)
+    assert copy_of(bank) is not old
+
+
+@on_site
+async def test_a_closed_copy_has_no_tasks_and_takes_no_calls(site: Site) -> None:
+    await site.client.put("connected", "")
+    tasks = asyncio.all_tasks()
+    async with site.client.replicated("bank", Bank) as bank:
+        copy = copy_of(bank)
+    assert asyncio.all_tasks() == tasks
+    with pytest.raises(Unavailable, match="closed"):
+        copy.call(b"")
+
+
+@on_site
+async def test_reading_and_closing_commit_tentative_calls_first(site: Site) -> None:
+    async with with_directory(site, site.client) as bank:
+        site.intercept_once(ObjectLog, "append", delayed(0.5))
+        await bank.call_tentative(Bank.deposit, "a", 1)
+        assert await bank.read(balance) == 1
+        site.intercept_once(ObjectLog, "append", delayed(0.5))
+        await bank.call_tentative(Bank.deposit, "a", 1)
+    assert (await site.log.read_manifest()).calls == 2
+
+    async with offline(site) as bank:
+        await bank.call_tentative(Bank.deposit, "a", 1)
+        began_at = site.world.now
+    assert site.world.now - began_at < 1
+
+
+@on_site
+async def test_a_copy_can_be_closed_while_it_loads_or_its_client_closes(site: Site) -> None:
+    async def close_client(_finish: Any) -> None:
+        await deposit(other)  # which the directory has yet to save
+        await asyncio.sleep(0.1)
+        await client.close()
+
+    other, client = await site.open(), site.new_client()
+    site.intercept_once(ObjectLog, "read_snapshot", delayed(1))
+    bank = with_directory(site, client)
+    read = asyncio.create_task(bank.read(balance))
+    await asyncio.sleep(0.5)
+    await bank.close()
+    with pytest.raises(Unavailable, match="closed"):
+        await read
+    async with bank:
+        site.intercept_once(snapshotter.Snapshotter, "finish", close_client)
+    bank = await site.open(Bank, site.client)
+    await asyncio.gather(site.client.close(), bank.close())

@@ -114,7 +114,9 @@ class LocalCopy:
             tested = follower.machine, follower.machine.calls
             if result := await self.read(condition, (), {}):
                 return result
-            if not await follower.wait(has_changed, deadline):
+            # A read with a directory waits for the disk. If calls arrive during each read, there
+            # is always a change to test, and `wait` alone would never look at the deadline.
+            if follower.clock() >= deadline or not await follower.wait(has_changed, deadline):
                 raise TimeoutError(f"the condition on {self._log} was false for {timeout} seconds")
 
     async def close(self) -> None:
