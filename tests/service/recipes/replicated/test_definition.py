@@ -68,6 +68,13 @@ class Shop:
 Version = Callable[..., str]
 
 
+def edited(changes: dict[str, str]) -> str:
+    source = SOURCE
+    for old, new in changes.items():
+        source = source.replace(old, new)
+    return source
+
+
 @pytest.fixture
 def version(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Version:
     def compute(source: str, on_disk: str | None = None) -> str:
@@ -90,6 +97,10 @@ def test_each_edit_that_a_command_reaches_changes_its_version(
     assert len({version(source, on_disk) for source in (SOURCE, *edits)}) == 1 + len(edits)
 
 
+def test_source_that_is_deleted_after_the_import_still_counts(version: Version) -> None:
+    assert version(SOURCE) != version(SOURCE, on_disk="")
+
+
 def test_other_edits_keep_the_version(version: Version) -> None:
     edits = {"18": "99", "Pay.": "Pays.", "t: int": "t: float", "15,": "(\n15),", "False": "True"}
     versions = {version(SOURCE.replace(old, new)) for old, new in edits.items()}
@@ -100,24 +111,93 @@ def test_a_new_method_with_the_name_of_a_containers_keeps_the_version(version: V
     assert version(SOURCE.replace("unrelated", "add")) == version(SOURCE)
 
 
-@pytest.mark.parametrize(
-    ("changes", "number"),
-    [
-        ({"tax": "pop"}, "17"),
-        ({"self.tax": "Shop.tax", "tax": "pop"}, "17"),
-        ({"self.tax": "type(self).tax", "tax": "pop"}, "17"),
-        ({"@functools.wraps(method)": ""}, "15"),
-        ({"str, Account": "str, int", "amount: int": "amount: Account"}, "13"),
-    ],
-    ids=["instance", "class", "type", "bare-decorator", "argument"],
-)
+FOREIGN = """
+class Foreign:
+    __module__ = "other"
+    def __post_init__(self): return 20
+    def pop(self): return 21
+"""
+LEDGER = """
+@dataclasses.dataclass
+class Ledger:
+    account: Account | None = None
+    previous: "Ledger | None" = None
+"""
+INDIRECT = {
+    "instance": ({"tax": "pop"}, "17"),
+    "class": ({"self.tax": "Shop.tax", "tax": "pop"}, "17"),
+    "type": ({"self.tax": "type(self).tax", "tax": "pop"}, "17"),
+    "alias": ({"self.tax": "[self][0].tax"}, "17"),
+    "closure": ({"self.tax()": "(lambda: self.pop())()", "tax": "pop"}, "17"),
+    "base": (
+        {"verbose = False": FOREIGN, "Shop:": "Shop(Foreign):", "self.tax()": "Foreign.pop(self)"},
+        "21",
+    ),
+    "bare-decorator": ({"@functools.wraps(method)": ""}, "15"),
+    "wrapped": ({"method(*args)": "wrapper.__wrapped__(*args)"}, "15"),
+    "decorator-argument": ({"(method):": "(method, fee=20):", "d(*args)": "d(fee)"}, "20"),
+    "cached": ({"def rounded": "@functools.cache\ndef rounded"}, "12"),
+    "recursion": ({"amount // 12": "rounded(amount // 12)"}, "12"),
+    "default": ({"verbose = False": "UNIT = 20", "(amount):": "(amount, unit=UNIT):"}, "20"),
+    "keyword": ({"verbose = False": "UNIT = 20", "(amount):": "(amount, *, unit=UNIT):"}, "20"),
+    "argument": ({"str, Account": "str, int", "amount: int": "amount: Account"}, "13"),
+    "nested": ({"str, Account": "str, Ledger", "* 13": f"* 13{LEDGER}"}, "13"),
+    "constructed": ({"str, Account": "str, int", 'self.accounts["a"]': "Account()"}, "13"),
+}
+"""Changes to the source, and a number that the command then reaches only indirectly."""
+
+
+@pytest.mark.parametrize(("changes", "number"), INDIRECT.values(), ids=INDIRECT)
 def test_code_that_is_reached_indirectly_counts(
     version: Version, changes: dict[str, str], number: str
 ) -> None:
-    source = SOURCE
-    for old, new in changes.items():
-        source = source.replace(old, new)
+    source = edited(changes)
     assert version(source) != version(source.replace(number, "99"))
+
+
+def test_the_order_of_a_constant_counts_unless_it_is_a_set(version: Version) -> None:
+    def versions(*constants: str) -> set[str]:
+        return {version(SOURCE.replace("{11}", constant)) for constant in constants}
+
+    assert len(versions("[0, 8]", "[8, 0]")) == 2
+    assert len(versions("{0, 8}", "set([8, 0])")) == 1  # these collide, so their order differs
+
+
+@pytest.mark.parametrize(
+    ("changes", "old", "new"),
+    [
+        ({"{11}": "object()"}, "object()", "range(1)"),
+        ({'{"small": {11}}': "object()"}, "object()", "len"),
+        ({"self.tax()": "[part.pop() for part in []]"}, "unrelated", "pop"),
+        (
+            {"(method):": "(method, cache=[20]):", "method(*args)": "method(cache)"},
+            "20",
+            "9",
+        ),
+    ],
+    ids=["nested-object", "object", "local-variable", "cache"],
+)
+def test_what_is_neither_a_constant_nor_reached_keeps_the_version(
+    version: Version, changes: dict[str, str], old: str, new: str
+) -> None:
+    source = edited(changes)
+    assert version(source) == version(source.replace(old, new))
+
+
+def test_the_code_of_another_module_does_not_count(version: Version) -> None:
+    changes = {"verbose = False": FOREIGN, "verbose": "Foreign", "Account:": "Account(Foreign):"}
+    source = edited(changes | {".add(": ".pop("})
+    assert version(source) == version(source.replace("20", "99").replace("21", "99"))
+
+
+def test_a_clock_is_found_in_a_function_with_hundreds_of_names(version: Version) -> None:
+    names = "".join(f"amount.part{number}, " for number in range(300))
+    with pytest.raises(quorate.UsageError, match="command_time"):
+        version(SOURCE.replace("12", f"({names}time.time())"))
+
+
+def test_a_string_after_a_module_is_not_taken_for_a_clock(version: Version) -> None:
+    assert version(SOURCE.replace("12", 'hasattr(time, "time")'))
 
 
 def test_a_version_is_the_same_in_every_python_and_release() -> None:
@@ -142,6 +222,32 @@ def test_all_kinds_of_parameter_arrive() -> None:
     call = definition.command_for(Echo.echo).encode((1, "a", "b", "c"), {"size": 2})
     method, arguments = definition.prepare(object_log.decode(call, object_log.Call))
     assert method(Echo(), *arguments) == (1, ("a", "b", "c"), None, {"size": 2})
+
+
+def test_a_keyword_is_not_passed_by_position_or_ignored() -> None:
+    class Keywords(Bank):
+        @quorate.command
+        def scale(self, *, factor: int) -> int:
+            return factor
+
+    commands = definition_of(Keywords).commands
+    method, arguments = commands["scale"].decode([2])
+    assert method(Keywords(), *arguments) == 2
+    with pytest.raises(quorate.InvalidType, match="fee"):
+        commands["deposit"].encode(("a", 1), {"fee": 1})
+
+
+def test_a_stored_result_has_the_type_of_its_command_if_that_still_exists() -> None:
+    class Opening(Bank):
+        @quorate.command
+        def open_branch(self) -> Bank:
+            return Bank()
+
+    call = object_log.Call("open_branch", "0" * 10, [])
+    codec = definition_of(Opening).result_codec(call)
+    assert codec.decode(codec.encode(Bank())) == Bank()
+    codec = definition_of(Bank).result_codec(call)
+    assert codec.decode(codec.encode([1])) == [1]
 
 
 def test_mistakes_in_a_call_are_found_in_the_caller() -> None:

@@ -20,7 +20,7 @@ import inspect
 import linecache
 import warnings
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator
 from datetime import timedelta
 from decimal import Decimal
 from itertools import pairwise
@@ -70,10 +70,14 @@ def _references(
     """Yield what the names in a function may refer to. `hints` are of fields and arguments."""
     if wrapped := getattr(function, "__wrapped__", None):
         yield "", wrapped
-    for cell in function.__closure__ or ():  # of a decorator without `functools.wraps`
+    # The closure of a decorator has the decorated function, and arguments as in `@charging(3)`.
+    for name, cell in zip(function.__code__.co_freevars, function.__closure__ or (), strict=True):
         with contextlib.suppress(ValueError):  # the cell is empty
-            if isinstance(cell.cell_contents, FunctionType):
-                yield "", cell.cell_contents
+            if isinstance(cell.cell_contents, Hashable):  # a cache differs between processes
+                yield name, cell.cell_contents
+    # In `def net(amount, fee=FEE)`, the syntax has only the name FEE, and the code never loads it.
+    if defaults := [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]:
+        yield function.__name__, defaults
     module = function.__globals__
 
     def is_local(value: object) -> bool:
