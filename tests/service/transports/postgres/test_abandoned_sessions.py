@@ -14,7 +14,11 @@ import pytest
 from quorate import Unavailable
 from quorate._util import clock
 from quorate.service.transports.postgres import abandoned_sessions, connection
-from quorate.service.transports.postgres.abandoned_sessions import FORGET_S, AbandonedSessions
+from quorate.service.transports.postgres.abandoned_sessions import (
+    FORGET_S,
+    AbandonedSessions,
+    ServerSession,
+)
 from quorate.service.transports.postgres.url import PostgresUrl
 from support.servers.ports import HOST
 from support.waiting import HANG_S, wait_until
@@ -109,3 +113,16 @@ def test_probes_that_hang_become_rarer_and_then_stop(
         sessions.keep_only([])
         assert not sessions.is_full()
     assert probed_at == [0, 11, 72]
+
+
+def test_after_a_login_only_the_sessions_that_the_server_has_listed_count() -> None:
+    sessions = AbandonedSessions()
+    listed, ended = ServerSession(1, 0, 0), ServerSession(2, 0, 0)
+    with contextlib.ExitStack() as stack:
+        for session in listed, None, ended:
+            client, _ = map(stack.enter_context, socket.socketpair())
+            sessions.add(client.fileno(), session)
+        assert sessions.sessions == [listed, ended]
+        sessions.keep_only([listed])
+        assert (sessions.sessions, sessions.is_full()) == ([listed], True)
+        sessions.keep_only([])

@@ -15,6 +15,7 @@ import pytest
 
 from quorate import IncompatibleVersion, Unauthenticated, Unavailable
 from quorate.service.transports.postgres import connection
+from quorate.service.transports.postgres.abandoned_sessions import ServerSession
 from quorate.service.transports.postgres.connection import SILENCE_S, VERSION_MIN
 from quorate.service.transports.postgres.table import ReadOnlyServer
 from quorate.service.transports.postgres.url import PostgresUrl
@@ -197,6 +198,41 @@ def test_a_pooler_a_standby_and_an_old_server_are_recognized(
     assert scripted.connection.is_pooled == (pid == b"8")
 
 
+@pytest.mark.parametrize(("pid", "session"), [(b"7", ServerSession(7, 1, 2)), (b"8", None)])
+def test_an_abandoned_session_is_identified_unless_it_belongs_to_a_pooler(
+    scripted: Scripted, pid: bytes, session: ServerSession | None
+) -> None:
+    scripted.start(scripted.connection.check_server(1))
+    scripted.respond(pid, b"f", b"17", b"1", b"2")
+    request = scripted.start()
+    scripted.wait(2 * SILENCE_S)
+    assert isinstance(request.exception(), Unavailable)
+    scripted.abandoned.add.assert_called_once_with(mock.ANY, session)
+
+
+def test_only_the_abandoned_sessions_that_this_server_may_have_still_count(
+    scripted: Scripted,
+) -> None:
+    listed, ended, hidden = (ServerSession(pid, 1, 1) for pid in range(3))
+    scripted.abandoned.sessions = [ServerSession(0, 0.5, 1), listed, ended, hidden]
+    responses = [("7", "f", "17", "1", "2")], [(None,)], [], connection.StatementFailed("denied")
+    with mock.patch.object(scripted.connection, "query", side_effect=responses):
+        scripted.start(scripted.connection.check_server(1)).result()
+    scripted.abandoned.keep_only.assert_called_once_with([listed, hidden])
+
+
+@pytest.mark.parametrize(
+    ("source", "error"), [(b"SyncRepWaitForLSN", Unavailable), (b"exec_stmt_raise", type(None))]
+)
+def test_of_all_notices_only_a_cancelled_wait_for_the_standby_fails_a_request(
+    scripted: Scripted, source: bytes, error: type
+) -> None:
+    request = scripted.start()
+    scripted.libpq.notice_handler(mock.Mock(error_field=lambda _: source))
+    scripted.respond()
+    assert type(request.exception()) is error
+
+
 def test_a_connection_to_a_read_only_server_is_closed(
     url: PostgresUrl, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -222,10 +258,14 @@ def test_an_error_tells_how_many_statements_have_succeeded(url: PostgresUrl) -> 
     asyncio.run(main())
 
 
-def test_no_session_is_kept_while_too_many_are_abandoned(url: PostgresUrl) -> None:
-    is_full = mock.patch.object(connection.AbandonedSessions, "is_full", return_value=True)
-    with is_full, pytest.raises(Unavailable):
-        asyncio.run(connection.connect(url))
+@pytest.mark.parametrize("is_probe_due", [False, True])
+def test_only_a_probe_logs_in_and_no_session_is_kept_while_too_many_are_abandoned(
+    url: PostgresUrl, is_probe_due: bool
+) -> None:
+    abandoned = mock.Mock(sessions=[], admit_login=lambda: is_probe_due, is_full=lambda: True)
+    with pytest.raises(Unavailable, match="pg_stat_activity"):
+        asyncio.run(connection._connect_to("db", dict(url.parameters), HANG_S, HANG_S, abandoned))
+    assert abandoned.keep_only.called == is_probe_due
 
 
 def test_a_closed_port_and_an_invalid_host_name_are_outages() -> None:

@@ -17,6 +17,7 @@ from quorate.service.api.errors import (
     Unavailable,
 )
 from quorate.service.transports.postgres import (
+    follower,
     snapshots,
 )
 from quorate.service.transports.postgres.follower import (
@@ -34,6 +35,7 @@ from quorate.service.transports.postgres.table import (
     StoreMissing,
     TablesLocked,
 )
+from quorate.service.transports.target import StoreAccess
 from quorate.testing import World, simulate
 from support.service.transports.postgres.model import LocalTable, Tables
 
@@ -333,3 +335,72 @@ async def test_an_interruption_ends_the_upload_of_a_snapshot(world: World) -> No
     await setup.attach()
     assert "publish" not in setup.table.requests
     assert setup.follower.reader.copy.is_at_rest
+
+
+@simulate(seeds=1)
+async def test_a_watcher_begins_to_poll_when_notifications_fail(world: World) -> None:
+    setup = await started()
+    setup.submit(WATCH)
+    await setup.responses()
+    setup.table.can_listen = False
+    setup.write(PUT)
+    assert len(await setup.requests(0.1)) > 5
+
+
+async def started_command(tables: Tables, access: StoreAccess) -> Setup:
+    """The follower of a command of the command line."""
+    setup = Setup(can_listen=True)
+    setup.table.tables = tables
+    setup.follower.reader.access = access
+    await setup.attach()
+    return setup
+
+
+@pytest.mark.parametrize("access", [StoreAccess.WATCH, StoreAccess.INSPECT])
+@simulate(seeds=1)
+async def test_a_command_that_only_looks_creates_no_store(
+    world: World, access: StoreAccess
+) -> None:
+    command = await started_command(Tables(), access)
+    assert isinstance(command.client.drop.call_args.args[0], StoreMissing)
+    command.open_table.assert_called_with(False)
+
+
+@pytest.mark.parametrize("access", [StoreAccess.WATCH, StoreAccess.INSPECT])
+@simulate(seeds=1)
+async def test_a_command_leaves_a_copy_of_the_database_alone_until_it_may_and_does_write(
+    world: World, access: StoreAccess
+) -> None:
+    program = await started()
+    program.write(replace(PUT, ttl_ms=500))
+    await program.responses()
+    copy = program.table.tables.backup()
+    command = await started_command(copy, access)
+    command.submit(WATCH)
+    assert await command.requests(0.5) == ["exchange"]  # although the lease is overdue
+    assert (copy.head.slot, len(command.follower.reader.copy.machine.keyspace)) == (1, 1)
+    with mock.patch.object(follower, "log"):
+        command.write(PUT)
+        await command.responses()
+    assert copy.head.is_intact == (access is StoreAccess.WATCH)
+
+
+@simulate(seeds=1)
+async def test_an_inspection_expires_leases_only_in_its_copy_and_reloads_before_the_next_entry(
+    world: World,
+) -> None:
+    async def is_served() -> bool:
+        command.submit(QUERY)
+        return bool(await command.responses())
+
+    program = await started()
+    program.write(replace(PUT, ttl_ms=500))
+    command = await started_command(program.table.tables, StoreAccess.INSPECT)
+    assert [await is_served(), await is_served()] == [True, True]
+    assert len(command.follower.reader.copy.machine.keyspace) == 0
+    assert program.table.tables.head.slot == 1
+    for is_ahead in True, False:
+        program.write(PUT)
+        await program.responses()
+        assert await is_served() != is_ahead
+        await command.attach()

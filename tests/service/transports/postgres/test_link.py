@@ -14,6 +14,7 @@ from quorate.service.api.errors import (
     Unavailable,
 )
 from quorate.service.api.store_format import FORMAT
+from quorate.service.transports.native.loss_notice import LossNotice
 from quorate.service.transports.postgres.follower import (
     LinkTerms,
 )
@@ -144,3 +145,26 @@ async def test_the_wait_for_admission_does_not_count_as_silence(world: World) ->
     await asyncio.sleep(2)
     setup.follower.attach.call_args.args[0].admit(TERMS)
     assert (await connecting).heard_at > asyncio.get_running_loop().time() - 0.1
+
+
+@simulate(seeds=1)
+async def test_each_admission_reports_the_grace_period_of_the_store(world: World) -> None:
+    setup, periods_s = Setup(), list[float]()
+    setup.connector = DatabaseConnector(lambda _: setup.host, periods_s.append)
+    await setup.connect()
+    await setup.connect(TERMS._replace(grace_s=5))
+    assert periods_s == [TERMS.grace_s, 5]
+
+
+@simulate(seeds=1)
+async def test_a_loss_is_reported_over_the_next_link_if_the_first_one_closes(world: World) -> None:
+    notice, query = LossNotice("a failover"), messages.Query(1, [GET])
+    closed, responses = asyncio.Event(), list[Any]()
+    assert not notice.intercept(query, closed, responses.append)
+    notice.note_loss()
+    assert notice.intercept(query, closed, responses.append)
+    closed.set()
+    await asyncio.sleep(0.01)
+    assert notice.intercept(query, asyncio.Event(), responses.append)
+    await asyncio.sleep(0.01)
+    assert [response.code for response in responses] == [Code.WRITES_LOST]

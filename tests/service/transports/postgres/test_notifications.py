@@ -55,6 +55,7 @@ def test_an_unexpected_key_is_notified_unless_it_has_joined_a_queue(sequential: 
 
 def test_a_quiet_transaction_is_encoded_like_any_other_but_notifies_nobody() -> None:
     operations: list[messages.Operation] = [messages.Put(b"a", b""), messages.Delete(b"b")]
+    operations.append(messages.Range(b"d", b"e"))
     quiet = messages.QuietTxn([], operations)
     assert messages.encode_body(quiet) == messages.encode_body(messages.Txn([], operations))
     write = messages.Write(1, 1, 1, 0, [quiet, messages.Put(b"c", b"")])

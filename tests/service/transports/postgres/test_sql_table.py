@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+from collections.abc import Iterator
 from typing import Any
 from unittest import mock
 
+import msgspec
 import pytest
 
+from quorate._util import clock
 from quorate.service.api.errors import PermissionDenied, RequestFailed, StoreFull
 from quorate.service.transports.postgres import sql_table
 from quorate.service.transports.postgres.connection import StatementFailed
-from quorate.service.transports.postgres.sql_table import SqlTable, open_table
+from quorate.service.transports.postgres.flush_pace import EXTRA_SILENCE_S, FLUSH_DELAY_MS, SLOW_S
+from quorate.service.transports.postgres.sql_table import NOTIFY_RETRY_S, SqlTable, open_table
 from quorate.service.transports.postgres.table import (
     Append,
     AppendFailed,
@@ -23,10 +27,13 @@ from quorate.service.transports.postgres.table import (
 )
 from quorate.service.transports.postgres.url import PostgresUrl
 from support.servers.postgres import role_url
+from support.service.transports.postgres.model import head_with
 
 DISK_FULL = "53100"
 LOCK_TIMEOUT = "55P03"
 POOLER_ERROR = "08P01"
+DENIED = "42501"
+QUEUE_FULL = "54000"
 STATEMENTS = ("begin", "timeout", "append", "commit", "next timeout", "flush", "its commit")
 
 
@@ -168,3 +175,151 @@ def test_the_suggested_command_is_for_the_schema_of_the_url(name: str, command: 
     url = PostgresUrl.parse(f"postgresql://db/shop?schema={name}")
     with pytest.raises(PermissionDenied, match=command):
         asyncio.run(SqlTable(scripted(failure("42501")).connection, url).try_write())
+
+
+def test_no_tables_are_created_that_a_publication_would_include() -> None:
+    table = scripted(row(*NO_TABLES), row(b"to_warehouse"))
+    with pytest.raises(PermissionDenied, match="to_warehouse"):
+        asyncio.run(table.check_tables(may_create=True))
+
+
+SILENT = Append(b"entry", 1)
+NOTIFYING = Append(b"entry", 1, channels=frozenset({"news"}))
+
+
+def failure_at(statement: str, sqlstate: str) -> StatementFailed:
+    error = failure(sqlstate)
+    error.completed = STATEMENTS.index(statement)
+    return error
+
+
+def take_requests(table: Any) -> list[str]:
+    """What each request since the previous call has done, such as "append+notify"."""
+    marks = {"quorate_listen": "listen", "quorate_append": "append", "pg_notify": "notify"}
+    marks |= {".news}": "notify", "ROLLBACK": "rollback"}
+    marks |= {"quorate_await_confirmation": "await", "quorate_confirm": "confirm"}
+    sent = [call.args[0] for call in table.connection.execute.call_args_list]
+    table.connection.execute.reset_mock()
+    steps = [dict.fromkeys(step for mark, step in marks.items() if mark in sql) for sql in sent]
+    return ["+".join(names) or "read" for names in steps]
+
+
+@pytest.fixture
+def now() -> Iterator[Any]:
+    with mock.patch.object(clock, "now", return_value=0) as now:
+        yield now
+
+
+@pytest.mark.parametrize(
+    ("statement", "sqlstate"),
+    [("append", DENIED), ("commit", QUEUE_FULL), ("commit", LOCK_TIMEOUT)],
+)
+def test_an_append_that_its_notifications_have_rolled_back_is_resent_without_them(
+    statement: str, sqlstate: str
+) -> None:
+    table = scripted(failure_at(statement, sqlstate), [], row(b"7"), [])
+    assert asyncio.run(table.append(NOTIFYING)) == 7
+    assert take_requests(table) == ["append+notify", "rollback", "append", "notify"]
+    assert not table.can_listen
+
+
+@pytest.mark.parametrize(
+    ("append", "statement", "sqlstate"),
+    [
+        (SILENT, "append", DENIED),
+        (NOTIFYING, "append", LOCK_TIMEOUT),
+        (NOTIFYING, "commit", DENIED),
+        (NOTIFYING, "commit", POOLER_ERROR),
+        (NOTIFYING, "flush", LOCK_TIMEOUT),
+    ],
+)
+def test_no_other_error_makes_the_table_resend_an_append(
+    append: Append, statement: str, sqlstate: str
+) -> None:
+    table = scripted(failure_at(statement, sqlstate), [])
+    with pytest.raises((AppendFailed, RequestFailed)):
+        asyncio.run(table.exchange(0, append))
+    assert take_requests(table)[1:] in ([], ["rollback"])
+    assert table.can_listen
+
+
+def test_a_resent_append_listens_again() -> None:
+    table = scripted(failure_at("append", DENIED), [], row(None), [])
+    asyncio.run(table.exchange(0, NOTIFYING, frozenset({"all"})))
+    assert take_requests(table)[2] == "listen+append"
+
+
+@pytest.mark.parametrize("is_pooled", [False, True])
+def test_after_a_failed_notification_a_process_polls_and_notifies_apart_for_a_while(
+    now: Any, is_pooled: bool
+) -> None:
+    table = scripted(failure(QUEUE_FULL), *[row(b"7")] * 5, is_pooled=is_pooled)
+    with mock.patch.object(sql_table, "_warn_about_notifying") as warn:
+        asyncio.run(table.notify(["news"], 7))
+        assert (take_requests(table), table.can_listen) == (["notify", "rollback"], False)
+        now.return_value = NOTIFY_RETRY_S - 1
+        for append in NOTIFYING, SILENT:
+            asyncio.run(table.append(append))
+        assert (take_requests(table), table.can_listen) == (["append", "notify", "append"], False)
+    warn.assert_called_once_with("scripted")
+    now.return_value = NOTIFY_RETRY_S + 1
+    asyncio.run(table.append(NOTIFYING))
+    assert (take_requests(table), table.can_listen) == (["append+notify"], not is_pooled)
+
+
+def exchanged(*, flushed_chain: bytes | None = None, **fields: Any) -> list[Any]:
+    """The results of an exchange. If that has an entry, the entry gets slot 1."""
+    head = head_with(**{"chain": 5, "is_intact": True, "is_confirmed": True, **fields})
+    read = msgspec.json.encode(head).hex().encode()
+    values = None, None, b"1", None, None, flushed_chain, None, None, read, None
+    return [row(value)[0] for value in values]
+
+
+@pytest.mark.parametrize(
+    ("flushed_chain", "is_confirmed_by_other", "expected"),
+    [
+        pytest.param(b"5", b"f", ["confirm"], id="own flush"),
+        pytest.param(b"4", b"t", ["await"], id="a later flush of another session"),
+        pytest.param(None, b"f", ["await", "confirm"], id="nobody confirms"),
+    ],
+)
+def test_an_exchange_returns_only_a_head_that_the_standby_is_known_to_have(
+    flushed_chain: bytes | None, is_confirmed_by_other: bytes, expected: list[str]
+) -> None:
+    unconfirmed = exchanged(flushed_chain=flushed_chain, is_confirmed=False)
+    table = scripted(unconfirmed, row(is_confirmed_by_other), row(None))
+    asyncio.run(table.exchange(0))
+    assert take_requests(table) == ["read", *expected]
+
+
+@pytest.mark.parametrize(
+    ("flush", "is_intact", "is_confirmed"),
+    [(True, True, True), (True, False, False), (False, True, False)],
+    ids=["confirmed", "an epoch change is due", "a backup"],
+)
+def test_no_other_exchange_waits_for_the_standby(
+    flush: bool, is_intact: bool, is_confirmed: bool
+) -> None:
+    table = scripted(exchanged(is_intact=is_intact, is_confirmed=is_confirmed))
+    asyncio.run(table.exchange(0, flush=flush))
+    assert take_requests(table) == ["read"]
+
+
+def test_requests_allow_for_slow_commits_until_a_write_is_fast(now: Any) -> None:
+    table = scripted()
+
+    def exchange(duration_s: float, append: Append | None) -> tuple[bool, float]:
+        """Return whether the request has delayed its flush, and its extra time."""
+
+        def execute(_: str) -> list[Any]:
+            now.return_value += duration_s
+            return exchanged()
+
+        table.connection.execute.side_effect = execute
+        asyncio.run(table.exchange(0, append))
+        sql = table.connection.execute.call_args.args[0]
+        return f"'{FLUSH_DELAY_MS}')" in sql, table.connection.extra_silence_s
+
+    exchange(2 * SLOW_S, SILENT)
+    assert exchange(0, None) == exchange(0, SILENT) == (True, EXTRA_SILENCE_S)
+    assert exchange(0, None) == (False, 0)
