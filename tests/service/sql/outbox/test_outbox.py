@@ -13,11 +13,13 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing
 from functools import partial
 from typing import Any
+from unittest import mock
 
 import pytest
 
 from quorate import AsyncClient, Client, HealthReason, UsageError
 from quorate.service.sql.connection import adapt, resolve
+from quorate.service.sql.outbox.outbox import relayed_aliases
 from quorate.service.sql.outbox.table import NEVER, Claim, MessageTable
 from quorate.sql import (
     Outbox,
@@ -310,6 +312,14 @@ def test_mistakes_are_explained() -> None:
         OUTBOX.relay(client, "default", time_limit=0)
     with pytest.raises(TypeError, match="<lambda>"):
         OUTBOX.relay(client, "default")(lambda: None)
+
+
+def test_django_learns_of_the_relays_that_use_its_aliases() -> None:
+    client = AsyncClient("localhost:1")
+    with mock.patch.dict(relayed_aliases, clear=True):
+        for name, database in ("mail", "default"), ("search", "sqlite:///shop.db"):
+            Outbox(name).relay(client, database)(lambda _: None)
+        assert relayed_aliases == {"mail": "default"}
 
 
 def test_an_effect_without_a_committed_message_is_detected() -> None:

@@ -107,3 +107,16 @@ def test_a_driver_without_a_commit_method_is_sent_the_statement(postgres_server:
             assert not await connection.sql.in_transaction()
 
     asyncio.run(relay())
+
+
+def test_a_connection_of_sqlalchemy_is_closed_and_not_only_invalidated() -> None:
+    from sqlalchemy import create_engine
+
+    raw = create_engine("sqlite://").connect()
+
+    async def relay() -> None:
+        async with RelayConnection.open(lambda: raw, is_async=False, idle_s=600):
+            pass
+
+    asyncio.run(relay())
+    assert raw.closed

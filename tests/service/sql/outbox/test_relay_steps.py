@@ -8,7 +8,7 @@ import sqlite3
 import threading
 import time
 import uuid
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from datetime import UTC, datetime
 from types import SimpleNamespace
 from typing import Any
@@ -21,6 +21,7 @@ from quorate.service.health.registry import STALL_S, HealthRegistry
 from quorate.service.recipes.jobs.hooks import Hooks
 from quorate.service.sql.outbox import backlog, worker_pool
 from quorate.service.sql.outbox import relay as relay_module
+from quorate.service.sql.outbox.isolation import CRASHES_MAX
 from quorate.service.sql.outbox.relay import CRASHED, RECONNECT_S, STOP_CHECK_S, Relay, RelaySpec
 from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.table import NEVER, Claim
@@ -195,6 +196,17 @@ async def test_a_claim_that_was_alone_is_a_failure_and_any_other_a_suspicion(sit
 
 
 @in_virtual_time
+async def test_a_message_that_keeps_killing_relays_is_dead_before_its_last_attempt(
+    site: Site,
+) -> None:
+    for crashes in CRASHES_MAX - 2, CRASHES_MAX - 1:
+        site.update(site.send(), f"due = {Claim.ALONE}, crashes = {crashes}")
+    site.start(attempts=20)
+    await asyncio.sleep(0.01)
+    assert site.rows(f"due = {NEVER}") == [False, True]
+
+
+@in_virtual_time
 async def test_the_times_of_a_cancelled_repetition_are_deleted_and_not_retried(site: Site) -> None:
     site.send(-0.1)
     time_of_tick = site.send(-0.1)
@@ -217,6 +229,17 @@ async def test_a_backlog_is_delivered_without_waiting_for_a_poll(site: Site) -> 
     site.start(poll_s=60)
     await asyncio.sleep(STOP_CHECK_S / 2)
     assert (len(site.calls), site.rows()) == (BATCH_MAX + 1, [])
+
+
+@in_virtual_time
+async def test_a_full_batch_of_blocked_messages_does_not_delay_the_next_batch(site: Site) -> None:
+    site.update(site.send(key="a"), f"due = {NEVER}")
+    for _ in range(BATCH_MAX):
+        site.send(key="a", at=PAST)
+    free = site.send(at=PAST)
+    site.start(poll_s=60)
+    await asyncio.sleep(1)
+    assert site.calls == [free]
 
 
 @in_virtual_time
@@ -438,12 +461,10 @@ async def test_a_relay_that_reconnects_repeats_no_delivery(site: Site, loses_cla
     assert list(site.problems()) == [HealthReason.DELIVERY_FAILING]
 
 
-@pytest.mark.parametrize("commits", [False, True])
-@pytest.mark.parametrize("interrupted", range(2, 9))
-@in_virtual_time
-async def test_each_result_counts_once_whichever_transaction_is_interrupted(
-    site: Site, interrupted: int, commits: bool
-) -> None:
+def interrupting(
+    interrupted: int, *, commits: bool = False, then: Callable[[], object] = lambda: None
+) -> Any:
+    """A context in which the connection is lost at the end of the transaction with this number."""
     transaction, numbers = RelayConnection.transaction, iter(range(1, FOREVER_S))
 
     @contextlib.asynccontextmanager
@@ -451,13 +472,54 @@ async def test_each_result_counts_once_whichever_transaction_is_interrupted(
         fails = next(numbers) == interrupted
         async with transaction(connection):
             yield
+            if fails:
+                then()
             if fails and not commits:
                 raise ConnectionResetError
         if fails:
             raise ConnectionResetError
 
+    return mock.patch.object(RelayConnection, "transaction", unreliable)
+
+
+FIRST_CLAIM, FIRST_RESULT = 3, 4
+"""The numbers of these transactions. A relay begins with its start and a query for work."""
+
+
+@pytest.mark.parametrize(("interrupted", "left"), [(FIRST_CLAIM, [0]), (FIRST_RESULT, [])])
+@pytest.mark.parametrize("commits", [False, True])
+@in_virtual_time
+async def test_a_relay_that_is_stopping_reconnects_and_leaves_no_claim(
+    site: Site, interrupted: int, left: list[int], commits: bool
+) -> None:
+    site.send(0.01)
+    with interrupting(
+        interrupted, commits=commits, then=lambda: setattr(site.run, "should_stop", True)
+    ):
+        await asyncio.wait_for(site.start(), 1)
+    assert site.rows() == left
+
+
+@pytest.mark.parametrize("interrupted", [FIRST_RESULT, FOREVER_S])
+@in_virtual_time
+async def test_a_dead_message_is_published_once_and_before_the_next_count(
+    site: Site, interrupted: int
+) -> None:
+    site.send(-0.01)
+    with interrupting(interrupted), mock.patch.object(backlog, "STATUS_INTERVAL_S", 60):
+        site.start(attempts=1)
+        await asyncio.sleep(1.5)
+    assert [status.dead for status in site.published] == [1]
+
+
+@pytest.mark.parametrize("commits", [False, True])
+@pytest.mark.parametrize("interrupted", range(2, 9))
+@in_virtual_time
+async def test_each_result_counts_once_whichever_transaction_is_interrupted(
+    site: Site, interrupted: int, commits: bool
+) -> None:
     first, second, bad, _ = (site.send(payload, key="a") for payload in (0.01, 0.01, -0.01, 0))
-    with mock.patch.object(RelayConnection, "transaction", unreliable):
+    with interrupting(interrupted, commits=commits):
         relay = site.start(backoff_s=0, attempts=3)
         await asyncio.sleep(1)
     assert site.calls == [first, second, bad, bad, bad]
@@ -482,6 +544,55 @@ async def test_a_relay_that_cannot_reconnect_makes_way_in_the_end(
 
 
 @in_virtual_time
+async def test_each_outage_has_its_own_limit_and_is_reported_while_it_lasts(site: Site) -> None:
+    relay = site.start(ttl_s=5, poll_s=1)
+    for _ in range(2):
+        site.is_down = False
+        await asyncio.sleep(10)
+        assert site.problems() == {}
+        site.go_down()
+        await asyncio.sleep(2)
+        assert list(site.problems()) == [HealthReason.SINGLETON_FAILING]
+    relay.cancel()
+    await asyncio.wait([relay])
+    assert site.problems() == {}
+
+
+@in_virtual_time
+async def test_during_an_outage_a_slow_handler_is_reported_and_a_stop_is_not_delayed(
+    site: Site,
+) -> None:
+    site.send(2 * STALL_S)
+    relay = site.start(concurrency=2)
+    await asyncio.sleep(0.5)
+    site.go_down()
+    await asyncio.sleep(1.5 * STALL_S)
+    assert HealthReason.RUN_OVERDUE in site.problems()
+    await asyncio.sleep(STALL_S)
+    site.run.should_stop = True
+    with pytest.raises(ConnectionRefusedError):
+        await asyncio.wait_for(relay, 3)
+
+
+@in_virtual_time
+async def test_a_relay_makes_way_at_once_if_it_cannot_start_or_has_lost_a_worker(
+    site: Site,
+) -> None:
+    def fail(pool: worker_pool.WorkerPool) -> None:
+        pool.worker_error = ZeroDivisionError()
+        raise pool.worker_error
+
+    with (
+        mock.patch.object(worker_pool.WorkerPool, "take_results", fail),
+        pytest.raises(ZeroDivisionError),
+    ):
+        await asyncio.wait_for(site.start(), 0.01)
+    site.is_down = True
+    with pytest.raises(ConnectionRefusedError):
+        await asyncio.wait_for(site.start(), 0.01)
+
+
+@in_virtual_time
 async def test_a_relay_that_reconnects_leaves_the_claims_of_its_successor(site: Site) -> None:
     relay = site.start()
     await asyncio.sleep(1)
@@ -501,6 +612,20 @@ async def test_the_first_and_the_last_failure_are_logged_with_a_traceback(site: 
         await asyncio.sleep(1)
     assert [bool(call.kwargs["exc_info"]) for call in log.mock_calls] == [True, False, True]
     assert {id, f"{__name__}.Site._handle"} <= set(log.mock_calls[0].args)
+
+
+@pytest.mark.parametrize(
+    "state",
+    ["failures = 1, error = 'another'", "failures = 0, error = 'OSError: rejected'"],
+    ids=["a new error", "retried by an operator"],
+)
+@in_virtual_time
+async def test_a_later_failure_has_a_traceback_if_it_is_news(site: Site, state: str) -> None:
+    site.update(site.send(-0.01), state)
+    with mock.patch.object(relay_module, "log") as log:
+        site.start(attempts=9)
+        await asyncio.sleep(0.1)
+    assert isinstance(log.warning.call_args.kwargs["exc_info"], OSError)
 
 
 @in_virtual_time

@@ -86,7 +86,7 @@ def test_a_batch_takes_few_statements_and_waits_for_no_sender(
         assert min(message.scheduled for message in following) > datetime.now(UTC)
 
 
-@pytest.mark.parametrize(("size", "count"), [(1, ROWS_MAX + 1), (CHARACTERS_MAX // 2, 3)])
+@pytest.mark.parametrize(("size", "count"), [(0, ROWS_MAX + 1), (CHARACTERS_MAX // 2, 3)])
 def test_an_insert_is_split_by_rows_and_by_size(size: int, count: int) -> None:
     sql = mock.AsyncMock()
     run_blocking(RowBatches(sql, "table", "id", index="id").insert("id", [("x" * size,)] * count))
@@ -171,3 +171,15 @@ def test_a_single_message_that_replaces_another_gets_a_new_id(database: sqlite3.
     """Otherwise an inbox would take it for a duplicate of the first, which it may have seen."""
     first, second = (OUTBOX.send(database, {}, name="reminder", at=PAST) for _ in range(2))
     assert first != second
+
+
+def test_only_a_time_of_a_repetition_that_is_gone_counts_as_cancelled(
+    database: sqlite3.Connection, scheduled: ScheduledTable
+) -> None:
+    OUTBOX.send(database, {}, repeat=60, name="tick")
+    [message] = OUTBOX.scheduled(database)
+    assert not run_blocking(scheduled.is_cancelled(message))
+    OUTBOX.cancel(database, "tick")
+    assert run_blocking(scheduled.is_cancelled(message))
+    OUTBOX.send(database, {})
+    assert not run_blocking(scheduled.is_cancelled(OUTBOX.waiting(database)[0]))

@@ -157,6 +157,37 @@ async def test_close_cancels_the_handlers_and_leaves_no_task() -> None:
     assert (tasks.running, asyncio.all_tasks()) == ([], before)
 
 
+async def with_overdue_call() -> Tasks:
+    """A pool of one worker, whose call for message 1 is overdue and goes on as in a thread."""
+    tasks = Tasks(concurrency=1)
+    await tasks.submit("1")
+    await asyncio.sleep(2)
+    with mock.patch.object(tasks.pool, "_time_limit_s", 1):
+        assert [call.message.id for call in tasks.pool.replace_overdue()] == ["1"]
+    return tasks
+
+
+@in_virtual_time
+async def test_a_replacement_exceeds_the_concurrency_only_until_the_overdue_call_ends() -> None:
+    tasks = await with_overdue_call()
+    await tasks.submit("2")
+    before = asyncio.all_tasks()
+    await tasks.submit("3")
+    assert (tasks.running, asyncio.all_tasks()) == (["1", "2"], before)
+    await tasks.end("1")
+    assert tasks.running == ["2"]
+
+
+@in_virtual_time
+async def test_an_overdue_call_that_a_stopping_relay_abandons_has_only_one_result() -> None:
+    tasks = await with_overdue_call()
+    tasks.run.should_stop = True
+    assert [results(tasks.pool), results(tasks.pool)] == [{"failed": ["1"]}, {}]
+    await tasks.end("1")
+    assert results(tasks.pool) == {}
+    assert not any(task.done() for task in tasks.pool._tasks)  # the worker has not crashed
+
+
 class Thread:
     """A pool of one thread, whose work the test does by calling `work`."""
 

@@ -47,16 +47,16 @@ class BacklogCounter:
         """Let the next `refresh` count."""
         self._counted_s = -math.inf
 
-    async def refresh(self, table: MessageTable, *, has_news: bool) -> bool:
-        """Count if that is due, and return whether it was. `has_news`: messages were claimed."""
+    async def refresh(self, table: MessageTable, *, has_news: bool) -> OutboxStatus:
+        """Count if that is due, and return the status. `has_news`: messages were claimed."""
         # Count again before delivering if the last count was 0. Otherwise a handler that hangs
         # could leave a published status that says nothing is waiting.
         if self.status is not None and (self.status.backlog or not has_news):
             rows = self.status.backlog + self.status.dead - ROWS_PER_DELIVERY * self._delivered
             interval_s = min(max(rows / ROWS_PER_S, STATUS_INTERVAL_S), INTERVAL_MAX_S)
             if time.monotonic() < self._counted_s + interval_s:
-                return False
+                return self.status
         self.status = await table.status()
         self._counted_s = time.monotonic()
         self._delivered = 0
-        return True
+        return self.status

@@ -389,10 +389,8 @@ class Relay:
             )
 
     async def _count(self, *, has_news: bool) -> None:
-        is_exact = await self._backlog.refresh(self._table, has_news=has_news)
-        status = self._backlog.status
-        assert status is not None
-        if is_exact and not status.backlog:  # an operator may have deleted the messages
+        status = await self._backlog.refresh(self._table, has_news=has_news)
+        if not status.backlog:  # an operator may have deleted the messages
             self._retrying.clear()
         self._report_deliveries(status)
 
