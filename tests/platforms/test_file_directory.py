@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import io
+import os
 import shutil
+import weakref
 from pathlib import Path
+from typing import Any
 from unittest import mock
 
 import pytest
@@ -81,6 +84,19 @@ def test_a_vote_and_a_confirmation_wait_for_the_disk(directory: FileDirectory) -
             assert directory.recover() == ["one"]
 
 
+def test_a_file_is_complete_when_it_is_synced(directory: FileDirectory) -> None:
+    sizes: list[int] = []
+    with mock.patch.object(files, "sync_data", lambda file: sizes.append(os.fstat(file).st_size)):
+        directory.begin("one").write("a", b"meow")
+    assert sizes == [4]
+
+
+def test_a_prepared_branch_is_not_kept_in_memory(directory: FileDirectory) -> None:
+    changes = weakref.ref(directory.begin("one"))
+    directory.prepare("one", changes())
+    assert changes() is None
+
+
 @pytest.mark.parametrize(("first", "second"), [("a", "a"), ("a", "a/b"), ("a/b", "a")])
 def test_a_prepared_file_reserves_its_name(
     directory: FileDirectory, first: str, second: str
@@ -96,8 +112,23 @@ def test_a_file_that_could_not_be_moved_is_not_promised(
 ) -> None:
     prepare(directory, "one", first)
     directory.commit("one")
+    (directory.path / "cat").chmod(0o755)  # so that a file has the permissions of a directory
     with pytest.raises(OSError, match="cat"):
         prepare(directory, "two", second)
+
+
+def test_no_file_is_promised_to_a_directory_that_is_read_only_or_mounted(
+    directory: FileDirectory,
+) -> None:
+    def stat(path: Path, **options: Any) -> Any:
+        status = os.stat(path, **options)
+        return mock.Mock(st_mode=status.st_mode, st_dev=path.name == "mounted")
+
+    with mock.patch.object(os, "access", return_value=False), pytest.raises(OSError, match="write"):
+        prepare(directory, "one", "a")
+    (directory.path / "mounted").mkdir()
+    with mock.patch.object(Path, "stat", stat), pytest.raises(OSError, match="file system"):
+        prepare(directory, "two", "mounted/a")
 
 
 @pytest.mark.parametrize(
@@ -152,3 +183,38 @@ def test_a_directory_that_is_gone_confirms_nothing(directory: FileDirectory) -> 
         directory.commit("one")
     directory.install()
     assert directory.identity() != identity
+
+
+def test_a_write_explains_a_directory_that_is_not_installed(tmp_path: Path) -> None:
+    with pytest.raises(UsageError, match="install"):
+        FileDirectory(tmp_path).begin("one").write("a", b"")
+
+
+def test_install_syncs_the_directories_that_it_has_changed(tmp_path: Path) -> None:
+    with mock.patch.object(files, "sync_directory") as sync:
+        FileDirectory(tmp_path / "a/b").install()
+    synced = {call.args[0] for call in sync.mock_calls}
+    assert synced >= {tmp_path, tmp_path / "a", tmp_path / "a/b"}
+    assert tmp_path.parent not in synced  # this user may not be allowed to open it
+
+
+def test_concurrent_installations_agree_on_one_identity(tmp_path: Path) -> None:
+    def overtaken(*arguments: Any) -> None:
+        patch.undo()
+        files.write_atomically(*arguments)
+        directory.install()
+        identities.append(directory.identity())
+
+    directory, identities = FileDirectory(tmp_path), list[str]()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(files, "write_atomically", overtaken)
+        directory.install()
+    assert identities == [directory.identity()]
+    assert os.listdir(tmp_path) == [file_directory.STATE_DIRECTORY]
+
+
+def test_an_installation_that_fails_raises_and_leaves_nothing(tmp_path: Path) -> None:
+    full = mock.patch.object(files, "write_atomically", side_effect=OSError("no space"))
+    with full, pytest.raises(OSError, match="no space"):
+        FileDirectory(tmp_path).install()
+    assert os.listdir(tmp_path) == []

@@ -59,7 +59,7 @@ PARTS = {
     "postgres": Part(
         ("transports/postgres", "transports/native/loss_notice.py"), ("transports/postgres",)
     ),
-    "two-phase": Part(("sql/two_phase",), ("sql/two_phase",)),
+    "two-phase": Part(("sql/two_phase",), ("sql/two_phase", "../platforms/test_file_directory.py")),
     "outbox": Part(("sql/outbox",), ("sql/outbox",)),
     # The client's side of sessions, authentication, and the fences.
     "rest": Part(

@@ -13,6 +13,7 @@ from quorate import HealthReason, Unavailable
 from quorate.service.health.registry import HealthRegistry
 from quorate.service.sql.two_phase import background_threads
 from quorate.service.sql.two_phase.background_threads import BackgroundThreads
+from quorate.sql import ParticipantError
 from support.waiting import HANG_S
 
 
@@ -72,6 +73,13 @@ def test_a_failure_is_reported_until_the_task_succeeds(
     assert task.reasons() == [reason]
     task.next_call()
     assert task.reasons() == []
+
+
+def test_the_failure_of_a_participant_is_not_blamed_on_a_database(task: Task) -> None:
+    task.start()
+    task.next_call(ParticipantError("unreachable"))
+    [problem] = task.health.snapshot().problems
+    assert "quorate tx list" in problem.remedy
 
 
 @pytest.mark.parametrize("is_quick", [False, True])

@@ -22,8 +22,10 @@ from examples import uploads as example
 from quorate import Client, LocalCluster, UsageError
 from quorate.cli import run
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.service.sql.two_phase.decision_log import PREFIX, DecisionLog
+from quorate.service.sql.two_phase.databases import in_background
+from quorate.service.sql.two_phase.decision_log import PREFIX, Decision, DecisionLog
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
+from quorate.service.sql.two_phase.recovery import Recovery
 from quorate.sql import (
     Aborted,
     AsyncParticipant,
@@ -162,6 +164,39 @@ def test_each_transaction_has_one_branch_with_a_new_xid(create: Create) -> None:
     assert (ledger.committed, len(set(ledger.xids))) == ([7, 7], 2)
 
 
+def test_a_block_that_fails_has_an_id_is_rolled_back_and_leaves_nothing_pending(
+    create: Create,
+) -> None:
+    ledger = Ledger()
+    with (
+        mock.patch.object(ledger, "rollback", side_effect=ConnectionError) as rollback,
+        pytest.raises(IndexError),
+        create(ledger).transaction() as tx,
+    ):
+        tx.enlist(ledger).pop()
+    rollback.assert_called_once_with(f"{tx.id}.0")
+    assert tx.pending == []
+
+
+def test_a_commit_that_fails_is_left_to_recovery_and_not_repeated(create: Create) -> None:
+    ledger = Ledger()
+    with mock.patch.object(ledger, "commit", side_effect=TimeoutError) as commit:
+        assert record(create(ledger), ledger).pending == ["p0"]
+    commit.assert_called_once()
+
+
+def test_maintenance_fails_only_for_a_participant_without_an_identity(create: Create) -> None:
+    ledger = Ledger()
+    coordinator = create(ledger)
+    [adapter] = coordinator._services().participants
+    coordinator._maintain(adapter)
+    with (
+        mock.patch.object(ledger, "identity", side_effect=ConnectionError),
+        pytest.raises(ParticipantError, match="identity"),
+    ):
+        coordinator._maintain(adapter)
+
+
 def test_a_decision_is_kept_until_the_participant_that_voted_confirms(
     create: Create, client: Client
 ) -> None:
@@ -223,6 +258,22 @@ def test_adoption_does_not_roll_back_what_a_participant_may_have_committed(creat
     assert ledger.prepared
 
 
+def test_adoption_commits_a_participant_if_a_database_has_committed(
+    create: Create, postgres: Database
+) -> None:
+    ledger = Ledger("commit")
+    coordinator = create(ledger, databases={"shop": postgres.url()}, idle_timeout=HANG_S)
+    coordinator.install()
+    with postgres.connect() as connection, coordinator.transaction() as tx:
+        tx.enlist(ledger).append(7)
+        tx.enlist(connection).execute("CREATE TABLE orders ()")
+    ledger.failing.clear()
+    # `settle` waits only briefly for a commit marker, so it may miss that of a slow database.
+    with mock.patch.object(Recovery, "settle", return_value=Decision.FOREIGN):
+        assert coordinator.resolve(tx.id, adopt=True) is Outcome.COMMITTED
+    assert ledger.committed == [7]
+
+
 def test_mistakes_are_rejected(create: Create) -> None:
     ledger = Ledger()
     coordinator = create(ledger)
@@ -268,6 +319,46 @@ def test_coroutines_commit_and_recover_without_a_database_library(
 
     asyncio.run(main())
     assert one.committed == other.ledger.committed == [7]
+
+
+def test_with_asyncio_a_participant_commits_just_before_a_database(
+    create: Create, postgres: Database
+) -> None:
+    import psycopg
+
+    postgres.sql("CREATE TABLE orders (number int)")
+    participant, rows_at_commit = AsyncLedger(Ledger()), []
+
+    def commit(_: str) -> None:
+        rows_at_commit.append(postgres.sql("SELECT * FROM orders"))
+
+    async def main() -> None:
+        coordinator = create(participant, databases={"shop": postgres.url()}, idle_timeout=HANG_S)
+        await asyncio.to_thread(coordinator.install)
+        async with (
+            await psycopg.AsyncConnection.connect(postgres.url()) as connection,
+            coordinator.transaction() as tx,
+        ):
+            tx.enlist(participant)
+            await (await tx.enlist(connection)).execute("INSERT INTO orders VALUES (7)")
+
+    deciders: list[threading.Thread] = []
+    with (
+        mock.patch.object(participant.ledger, "commit", commit),
+        after("decide", lambda *_: deciders.append(threading.current_thread()), DecisionLog),
+    ):
+        asyncio.run(main())
+    assert deciders[0] is not threading.current_thread()  # the store must not block the loop
+    assert (rows_at_commit, postgres.sql("SELECT * FROM orders")) == ([[]], [(7,)])
+
+
+def test_a_call_in_a_thread_cannot_be_cancelled() -> None:
+    may_return = threading.Event()
+    call = in_background(may_return.wait, HANG_S)
+    is_cancelled = call.cancel()
+    may_return.set()
+    assert not is_cancelled
+    assert call.result(HANG_S)
 
 
 def test_a_cancelled_commit_is_unknown_until_it_has_ended(create: Create) -> None:

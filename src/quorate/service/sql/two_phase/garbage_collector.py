@@ -28,7 +28,7 @@ from quorate.service.sql.two_phase.decision_log import (
 )
 from quorate.service.sql.two_phase.errors import HeuristicMixed
 from quorate.service.sql.two_phase.ids import TransactionId
-from quorate.service.sql.two_phase.participant_adapter import ID_PREFIX, ParticipantAdapter
+from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter
 
 log = logging.getLogger("quorate")
 
@@ -84,8 +84,6 @@ class GarbageCollector:
         # the branch since. But it must be the very resource that voted. Two machines may each have
         # a directory "uploads". If the one without the branch could confirm, the decision would be
         # deleted, and the other machine would roll its file back after a restart.
-        if not voter_id.startswith(ID_PREFIX):
-            return False
         for participant in self._participants:
             try:
                 if participant.read_id() == voter_id:
