@@ -53,7 +53,7 @@ PARTS = {
     "recipes": Part(("recipes",), ("recipes/test_*.py", "recipes/locks", "recipes/multicast")),
     "objects": Part(
         ("recipes/replicated", "recipes/codec.py", "recipes/consensus.py"),
-        ("recipes/replicated", "recipes/test_codec.py"),
+        ("recipes/replicated", "recipes/test_codec.py", "recipes/test_consensus.py"),
     ),
     "jobs": Part(("recipes/jobs",), ("recipes/jobs",)),
     "postgres": Part(

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, make_dataclass
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
-from typing import Any, Literal, NamedTuple, NewType, TypedDict
+from typing import Any, Literal, NamedTuple, NewType, TypedDict, TypeVar
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -106,6 +106,7 @@ def test_a_value_comes_back_with_its_types_and_its_order(is_state: bool) -> None
         (Any, Tree(), "Tree"),
         (list[int] | list[str], [], "one list"),
         (defaultdict[str, int], None, "defaultdict"),
+        (TypeVar("Item"), None, "Item"),
         (make_dataclass("Late", [("x", "Missing")]), None, "Missing"),
     ],
 )
@@ -181,6 +182,22 @@ def test_fields_can_be_added_and_defaults_changed() -> None:
         Codec(old, "card").decode(Codec(new, "card").encode(new(note="a"), defaults), defaults)
     with pytest.raises(BadMessage, match="owner"):
         Codec(make_dataclass("Card", [("owner", str)]), "card").decode(data, defaults)
+
+
+def test_a_new_field_of_a_struct_needs_a_default_or_a_factory() -> None:
+    old = msgspec.defstruct("Parcel", [])
+    data = Codec(old, "parcel").encode(old())
+    assert Codec(Parcel, "parcel").decode(data) == Parcel([])
+    with pytest.raises(BadMessage, match="owner"):
+        Codec(msgspec.defstruct("Parcel", [("owner", str)]), "parcel").decode(data)
+
+
+def test_a_value_is_described_without_its_classes() -> None:
+    defaults: dict[str, Any] = {}
+    data = Codec(dict[str, Point | Parcel], "").encode({"a": Point(1), "b": Parcel([2])}, defaults)
+    assert describe(tokens_in(data), defaults) == {"a": {"x": 1, "y": 0}, "b": {"sizes": [2]}}
+    with pytest.raises(BadMessage):
+        describe(iter([["list", 2], 1]), {})
 
 
 def test_other_data_is_a_bad_message() -> None:

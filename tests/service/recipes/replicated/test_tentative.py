@@ -15,16 +15,20 @@ from msgspec.structs import replace
 
 import quorate
 from campaigns.offline import live, seeded
-from quorate import AsyncReplicated, UsageError
+from quorate import AsyncReplicated, HealthReason, UsageError
 from quorate.properties import convergence, sessions
 from quorate.service.recipes.replicated import control, outcomes
+from quorate.service.recipes.replicated.appender import Appender
+from quorate.service.recipes.replicated.follower import ObjectFollower
 from quorate.service.recipes.replicated.journal import CallJournal
-from quorate.service.recipes.replicated.log import OriginProgress
+from quorate.service.recipes.replicated.log import ObjectLog, OriginProgress
 from quorate.service.recipes.replicated.machine import ObjectMachine
 from quorate.service.recipes.replicated.tentative import TentativeLog
 from quorate.testing import run_seed, simulate
 from support.meta.source import ROOT
+from support.service.client.helpers import spy
 from support.service.patches import Patch, nothing, patched, replaced_by
+from support.service.recipes.bank import Bank
 from support.service.recipes.objects import Site, on_site
 
 
@@ -59,12 +63,28 @@ class EditedRoom(Room):
         return 0
 
 
+class FaultyRoom(Room):
+    @quorate.command
+    def locate(self) -> Path:
+        return Path()
+
+    @quorate.command
+    def exhaust_memory(self) -> None:
+        self.booked[0] = "half done"
+        raise MemoryError
+
+
 async def open_room(
     site: Site, name: str = "a", *, online: bool, kind: type = Room
 ) -> AsyncReplicated:
     client = site.new_client(**({} if online else {"endpoints": "n1:1"}))
     room = client.replicated("bank", kind, directory=site.world.host("app").directory / name)
     return await room.__aenter__()
+
+
+async def after_a_second(work: Any) -> Any:
+    await asyncio.sleep(1)
+    return await work()
 
 
 async def offline_room(site: Site) -> AsyncReplicated:
@@ -212,6 +232,151 @@ async def test_a_call_that_cannot_be_saved_is_not_sent(site: Site) -> None:
     assert await other.read(Room.bookings) == {}
     with pytest.raises(UsageError, match="directory="):
         await other.call_tentative(Room.book, "ada", 9)
+
+
+@on_site
+async def test_a_rejected_or_interrupted_call_leaves_no_trace(site: Site) -> None:
+    room = await open_room(site, online=True, kind=FaultyRoom)
+    with pytest.raises(quorate.InvalidType, match="Path"):
+        await room.call_tentative(FaultyRoom.locate)
+    with pytest.raises(MemoryError):
+        await room.call_tentative(FaultyRoom.exhaust_memory)
+    assert (await room.read_tentative(Room.bookings), await room.tentative_calls()) == ({}, [])
+
+
+@on_site
+async def test_an_ordinary_call_follows_the_tentative_ones(site: Site) -> None:
+    room = await open_room(site, online=True)
+    site.intercept_once(ObjectLog, "append", after_a_second)
+    for hour in (8, 9):  # the second call waits for the batch of the first
+        await room.call_tentative(Room.book, "ada", hour)
+        await asyncio.sleep(0.1)
+    assert await room.call(Room.book, "bob", 9, 10) == 10
+
+
+@on_site
+async def test_a_slow_rebuild_is_postponed_but_not_after_a_committed_read(site: Site) -> None:
+    other, room = await site.open(Room), await open_room(site, online=True)
+    clone = ObjectFollower.clone_machine
+    site.patch(ObjectFollower, "clone_machine", lambda copy: after_a_second(lambda: clone(copy)))
+
+    async def is_shown(hour: int) -> bool:
+        return hour in await room.read_tentative(Room.bookings)
+
+    assert not await is_shown(1)
+    await other.call(Room.book, "bob", 1)
+    await asyncio.sleep(1)
+    assert not await is_shown(1)
+    await asyncio.sleep(10)
+    assert await is_shown(1)
+
+    await other.call(Room.book, "bob", 2)
+    await room.read(Room.bookings)
+    assert await is_shown(2)
+
+    await other.call(Room.book, "bob", 3)
+    call = await room.call_tentative(Room.book, "ada", 3, 4)
+    assert (call.result(), (await room.wait_committed(call.number)).result()) == (3, 4)
+    assert await is_shown(4)
+
+
+@on_site
+async def test_a_call_that_is_committed_during_a_rebuild_counts_once(site: Site) -> None:
+    other, bank = await site.open(), await open_room(site, online=True, kind=Bank)
+    await bank.call_tentative(Bank.deposit, "ada", 1)
+    await other.call(Bank.deposit, "ada", 10)
+    await bank.read(Bank.balance, "ada")
+    site.intercept_once(ObjectLog, "append", after_a_second)
+    await bank.call_tentative(Bank.deposit, "ada", 100)
+    await other.call(Bank.deposit, "ada", 1000)
+    await asyncio.sleep(0.5)
+    site.intercept_once(ObjectFollower, "clone_machine", after_a_second)
+    with spy(ObjectMachine, "clone") as clone:
+        assert await bank.read_tentative(Bank.balance, "ada") == 1111
+    assert clone.call_count == 1
+
+
+@pytest.mark.parametrize("asks", ["wait_committed", "tentative_calls"])
+def test_a_call_is_committed_as_soon_as_the_log_has_it(
+    asks: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def work(site: Site) -> None:
+        def submit_without_result(*args: Any, **kwargs: Any) -> Any:
+            submit(*args, **kwargs)
+            return asyncio.get_running_loop().create_future()
+
+        room, submit = await open_room(site, online=True), Appender.submit
+        site.patch(Appender, "submit", submit_without_result)
+        await room.call_tentative(Room.book, "ada", 9)
+        if asks == "wait_committed":
+            await asyncio.wait_for(room.wait_committed(1), 0.3)
+        await asyncio.sleep(0.3)
+        assert [call.is_committed for call in await room.tentative_calls()] == [True]
+
+    on_site(work)(monkeypatch)
+
+
+@on_site
+async def test_forgetting_is_durable_and_the_calls_of_others_share_a_write(site: Site) -> None:
+    other, room = await site.open(Room), await open_room(site, online=True)
+    await room.wait_committed((await room.call_tentative(Room.draw)).number)
+    with spy(CallJournal, "_write") as write:
+        await room.forget_calls(1)
+        assert write.call_count == 1
+        for hour in range(5):
+            await other.call(Room.book, "bob", hour)
+        await asyncio.sleep(1.5)
+    assert write.call_count == 2
+
+
+@on_site
+async def test_a_full_store_keeps_calls_tentative_and_is_reported_until_it_has_room(
+    site: Site,
+) -> None:
+    directory = site.world.host("app").directory / "a"
+    room = await site.client.replicated("bank", Room, directory=directory).__aenter__()
+    await site.client.set_limits(quota_bytes=1)
+    await room.call_tentative(Room.book, "ada", 9)
+    with pytest.raises(quorate.StoreFull):
+        await room.wait_committed(1, wait=2)
+    reasons = [problem.reason for problem in site.client.health().problems]
+    assert reasons == [HealthReason.STORE_FULL]
+    await site.client.set_limits(quota_bytes=1 << 20)
+    await asyncio.sleep(1)
+    assert site.client.health().ok
+    await room.call_tentative(Room.book, "bob", 9, 10)
+    assert (await room.wait_committed(2)).result() == 10
+
+
+@on_site
+async def test_a_stopped_copy_serves_nothing_tentative_and_goes_on_once_it_can(site: Site) -> None:
+    room, edited = await open_room(site, online=True), await site.open(EditedRoom)
+
+    async def stop_the_copy(_append: Any) -> None:
+        await edited.call(EditedRoom.book, "eve", 9)
+        raise quorate.Unavailable
+
+    site.intercept_once(ObjectLog, "append", stop_the_copy)
+    await room.call_tentative(Room.book, "ada", 9)
+    await asyncio.sleep(0.1)
+    with pytest.raises(quorate.IncompatibleVersion):
+        await room.read_tentative(Room.bookings)
+    _, [call] = await control.inspect_object(site.log)
+    await control.skip_call(site.log, call.id, force=True)
+    await asyncio.sleep(0.1)
+    assert (await room.wait_committed(1)).result() == 9
+
+
+@on_site
+async def test_a_directory_takes_no_call_once_a_clone_has_committed_in_its_place(
+    site: Site,
+) -> None:
+    room = await open_room(site, online=True)
+    await room.wait_committed((await room.call_tentative(Room.book, "ada", 9)).number)
+    [progress] = room._copies.get().follower.machine.origins.values()
+    progress.nonce = "the clone's"  # the store has lost call 1, and then got that of the clone
+    with pytest.raises(UsageError, match="copied"):
+        await room.call_tentative(Room.book, "ada", 10)
 
 
 def test_a_stored_exception_runs_no_code() -> None:

@@ -1,0 +1,98 @@
+"""What a directory keeps, and when its changes are durable."""
+
+import asyncio
+import contextlib
+import os
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quorate._platform import file_locks
+from quorate.service.recipes.replicated.definition import definition_of
+from quorate.service.recipes.replicated.journal import CallJournal, JournaledCall
+from quorate.service.recipes.replicated.log import Segment, StoredEntry, StoredOutcome, decode
+from quorate.service.recipes.replicated.machine import ObjectMachine
+from support.service.client.helpers import spy
+from support.service.recipes.bank import Bank
+from support.service.recipes.objects import Site, on_site
+
+
+def open_journal(site: Site) -> CallJournal:
+    journal = CallJournal(site.world.host("app").directory / "journal", "bank")
+    site.stack.callback(journal.close)
+    return journal
+
+
+@on_site
+async def test_a_committed_call_is_read_with_its_final_outcome(site: Site) -> None:
+    journal = open_journal(site)
+    journal.add_call(JournaledCall(1, "nonce", 0.0, b"call", b"tentative"))
+    await journal.flush()
+    journal.commit_next(StoredOutcome(b"final"))
+    [call] = await journal.committed_calls(1, 1)
+    assert decode(call.outcome, StoredOutcome) == StoredOutcome(b"final")
+
+
+@on_site
+async def test_a_new_log_has_its_store_and_skipped_calls_and_no_entry_of_the_old_one(
+    site: Site,
+) -> None:
+    manifest, snapshot = ObjectMachine(definition_of(Bank), None, {}, 0).snapshot(
+        "object", Segment(0, "first")
+    )
+    journal = open_journal(site)
+    journal.save_entry(StoredEntry(0, "lost", b""))
+    journal.discard_log()
+    journal.save_snapshot(manifest, snapshot)
+    journal.save_listing(7, {"a.0", "b.1"})
+    await journal.flush()
+    journal.close()
+    assert open_journal(site).saved_log() == (7, manifest, snapshot, [], {"a.0", "b.1"})
+
+
+@on_site
+async def test_writes_do_not_overlap_and_a_flush_without_changes_writes_nothing(site: Site) -> None:
+    journal = open_journal(site)
+    in_thread, steps = journal._in_thread, []
+
+    async def slowly(work: Any) -> None:
+        steps.append("begin")
+        await asyncio.sleep(1)
+        await in_thread(work)
+        steps.append("end")
+
+    async def change_and_flush() -> None:
+        journal.forget(0)
+        await journal.flush()
+
+    async def change_when_the_write_ends() -> None:
+        await asyncio.shield(journal._flushing)
+        await change_and_flush()
+
+    site.patch(journal, "_in_thread", lambda work: asyncio.create_task(slowly(work)))
+    await asyncio.gather(
+        change_and_flush(), change_and_flush(), change_when_the_write_ends(), change_and_flush()
+    )
+    assert steps == ["begin", "end"] * 3
+    with spy(CallJournal, "_write") as write:
+        await journal.flush()
+    assert write.call_count == 0
+
+
+def test_closing_releases_the_directory_although_a_child_has_its_descriptor(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    open_lock = file_locks.open_directory_lock
+
+    def open_and_inherit(directory: Path) -> int:
+        descriptor = open_lock(directory)
+        inherited.callback(os.close, os.dup(descriptor))
+        return descriptor
+
+    monkeypatch.setattr(file_locks, "open_directory_lock", open_and_inherit)
+    with contextlib.ExitStack() as inherited:
+        with contextlib.closing(CallJournal(tmp_path, "bank")) as first:
+            pass
+        with contextlib.closing(CallJournal(tmp_path, "bank")) as second:
+            assert second.id == first.id
