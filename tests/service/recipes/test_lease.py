@@ -558,6 +558,7 @@ async def test_a_lease_that_has_moved_leaves_its_new_batch_when_it_stops(world: 
 
 @simulate(seeds=1)
 async def test_a_loss_is_explained_by_sleep_only_until_the_next_renewal(world: World) -> None:
+    assert LeasedKey(scripted_core(), TTL_S).explain_loss("lost") == "lost"
     lease = await granted(scripted_core())
     assert lease.explain_loss("lost") == "lost"
     with after_sleep(2 * TTL_S):

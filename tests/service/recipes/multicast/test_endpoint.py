@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 from typing import Any
+from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
 import quorate
 from quorate import AsyncGroup, Excluded, GroupMessage, GroupView, HealthReason
-from quorate.service.api.messages import batch_suffix
+from quorate.service.api.messages import BATCHES_FOLDER, batch_suffix
 from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.group import RETRY_S
 from quorate.service.recipes.multicast import inbox
 from quorate.service.recipes.multicast.incarnation import Incarnation
 from quorate.service.transports.watch import WatchBuffer
@@ -39,6 +43,14 @@ async def unread(group: AsyncGroup) -> list[Any]:
                     events.append(type(cause))
         except TimeoutError:
             return events
+
+
+async def exclude_oldest(site: Site) -> None:
+    await site.client.delete((await site.client.range(prefix=KEYS))[0].key)
+
+
+def failing_with(error: Exception) -> Any:
+    return mock.AsyncMock(side_effect=error)
 
 
 @on_site
@@ -151,7 +163,7 @@ async def test_a_removed_member_cannot_send_before_it_has_noticed(site: Site) ->
     site.intercept_once(WatchBuffer, "next", lag)
     ada = await join(site, "ada")
     await ada.send("hello")
-    await site.client.delete((await site.client.range(prefix=KEYS))[0].key)
+    await exclude_oldest(site)
     with pytest.raises(quorate.LeaseExpired):
         await ada.send("too late")
     assert await unread(ada) == [["ada"], "hello", quorate.LeaseExpired, ["ada"]]
@@ -212,3 +224,161 @@ async def test_a_closed_client_ends_the_stream_with_an_error(site: Site) -> None
     for call in (anext(ada), ada.send("late")):
         with pytest.raises(quorate.Unavailable, match="closed"):
             await call
+
+
+@on_site
+async def test_leaving_ends_the_membership_the_loop_the_sends_and_all_tasks(site: Site) -> None:
+    async def read_all() -> list[Any]:
+        return [event async for event in bo]
+
+    ada = await join(site, "ada")
+    first = ada.me
+    async with site.client.join_group("g", "bo", messages=str, ttl=60) as bo:
+        reading = asyncio.create_task(read_all())
+        site.intercept_once(Incarnation, "write", lambda _: asyncio.Event().wait())
+        sending = asyncio.create_task(bo.send("in flight"))
+        await asyncio.sleep(1)
+    assert await site.client.members("g") == ["ada"]
+    assert await asyncio.wait_for(reading, 1) == [bo.view]
+    with pytest.raises(quorate.OutcomeUnknown, match="left"):
+        await sending
+    assert await unread(ada) == [["ada"], ["ada", "bo"], ["ada"]]
+    assert (ada.view.left, ada.me) == ((bo.me,), first)
+
+
+@on_site
+async def test_no_task_outlives_the_block_of_a_member_that_was_cut_off(site: Site) -> None:
+    async with site.client.join_group("g", "ada", messages=str, ttl=2) as ada:
+        site.world.host("n1").isolate()
+        assert await unread(ada) == [["ada"], quorate.LeaseExpired]
+    assert ada._endpoint._task.done()
+
+
+@on_site
+async def test_a_group_rejects_another_event_loop_and_writes_no_empty_send(site: Site) -> None:
+    ada = await join(site, "ada")
+    with spy(Incarnation, "write") as write:
+        await ada.send()
+    assert write.call_count == 0
+    await unread(ada)
+    for call in (ada.send("hello"), ada.receive(wait=1)):
+        with mock.patch("asyncio.get_running_loop"), pytest.raises(quorate.UsageError, match="'g'"):
+            call.send(None)
+
+
+@on_site
+async def test_neither_a_backlog_nor_rejected_sends_block_the_event_loop(site: Site) -> None:
+    async def lets_others_run(call: Any) -> bool:
+        other = asyncio.create_task(asyncio.Event().wait())
+        other.cancel()
+        with contextlib.suppress(quorate.LeaseExpired):
+            await call
+        return other.done()
+
+    ada = await join(site, "ada")
+    await ada.receive()
+    await ada.send("unread")
+    await exclude_oldest(site)
+    await asyncio.sleep(1)
+    assert await lets_others_run(ada.send("rejected"))
+    assert await lets_others_run(ada.receive())
+
+
+@on_site
+async def test_a_failed_join_leaves_no_member(site: Site) -> None:
+    async def from_another_store(page: Any) -> Any:
+        return replace(await page(), store_id=1)
+
+    for read, expected in (
+        (from_another_store, quorate.Unavailable),
+        (failing_with(quorate.Compacted()), quorate.Unavailable),
+        (failing_with(quorate.PermissionDenied()), quorate.PermissionDenied),
+    ):
+        site.intercept_once(ClientCore, "page", read)
+        with pytest.raises(expected):
+            await join(site, "ada")
+        assert await site.client.members("g") == []
+
+
+@on_site
+async def test_the_first_view_has_the_members_of_all_pages(site: Site) -> None:
+    for name in ("ada", "bo"):
+        await join(site, name, None)
+    page = ClientCore.page
+    site.patch(ClientCore, "page", lambda core, request: page(core, replace(request, limit=1)))
+    assert await unread(await join(site, "cy")) == [["ada", "bo", "cy"]]
+
+
+@on_site
+async def test_a_member_that_cannot_go_on_leaves_the_group(site: Site) -> None:
+    site.intercept_once(Incarnation, "follow", failing_with(MemoryError()))
+    ada = await join(site, "ada")
+    with pytest.raises(MemoryError):
+        await unread(ada)
+    await asyncio.sleep(1)
+    assert await site.client.members("g") == []
+
+
+@on_site
+async def test_rejoining_is_retried_until_access_is_denied_or_the_client_is_closed(
+    site: Site,
+) -> None:
+    ada, bo = await join(site, "ada"), await join(site, "bo")
+    attempt = mock.AsyncMock(side_effect=[quorate.Unavailable(), quorate.PermissionDenied()])
+    site.patch(Incarnation, "join", attempt)
+    await exclude_oldest(site)
+    began = site.world.now
+    with pytest.raises(quorate.PermissionDenied):
+        await unread(ada)
+    assert site.world.now - began >= RETRY_S
+
+    attempt.side_effect = quorate.Unavailable("no leader")
+    await exclude_oldest(site)
+    assert (await unread(bo))[-1] == quorate.LeaseExpired
+    await site.client.close()
+    with pytest.raises(quorate.Unavailable):
+        await unread(bo)
+
+
+@on_site
+async def test_only_its_own_batch_in_the_stream_confirms_a_send(site: Site) -> None:
+    async def write_late_without_response(write: Any) -> None:
+        await bo.send("other")
+        await asyncio.sleep(1)
+        assert not sending.done()
+        await write()
+        await asyncio.Event().wait()
+
+    ada, bo = await join(site, "ada"), await join(site, "bo")
+    site.intercept_once(Incarnation, "write", write_late_without_response)
+    sending = asyncio.create_task(ada.send("own"))
+    await sending
+    assert await unread(bo) == [["ada", "bo"], "other", "own"]
+
+
+@on_site
+async def test_unread_views_count_against_the_limit(site: Site) -> None:
+    site.patch(inbox, "UNREAD_BYTES_MAX", 2 * inbox.ENTRY_BYTES)
+    ada = await join(site, "ada")
+    for name in "bcd":
+        await join(site, name, None)
+    await asyncio.sleep(1)
+    assert (await unread(ada))[:4] == [["ada"], ["ada", "b"], ["ada", "b", "c"], quorate.Overloaded]
+
+
+@on_site
+async def test_other_writes_to_the_keys_of_a_group_are_no_events(site: Site) -> None:
+    ada = await join(site, "ada")
+    await join(site, "bo", None)
+    bo = (await site.client.range(prefix=KEYS))[1]
+    batch_key = KEYS + batch_suffix(bo.lease)
+    await site.client.put(bo.key, bo.value, lease=bo.lease)
+    await site.client.put(KEYS + BATCHES_FOLDER, '"no member"', lease=bo.lease)
+    await site.client.put(KEYS + b"malformed", "{", lease=bo.lease)
+    await site.client.delete(KEYS + b"malformed")
+    await site.client.put(batch_key, b"\x90", lease=bo.lease)  # a batch without messages
+    await site.client.delete(batch_key)
+    await site.client.delete(bo.key)
+    await site.client.put(batch_key, b"\x91\x91\xa4late", lease=bo.lease)
+    await ada.send("end")
+    assert await unread(ada) == [["ada"], ["ada", "bo"], ["ada"], "end"]

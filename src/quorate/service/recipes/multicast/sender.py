@@ -76,7 +76,10 @@ class Sender:
     async def run(self, incarnation: Incarnation) -> None:
         """Write batches until the lease has expired. Raises WrongStore."""
         self._written = 0
-        while await self._has_sends.wait() and incarnation.lease.remaining_s > 0:
+        while True:
+            await self._has_sends.wait()
+            if incarnation.lease.remaining_s <= 0:  # a write would only put its sends in doubt
+                return
             encoded = self._take_batch()
             if self._batch:
                 await self._write(incarnation, self._written + 1, encoded)
