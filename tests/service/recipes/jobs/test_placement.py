@@ -10,13 +10,16 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
 from campaigns.postgres.seeded import database
 from quorate import AsyncClient, JobKind, RunOutcome
-from quorate.service.recipes.jobs.placement import HEAD_STARTS_MAX, Placement
+from quorate._util import clock
+from quorate.service.recipes.jobs.placement import HEAD_START_S, HEAD_STARTS_MAX, Placement
 from quorate.service.recipes.jobs.registration import STEP_IN_S, steps_to_wait
+from quorate.service.recipes.jobs.scheduled_job import ScheduledJob
 from quorate.service.recipes.jobs.spec import JobSpec
-from quorate.service.recipes.jobs.state import Definition, JobState
+from quorate.service.recipes.jobs.state import Definition, DueRun, JobState
 from quorate.testing import World, simulate
 from support.service.recipes.jobs.workers import PERIOD_S, Workers
 from support.waiting import eventually
@@ -215,6 +218,13 @@ def placement_among(peers: set[str], owners: list[str]) -> tuple[Any, JobState]:
     return Placement(spec, registration), states[0]
 
 
+def publish(placement: Placement, state: JobState) -> None:
+    """Let the worker learn of a new state."""
+    versions = placement.versions
+    versions.changed.set()
+    versions.state, versions.changed = state, asyncio.Event()
+
+
 def test_an_owner_gives_a_job_away_only_above_its_share() -> None:
     peer = next(it for it in JOBS if placement_among({it}, ["me"])[0]._order()[0] == it)
     for owners, expected in (["me", "me", peer], "me"), (["me", "me", "me"], peer):
@@ -257,15 +267,15 @@ async def test_a_worker_whose_returned_singleton_was_taken_over_becomes_a_standb
 
 @simulate(seeds=1)
 async def test_a_standby_does_not_queue_for_a_run_that_its_owner_has_finished(world: World) -> None:
-    peers = {"other"}
-    placement, state = placement_among(peers, ["other"])
-    state.is_held = True
-    waiting = asyncio.create_task(placement.wait_for_turn(state))
-    await asyncio.sleep(1)
-    peers.clear()
-    placement.versions.state = JobState("report", state.definition, 1, 1, 0)
-    placement.versions.changed.set()
-    assert not await waiting
+    for peers_afterwards in (set(), {"other"}):
+        peers = {"other"}
+        placement, state = placement_among(peers, ["other"])
+        state.is_held = True
+        waiting = asyncio.create_task(placement.wait_for_turn(state))
+        await asyncio.sleep(1)
+        peers &= peers_afterwards
+        publish(placement, JobState("report", state.definition, 1, 1, 0))
+        assert not await asyncio.wait_for(waiting, 0.01)
 
 
 @pytest.mark.parametrize("count", [2, 3, 1000])
@@ -376,3 +386,51 @@ async def test_a_worker_far_back_seldom_looks_at_a_lock_that_is_taken(world: Wor
     placement.poll = mock.AsyncMock(side_effect=[True, False])
     assert await placement.wait_for_turn(state)
     assert 11 * STEP_IN_S < world.now < 12 * STEP_IN_S
+
+
+@simulate(seeds=1)
+async def test_the_first_worker_takes_its_turn_after_the_head_start_without_a_poll(
+    world: World,
+) -> None:
+    placement, state = placement_among(set(), ["gone"])
+    placement._registration.rejoined_at = clock.now()
+    placement.poll = mock.AsyncMock()
+    assert await placement.wait_for_turn(state)
+    assert (world.now, placement.poll.called) == (pytest.approx(HEAD_START_S, abs=0.01), False)
+
+
+def standby(world: World, **fields: Any) -> tuple[Any, asyncio.Task[None], list[float]]:
+    """A worker behind the live owner of a job that is due at 1 s: its placement, the task that ends
+    with its turn, and the times of its polls."""
+    placement, state = placement_among({"other"}, ["other"])
+    placement.versions.state = replace(state, **fields)
+    polls: list[float] = []
+    placement.poll = mock.AsyncMock(side_effect=lambda: polls.append(round(world.now, 1)))
+    wall_clock = mock.Mock(
+        now=lambda: world.now, sleep_until=lambda at: asyncio.sleep(max(at - world.now, 0.001))
+    )
+    job = ScheduledJob(
+        mock.Mock(placement=placement, versions=placement.versions, clock=wall_clock)
+    )
+    return placement, asyncio.create_task(job._wait_for_turn()), polls
+
+
+@simulate(seeds=1)
+async def test_a_standby_polls_once_during_a_long_run_and_leaves_the_backlog_to_the_owner(
+    world: World,
+) -> None:
+    placement, turn, polls = standby(world, is_held=True)
+    await asyncio.sleep(0.5)
+    publish(placement, replace(placement.versions.state))
+    await asyncio.sleep(9.5)
+    assert polls == [1 + STEP_IN_S]
+    publish(placement, replace(placement.versions.state, is_held=False, last_ended=world.now))
+    await turn
+    assert polls == [1 + STEP_IN_S, 10 + STEP_IN_S]
+
+
+@simulate(seeds=1)
+async def test_a_standby_leaves_a_retry_to_the_owner_for_one_step(world: World) -> None:
+    _, turn, polls = standby(world, runs=[DueRun(0)], retry_at=0.5)
+    await turn
+    assert polls == [0.5 + STEP_IN_S]

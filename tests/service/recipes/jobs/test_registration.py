@@ -419,3 +419,13 @@ async def test_the_last_of_many_workers_stores_the_jobs_soon_after_the_others_st
         followed.it._outdated.popitem()
     await waiting
     assert world.now == pytest.approx(4 if progress_s else 2, abs=0.2)
+
+
+@simulate(seeds=1)
+async def test_a_worker_that_is_not_registered_has_no_turn(world: World) -> None:
+    followed = Followed()
+    waiting = asyncio.create_task(followed.it._wait_for_turn())
+    await asyncio.sleep(1)
+    followed.it._has_work.set()
+    await asyncio.sleep(10)
+    assert not waiting.done()

@@ -262,3 +262,18 @@ def test_only_the_start_and_the_timely_end_of_an_owners_run_are_routine(
     definition = Definition(JobKind.SCHEDULE, interval_s=10)
     former = JobState("report", definition, 1, 0, 0, owner="a", is_held=was_held)
     assert msgspec.structs.replace(former, **changes).is_routine_after(former) == is_routine
+
+
+def test_no_change_of_a_singleton_is_routine() -> None:
+    former = JobState("mailer", Definition(JobKind.SINGLETON), 1, 0, 0, owner="a")
+    assert not msgspec.structs.replace(former, is_held=True).is_routine_after(former)
+
+
+def test_only_a_new_start_of_a_scheduled_job_counts_as_a_postponement() -> None:
+    state = JobState("job", Definition(JobKind.SINGLETON), 1, 0, 0)
+    for definition in (every(10, start=1), every(1000, start=1)):
+        state.redefine(definition, 2, 2)
+        assert state.postponements == 0
+    for count in (1, 2):
+        state.redefine(every(1000, start=2000 * count), 3, 2)
+        assert state.postponements == count
