@@ -29,3 +29,16 @@ def test_a_backup_needs_the_admin_role_or_its_own_permission() -> None:
     Permissions(Identity("backup", read=(m.BACKUP_PERMISSION,))).check(m.ReadSnapshot())
     with pytest.raises(PermissionDenied):
         Permissions(Identity("reader", read=(b"",))).check(m.ReadSnapshot())
+
+
+def test_a_member_of_a_group_may_send_only_as_the_member_whose_lease_it_uses() -> None:
+    member = Permissions(Identity("alice", lock=("chat",)))
+    group, suffix = m.GROUPS_PREFIX + b"chat/", m.batch_suffix(7)
+    member.check(m.Put(group + suffix, b"", lease=7))
+    for key, lease in (
+        (group + suffix, 8),
+        (m.GROUPS_PREFIX + b"other/" + suffix, 7),
+        (m.LOCKS_PREFIX + b"chat/" + suffix, 7),
+    ):
+        with pytest.raises(PermissionDenied):
+            member.check(m.Put(key, b"", lease=lease))

@@ -89,6 +89,16 @@ def test_a_user_over_its_quota_can_free_memory_and_the_others_go_on() -> None:
     store.machine.check_invariants()
 
 
+def test_objects_decisions_and_messages_do_not_use_the_reserve_for_locks() -> None:
+    store = Store()
+    lease = store.run("alice", m.Grant(DAY_MS)).lease
+    assert store.run("alice", m.Put(b"a", LARGE)).succeeded
+    group = m.GROUPS_PREFIX + b"chat/"
+    for key in m.OBJECTS_PREFIX + b"a", m.PROPOSALS_PREFIX + b"a", group + m.batch_suffix(lease):
+        assert store.run("alice", m.Put(key, b"", lease)) is Code.QUOTA_EXCEEDED
+    assert store.run("alice", m.Put(group + b"member", b"", lease)).succeeded
+
+
 def test_a_key_is_charged_to_its_last_writer() -> None:
     store = Store()
     store.run("alice", m.Put(b"a", LARGE))

@@ -42,6 +42,12 @@ def test_a_stuck_round_is_reported_at_intervals() -> None:
     assert not batcher.report_stuck(120.0)
 
 
+def test_the_time_that_a_slow_disk_explains_does_not_make_a_round_stuck() -> None:
+    batcher = Batcher(Histogram())
+    batcher.begin(100.0)
+    assert [now for now in range(100, 112) if batcher.report_stuck(now, disk_s=4)] == [107, 110]
+
+
 def test_the_end_of_a_round_ends_its_stall_and_records_its_duration() -> None:
     latency = Histogram()
     batcher = Batcher(latency)
