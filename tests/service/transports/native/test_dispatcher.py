@@ -23,7 +23,8 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.transports.native import session
 from quorate.service.transports.native.admin import status
-from quorate.testing import World, simulate
+from quorate.service.transports.native.dispatcher import SILENCE_S
+from quorate.testing import World, simulate, start_service
 from support.service.client.scripted import ScriptedClient, ScriptedReplica
 from support.service.results import applied, deleted
 from support.service.simulated import ENDPOINTS, NAMES, start_replicas
@@ -78,6 +79,38 @@ async def test_large_writes_do_not_hide_a_silent_leader(world: World) -> None:
         world.host((await status(ENDPOINTS[0])).leader).pause()
         puts = [client.put(f"k{number}", bytes(50_000), timeout=4) for number in range(50)]
         assert len(set(await asyncio.gather(*puts))) == 50
+
+
+@simulate(seeds=1)
+async def test_a_write_completes_although_the_leader_stalls_during_each_commit(
+    world: World,
+) -> None:
+    async def stall() -> None:
+        while True:
+            await asyncio.sleep(0.5)
+            leader.pause()
+            await asyncio.sleep(1)
+            leader.resume()
+
+    endpoints = start_service(world, ["n1"])
+    leader = world.host("n1")
+    async with AsyncClient(endpoints, timeout=20) as client:
+        await client.put("key", "fast")
+        leader.disk.slow(3, 3)
+        stalls = asyncio.create_task(stall())
+        await client.put("key", "slow")
+        stalls.cancel()
+
+
+@simulate(seeds=1)
+async def test_each_silent_leader_is_left_equally_soon(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        await client.put("key", "value")
+        for _ in range(3):
+            for name in NAMES:
+                world.link("scenario", name).drop_connections()
+            await client.put("key", "value", timeout=1.9 * SILENCE_S)
 
 
 @simulate(seeds=1)

@@ -38,6 +38,8 @@ PING_S = 0.25
 """How long a replica that owes a response may be silent before the client pings it."""
 SILENCE_S = 0.75
 """How long that replica may be silent before the client switches to another one."""
+SILENCE_FACTOR_MAX = 4
+"""The factor by which that limit can grow while no write gets a response."""
 WATCH_ONLY_FACTOR = 4.0
 """The factor by which both limits grow while a client has only watches."""
 CLOCK_READING_MAX_S = 1.0
@@ -148,6 +150,7 @@ class Dispatcher:
         self._timer: asyncio.TimerHandle | None = None
         self._next_check = math.inf  # of pending writes and reads; infinite if there are none
         self._waiting_since = 0.0  # the replica's silence is measured from this time
+        self._silence_factor = 1
         self.connections = ConnectionManager(connector, self)
 
     @property
@@ -306,6 +309,7 @@ class Dispatcher:
         now = self._waiting_since = self._time()
         kind = type(message)
         if kind is messages.Written:
+            self._silence_factor = 1
             if deferred := self._session.on_written(message, now):
                 self._resend(link, deferred)
             if self._session.can_send and not self._flush_is_scheduled:
@@ -422,12 +426,20 @@ class Dispatcher:
             return now + PING_S * factor
         silent_since = max(self._waiting_since, link.heard_at) + self._session.upload_s
         silent_s = (now - silent_since) / factor
-        if silent_s >= SILENCE_S:
+        limit_s = SILENCE_S * self._silence_factor
+        if silent_s >= limit_s:
+            # The response to a write is lost with the link. Suppose that a commit takes 3 s on
+            # slow disks, and that the overloaded leader stalls for a second every 2 s. With a fixed
+            # limit, the client would leave before each response, and resend the write for ever.
+            if self._session:
+                self._silence_factor = min(2 * self._silence_factor, SILENCE_FACTOR_MAX)
             self._connector.avoid()
             link.abort()
         elif silent_s >= PING_S:
             link.write(messages.Ping())
-            return silent_since + SILENCE_S * factor
+            if not self._session:  # otherwise ping again soon, so that a short stall is outlasted
+                return silent_since + limit_s * factor
+            return min(silent_since + limit_s, now + PING_S)
         elif link.hello.now_ms and now > link.hello_at + CLOCK_READING_MAX_S:
             link.write(messages.Ping())  # the Pong carries a new reading of the clock
         return silent_since + PING_S * factor
