@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from campaigns.postgres.seeded import database
 from quorate import AsyncClient, JobKind, RunOutcome
 from quorate._util import clock
-from quorate.service.recipes.jobs.placement import HEAD_START_S, HEAD_STARTS_MAX, Placement
+from quorate.service.recipes.jobs.placement import HEAD_START_S, HEAD_STARTS_MAX, SLOW_S, Placement
 from quorate.service.recipes.jobs.registration import STEP_IN_S, steps_to_wait
 from quorate.service.recipes.jobs.scheduled_job import ScheduledJob
 from quorate.service.recipes.jobs.spec import JobSpec
@@ -276,6 +276,29 @@ async def test_a_standby_does_not_queue_for_a_run_that_its_owner_has_finished(wo
         peers &= peers_afterwards
         publish(placement, JobState("report", state.definition, 1, 1, 0))
         assert not await asyncio.wait_for(waiting, 0.01)
+
+
+@pytest.mark.parametrize("poll_s", [SLOW_S / 2, 2 * SLOW_S])
+@simulate(seeds=1)
+async def test_a_worker_that_is_slow_itself_gives_each_one_before_it_a_whole_step(
+    world: World, poll_s: float
+) -> None:
+    async def poll() -> bool:
+        await asyncio.sleep(poll_s)
+        return False
+
+    placement, state = placement_among(set(JOBS), [JOBS[0]])
+    order = placement._order()
+    rank = placement._rank(state, order)
+    assert rank > 2
+    expected_s = steps_to_wait(rank, len(order)) * STEP_IN_S + poll_s
+    if poll_s > SLOW_S:
+        expected_s += rank * STEP_IN_S + poll_s
+    with mock.patch.object(placement, "poll", poll):
+        assert await placement.wait_for_turn(state)
+        assert world.now == pytest.approx(expected_s, abs=0.01)
+        if poll_s < SLOW_S:  # to learn late of a run is no sign of an overload
+            assert await asyncio.wait_for(placement.wait_for_turn(state, waited_s=60), SLOW_S)
 
 
 @pytest.mark.parametrize("count", [2, 3, 1000])

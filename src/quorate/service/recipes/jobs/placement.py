@@ -38,6 +38,8 @@ HEAD_STARTS_MAX = 3
 """How often the owner gets that time while the job stays due. If a TTL is too short for the store,
 the registrations expire again and again. Without a limit, the job of a dead owner would never run,
 and no worker would report a problem."""
+SLOW_S = 0.25
+"""How long waking up and polling may take before a worker suspects an overload."""
 
 
 class Placement:
@@ -73,7 +75,8 @@ class Placement:
         `waited_s` how long it has already had. Returns False if the state changes in the meantime.
         """
         since, earlier_rejoins = clock.now() - waited_s, self._registration.rejoins
-        has_seen_holder = False
+        began = clock.now()
+        is_backing_off = False
         while self.versions.state is state:
             if state.owner == self._me:
                 return True
@@ -88,18 +91,22 @@ class Placement:
             if rank := self._rank(state, order):
                 # Once the lock is taken, frequent looks would only add load. If its holder dies,
                 # the lock lasts for a TTL, and by then the dead have left the order.
-                steps = rank if has_seen_holder else steps_to_wait(rank, len(order))
+                steps = rank if is_backing_off else steps_to_wait(rank, len(order))
                 start += backoff_s + steps * self._step_in_s
             if (delay_s := start - clock.now()) > 0:
                 changes = self.versions.changed, self._registration.workers_changed
                 await first_of(*(change.wait() for change in changes), asyncio.sleep(delay_s))
-            # When the store is overloaded, every worker is late. If each of them then queued, their
-            # writes would keep the store overloaded. So only the first two queue behind a holder.
-            elif rank and await self.poll() and rank > 1:
-                since, earlier_rejoins = clock.now(), self._registration.rejoins
-                has_seen_holder = True
-            else:
+                continue
+            is_taken = rank > 0 and await self.poll()
+            # When the store or the host is overloaded, every worker is late. If each of them then
+            # queued, their writes would sustain the overload for good. So only the first two queue
+            # behind a holder. And a worker that is slow itself takes the others for slow, and not
+            # for dead: a hundred such workers would all find the lock free within one second.
+            is_slow = clock.now() - max(start, began) > SLOW_S
+            if rank <= 1 or not (is_taken or (is_slow and not is_backing_off)):
                 break
+            since, earlier_rejoins = clock.now(), self._registration.rejoins
+            is_backing_off = True
         return self.versions.state is state
 
     async def poll(self) -> bool:
