@@ -9,6 +9,7 @@ import sys
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 from msgspec.structs import replace
@@ -90,6 +91,17 @@ async def after_a_second(work: Any) -> Any:
 async def offline_room(site: Site) -> AsyncReplicated:
     await (await open_room(site, online=True)).close()
     return await open_room(site, online=False)
+
+
+@on_site
+async def test_a_call_fails_if_the_copy_is_closed_just_before_it_is_sent(site: Site) -> None:
+    room = await open_room(site, online=True)
+    drains = [room.close(), asyncio.sleep(0)]  # closing drains, too
+    with (
+        mock.patch.object(TentativeLog, "drain", mock.Mock(side_effect=drains)),
+        pytest.raises(quorate.Unavailable, match="closed"),
+    ):
+        await asyncio.wait_for(room.call(Room.book, "ada", 9), 60)
 
 
 @on_site

@@ -107,6 +107,7 @@ class TentativeLog:
     async def call_committed(self, encoded: bytes) -> CallResult:
         """Make an ordinary call, after all tentative ones."""
         await self.drain()
+        self._follower.check()  # if the copy has been closed since, nothing would send the call
         result = await self._appender.submit(encoded)
         with contextlib.suppress(StorageError):  # the caller must learn that the call took effect
             await self.note_committed_read()
