@@ -44,5 +44,6 @@ class DataLost(StorageError):
 
     def __init__(self, problem: str, node: str) -> None:
         advice = f"`quorate member replace {node}` rebuilds this node from them"
-        super().__init__(f"{problem}. If the other members are healthy, {advice}")
+        condition = "If this is a replica of the service, and the other members are healthy"
+        super().__init__(f"{problem}. {condition}, {advice}")
         self.problem = problem

@@ -37,6 +37,8 @@ from quorate.errors import InvalidValue, QuorateError, UsageError
 if TYPE_CHECKING:
     from quorate.service.api.results import WriteResult
 
+    Resolver = Callable[[float | None], Awaitable[WriteResult | None]]
+
 
 class Code(enum.IntEnum):
     """Why a request failed. The numbers are part of the wire protocol and never change.
@@ -298,8 +300,16 @@ class ResultTruncated(ServiceError):
         return ResultTruncated, (str(self), self.result)
 
 
-async def _cannot_resolve(_: float | None) -> WriteResult | None:
-    raise OutcomeUnknown("resolve() must be called in the process that sent the write")
+def unresolvable(advice: str) -> Resolver:
+    """Return the `resolve` of a write whose outcome cannot be found out. It raises `advice`."""
+
+    async def resolve(_timeout: float | None) -> None:
+        raise OutcomeUnknown(advice)
+
+    return resolve
+
+
+_SENT_ELSEWHERE = unresolvable("resolve() must be called in the process that sent the write")
 
 
 class OutcomeUnknown(ServiceError):
@@ -316,11 +326,7 @@ class OutcomeUnknown(ServiceError):
 
     code = Code.OUTCOME_UNKNOWN
 
-    def __init__(
-        self,
-        message: str,
-        resolve: Callable[[float | None], Awaitable[WriteResult | None]] = _cannot_resolve,
-    ) -> None:
+    def __init__(self, message: str, resolve: Resolver = _SENT_ELSEWHERE) -> None:
         super().__init__(message)
         self._resolve = resolve
 

@@ -4,12 +4,17 @@ from __future__ import annotations
 
 import asyncio
 from collections import OrderedDict
-from typing import NoReturn
 
 import msgspec
 
 from quorate.errors import InvalidValue
-from quorate.service.api.errors import OutcomeUnknown, RequestFailed, Unavailable, WrongStore
+from quorate.service.api.errors import (
+    OutcomeUnknown,
+    RequestFailed,
+    Unavailable,
+    WrongStore,
+    unresolvable,
+)
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.multicast.incarnation import Incarnation
 
@@ -131,11 +136,8 @@ def _fail(outcomes: list[asyncio.Future[None]], error: Exception) -> None:
 
 
 def _unknown(why: str) -> OutcomeUnknown:
-    return OutcomeUnknown(f"the group may or may not get the message: {why}", _cannot_resolve)
-
-
-async def _cannot_resolve(_timeout: float | None) -> NoReturn:
-    raise OutcomeUnknown(
+    resolve = unresolvable(
         "a send cannot be resolved; give the message an id, and let members ignore one that they "
         "have seen, so that it can be retried"
     )
+    return OutcomeUnknown(f"the group may or may not get the message: {why}", resolve)

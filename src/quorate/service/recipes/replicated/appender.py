@@ -7,12 +7,18 @@ import contextlib
 import time
 from collections import deque
 from collections.abc import Iterable
-from typing import NamedTuple, NoReturn
+from typing import NamedTuple
 
 import msgspec
 
 from quorate.errors import QuorateError
-from quorate.service.api.errors import OutcomeUnknown, RequestFailed, Unavailable, WrongStore
+from quorate.service.api.errors import (
+    OutcomeUnknown,
+    RequestFailed,
+    Unavailable,
+    WrongStore,
+    unresolvable,
+)
 from quorate.service.recipes.replicated import log as log_format
 from quorate.service.recipes.replicated.follower import RETRY_S, ObjectFollower, Submission
 from quorate.service.recipes.replicated.log import Boundary, ObjectEntry, ObjectLog
@@ -142,14 +148,11 @@ class Appender:
         _fail(self._batch, self._unknown(str(error)) if self._may_be_logged else error)
 
     def _unknown(self, why: str) -> OutcomeUnknown:
-        return OutcomeUnknown(f"the call of {self._log} may take effect: {why}", _cannot_resolve)
-
-
-async def _cannot_resolve(_timeout: float | None) -> NoReturn:
-    raise OutcomeUnknown(
-        "a call of a replicated object cannot be resolved; let the command take an id and ignore "
-        "one that it has seen, so that it can be retried"
-    )
+        resolve = unresolvable(
+            "a call of a replicated object cannot be resolved; let the command take an id and "
+            "ignore one that it has seen, so that it can be retried"
+        )
+        return OutcomeUnknown(f"the call of {self._log} may take effect: {why}", resolve)
 
 
 def _fail(calls: Iterable[_WaitingCall], error: QuorateError) -> None:

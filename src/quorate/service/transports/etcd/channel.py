@@ -25,6 +25,7 @@ from quorate.service.api.errors import (
     ServiceError,
     TlsError,
     Unavailable,
+    unresolvable,
 )
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import PREFIX, EtcdError
@@ -224,7 +225,8 @@ class Channel:
                 is_in_doubt |= not errors.had_no_effect(error)
                 self.report(connection, error)
                 await backoff.wait()
-        raise OutcomeUnknown(self.timeout_message, _cannot_resolve)
+        advice = "the outcome of a write cannot be resolved on etcd; read the keys instead"
+        raise OutcomeUnknown(self.timeout_message, unresolvable(advice))
 
     def begin_watches(
         self, connection: GrpcConnection, request: schema.WatchRequest
@@ -424,7 +426,3 @@ def changes_keys(txn: schema.TxnRequest) -> bool:
     return not all(
         operation.HasField("request_range") for operation in (*txn.success, *txn.failure)
     )
-
-
-async def _cannot_resolve(_: float | None) -> None:
-    raise OutcomeUnknown("the outcome of a write cannot be resolved on etcd; read the keys instead")
