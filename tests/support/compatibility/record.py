@@ -14,6 +14,7 @@ retired.backup      a backup of the retired store
 sqlite.sql          the tables of the fence, the outbox and the inbox, with some rows
 scheduled.json      the scheduled messages in those tables
 commit.json         the tables of atomic commit
+recipes.json        a replicated object with a directory, a proposal, a group and a prepared file
 """
 
 from __future__ import annotations
@@ -61,7 +62,7 @@ from quorate.service.sql.two_phase.databases import TABLES
 from quorate.service.transports.kinds import find_target
 from quorate.service.transports.postgres import snapshots
 from quorate.testing import World
-from support.compatibility import formats
+from support.compatibility import formats, recipes
 from support.compatibility.stores import (
     ROUNDS,
     WAIT_S,
@@ -274,6 +275,18 @@ def record_tables(target: Path) -> None:
         (target / "sqlite.sql").write_text("\n".join(database.iterdump()) + "\n")
 
 
+def record_recipes(target: Path) -> None:
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        quorate.LocalCluster(Path(folder, "store"), nodes=1, port=0) as cluster,
+        cluster.client(timeout=WAIT_S) as client,
+    ):
+        contents = recipes.record_object(client, Path(folder, "laptop"))
+        contents["group"] = recipes.group_keys(client)
+        contents["files"] = recipes.record_prepared_file(Path(folder, "uploads"))
+    write_json(target / "recipes.json", contents)
+
+
 def write_json(path: Path, content: dict[str, Any] | list[Any]) -> None:
     """Write one entry on each line."""
     if isinstance(content, dict):
@@ -300,6 +313,7 @@ def record(target: Path) -> None:
     write_json(target / "strings.json", formats.connection_strings())
     write_json(target / "commit.json", TABLES)
     record_tables(target)
+    record_recipes(target)
     with Postgres() as server:
         record_postgres(target, server)
     # On the machine whose clock has measured them, leases would go on running after the recording.

@@ -1,0 +1,156 @@
+"""What replicated objects, proposals, groups and `FileDirectory` store, and a class for them.
+
+Do not edit the commands of `Shop`: the recordings name their versions.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import enum
+import sqlite3
+from collections import Counter, OrderedDict, deque
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime, time, timedelta
+from decimal import Decimal
+from pathlib import Path
+from typing import Any, NamedTuple
+from unittest import mock
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+import quorate
+from quorate.service.api import messages
+from quorate.service.recipes.replicated import snapshotter
+from quorate.service.recipes.replicated.definition import definition_of
+from quorate.service.recipes.replicated.journal import DATABASE_FILE
+from quorate.service.recipes.replicated.log import Segment
+from quorate.service.recipes.replicated.machine import ObjectMachine
+from quorate.sql import FileDirectory
+from support.waiting import HANG_S
+
+UNREACHABLE = "127.0.0.1:1"
+BRANCH = "a-branch"
+FEE = 2
+
+
+class Size(enum.Enum):
+    SMALL = 1
+    LARGE = 2
+
+
+class Place(NamedTuple):
+    shelf: str
+    row: int
+
+
+@dataclass
+class Article:
+    name: str
+    size: Size = Size.SMALL
+    place: Place | None = None
+    details: Any = None
+
+
+TEA = Article(
+    "tea",
+    Size.LARGE,
+    Place("A", 1),
+    details=[
+        (None, True, -1, 1 << 70, 0.5, "ü", b"\xff", Decimal("1.50"), UUID(int=7)),
+        ({3, 1, 2}, frozenset({4}), deque([5], 9), Counter("aab"), OrderedDict(b=1), {"b": 1}),
+        (date(2020, 1, 2), time(3, 4, 5), timedelta(1, 2, 3), datetime(2020, 1, 2, tzinfo=UTC)),
+        datetime(2020, 10, 25, 2, 30, fold=1, tzinfo=ZoneInfo("Europe/Paris")),
+    ],
+)
+"""Has a value of each kind that the codec knows."""
+
+
+@dataclass
+class Shop:
+    articles: dict[str, Article] = field(default_factory=lambda: {"tea": TEA})
+    sales: list[tuple[str, int, float, float]] = field(default_factory=list)
+    owner: str = "ada"
+
+    @quorate.command
+    def stock(self, article: Article) -> None:
+        self.articles[article.name] = article
+
+    @quorate.command
+    def sell(self, name: str, *, price: int = 5) -> int:
+        if name not in self.articles:
+            raise LookupError(name)
+        sold_at, ticket = quorate.command_time().timestamp(), quorate.command_random().random()
+        self.sales.append((name, self._total(price), sold_at, ticket))
+        return len(self.sales)
+
+    def _total(self, price: int) -> int:
+        return price + FEE
+
+    def summary(self) -> str:
+        """The state, in a text that is the same with each version of Python."""
+        return repr(([*self.articles], self.articles["tea"] == TEA, self.sales, self.owner))
+
+
+def digest_of_a_shop() -> bytes:
+    """Copies that run different versions of Quorate compare this digest with each other."""
+    definition = definition_of(Shop)
+    shop = Shop({"tea": TEA, "rice": Article("rice")}, [("tea", 7, 1.5, 0.25)])
+    machine = ObjectMachine(definition, definition.codec.encode(shop), {}, 0)
+    return machine.snapshot("an object", Segment(0, "a segment"))[0].state_digest
+
+
+def record_object(client: quorate.Client, directory: Path) -> dict[str, Any]:
+    """Leave a proposal, a snapshot and calls after it, and a directory with one pending call."""
+    client.propose("special offer", TEA)
+    with client.replicated("shop", Shop, directory=directory) as shop:
+        shop.call(Shop.stock, Article("rice"))
+        shop.call_tentative(Shop.sell, "rice")
+    with (
+        mock.patch.object(snapshotter, "DELAY_S", HANG_S),
+        mock.patch.object(snapshotter.Snapshotter, "finish"),
+        client.replicated("shop", Shop, directory=directory) as shop,
+    ):
+        shop.call(Shop.stock, TEA)
+        shop.call(Shop.sell, "tea", price=9)
+        shop.wait_committed(shop.call_tentative(Shop.sell, "salt").number)
+        committed = shop.read(Shop.summary)
+    with (
+        quorate.Client(UNREACHABLE) as offline,
+        offline.replicated("shop", Shop, directory=directory) as shop,
+    ):
+        shop.call_tentative(Shop.sell, "tea")
+        tentative = shop.read_tentative(Shop.summary)
+    items = [item for prefix in messages.DATA_PREFIXES for item in client.range(prefix=prefix)]
+    items.sort(key=lambda item: item.mod_revision)
+    with contextlib.closing(sqlite3.connect(directory / DATABASE_FILE)) as database:
+        return {
+            "keys": {item.key.decode(): item.value.hex() for item in items},
+            "directory": {DATABASE_FILE: "\n".join(database.iterdump())},
+            "committed state": committed,
+            "tentative state": tentative,
+        }
+
+
+def group_keys(client: quorate.Client) -> dict[str, str]:
+    """The keys and values of a member that has sent one batch, without the numbers in the keys."""
+    with client.join_group("market", {"name": "ada"}, messages=Article | str) as group:
+        group.send(TEA, "closed")
+        return {
+            item.key.decode()
+            .replace(f"{item.create_revision:016x}", "REVISION")
+            .replace(f"{item.lease:x}", "LEASE"): item.value.hex()
+            for item in client.range(prefix=messages.GROUPS_PREFIX)
+        }
+
+
+def record_prepared_file(root: Path) -> dict[str, str | None]:
+    """The text of each file of a `FileDirectory` with a prepared branch; None for a directory."""
+    uploads = FileDirectory(root)
+    uploads.install()
+    changes = uploads.begin(BRANCH)
+    changes.write("2020/cat.txt", b"meow")
+    uploads.prepare(BRANCH, changes)
+    return {
+        path.relative_to(root).as_posix(): path.read_text() if path.is_file() else None
+        for path in sorted(root.rglob("*"))
+    }
