@@ -8,17 +8,20 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import dataclasses
 import io
 import json
 import os
 import re
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import urllib.request
 import warnings
 from collections.abc import Iterator
+from decimal import Decimal
 from pathlib import Path
 
 warnings.filterwarnings("error", module="quorate")  # such as those about deprecated calls
@@ -52,9 +55,50 @@ def fetch(url: str, body: bytes | None = None) -> str:
         return response.read().decode()
 
 
+@dataclasses.dataclass
+class Tickets:
+    sold: dict[str, Decimal] = dataclasses.field(default_factory=dict)
+
+    @quorate.command
+    def sell(self, buyer: str, price: Decimal) -> int:
+        self.sold[buyer] = price
+        return len(self.sold)
+
+
+def use_recipes(client: quorate.Client, directory: Path) -> None:
+    """Use an object, a tentative call, a proposal and a group."""
+    with client.replicated("tickets", Tickets, directory=directory / "offline") as tickets:
+        assert tickets.call(Tickets.sell, "ada", Decimal("1.50")) == 1
+        call = tickets.call_tentative(Tickets.sell, "bo", Decimal(2))
+        assert tickets.wait_committed(call.number).result() == 2
+    with client.replicated("tickets", Tickets) as tickets:
+        state = tickets.read(lambda state: state)
+    assert state == Tickets({"ada": Decimal("1.50"), "bo": Decimal(2)})
+    assert client.propose("lunch", "soup") == client.propose("lunch", "salad") == "soup"
+    with client.join_group("office", "ada", messages=Tickets) as group:
+        group.send(state)
+        assert isinstance(group.receive(wait=TIMEOUT_S), quorate.GroupView)
+        assert group.receive(wait=TIMEOUT_S) == quorate.GroupMessage(group.me, state)
+
+
+def commit_a_file(client: quorate.Client, directory: Path) -> None:
+    from quorate.sql import Coordinator, FileDirectory
+
+    uploads = FileDirectory(directory / "uploads")
+    with Coordinator(client, participants={"uploads": uploads}, recovery_delay=60) as coordinator:
+        coordinator.install()
+        with coordinator.transaction() as tx:
+            tx.enlist(uploads).write("cat.txt", b"meow")
+    assert (uploads.path / "cat.txt").read_bytes() == b"meow"
+
+
 def use_service(where: str | Path) -> None:
-    """Write a key, take a lock, and wait for a scheduled job."""
+    """Use the recipes, write a key, take a lock, and wait for a scheduled job."""
     with quorate.Client(where, timeout=TIMEOUT_S) as client:
+        directory = Path(tempfile.mkdtemp(dir="."))
+        use_recipes(client, directory)
+        if not str(where).startswith("etcd://"):  # which has no two-phase commit
+            commit_a_file(client, directory)
         client.put("colour", "green")
         with client.lock("invoices") as lock:
             assert lock.token > 0
