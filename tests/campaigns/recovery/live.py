@@ -24,6 +24,7 @@ from campaigns.recovery.workload import (
     FLUSH_S,
     PROGRAMS,
     ROUND_TRIP_S,
+    Bounds,
     LastingFault,
     Recovery,
     Workload,
@@ -207,7 +208,9 @@ SITES = {
 
 async def _observe(site: Site, store: str, fault: LastingFault) -> Recovery:
     workload = Workload(store, fault)
-    lasts_s = SLOW_LASTS_S if fault is LastingFault.SLOW_FLUSHES else LASTS_S
+    lasts_s = LASTS_S
+    if fault is LastingFault.SLOW_FLUSHES:  # in a shorter time, the lock could not expire
+        lasts_s = max(SLOW_LASTS_S, 4 / 3 * Bounds.of(store, fault).ttl_s)
     async with asyncio.TaskGroup() as tasks:
         programs = [tasks.create_task(workload.run(name, site.where(name))) for name in PROGRAMS]
         if fault is LastingFault.DEAD_WORKERS:

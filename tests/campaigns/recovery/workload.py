@@ -57,7 +57,9 @@ class Bounds(NamedTuple):
         if fault is LastingFault.SLOW_FLUSHES:
             if store == "pbft":
                 return cls(30, 180, 90)
-            return cls(20, 60, 45) if store in ("paxos", "etcd") else cls(15, 45, 20)
+            if store == "etcd":  # a renewal needs a linearizable read, which can take 20 s there
+                return cls(20, 90, 90)
+            return cls(20, 60, 45) if store == "paxos" else cls(15, 45, 20)
         if fault is LastingFault.DEAD_WORKERS:
             return cls(10, TAKEOVER_S, 20)
         has_grace = fault is LastingFault.NEW_SERVER and store in ("postgres", "pgbouncer")

@@ -51,6 +51,8 @@ ATTEMPT_S = 1.0
 because a member does not report that a request was lost with the leader. It doubles with each
 retry, in case the cluster is merely slow."""
 ATTEMPT_MAX_S = 30.0
+SLOWNESS_MEMORY_S = 30.0
+"""For how long a slow attempt lengthens the first attempts of later calls."""
 BACKOFF_FIRST_S = 0.02
 BACKOFF_MAX_S = 0.25
 FRESH_S = 1.0
@@ -96,6 +98,32 @@ class Login:
                     self.token = ""
 
 
+class Slowness:
+    """Remembers how long a member has recently taken for idempotent calls.
+
+    On slow disks, a read may take 9 s. If each call began with ATTEMPT_S, it would first abandon
+    attempts of 1, 2, 4 and 8 s. A renewal makes two such calls, so its lease would expire although
+    etcd responds to every request.
+    """
+
+    def __init__(self) -> None:
+        self._time = asyncio.get_running_loop().time
+        self._allowed_s = ATTEMPT_S
+        self._until = -math.inf
+
+    @property
+    def attempt_s(self) -> float:
+        """The timeout for the first attempt of a call."""
+        return self._allowed_s if self._time() < self._until else ATTEMPT_S
+
+    def note_attempt(self, began_at: float) -> None:
+        """Record that an attempt has ended, with or without a response."""
+        needed_s = 2 * (self._time() - began_at)
+        if needed_s > ATTEMPT_S:
+            self._allowed_s = min(max(needed_s, self.attempt_s), ATTEMPT_MAX_S)
+            self._until = self._time() + SLOWNESS_MEMORY_S
+
+
 class Channel:
     """Maintains a connection to one member, and makes calls on it.
 
@@ -129,6 +157,7 @@ class Channel:
         self._monitor: asyncio.Task[None] | None = None
         self._is_busy = asyncio.Event()
         self._attempt_s = ATTEMPT_S
+        self._slowness = Slowness()
         self._problem = ""
         self._stopped_because = ""
 
@@ -210,8 +239,10 @@ class Channel:
                 if is_in_doubt and _writes(method, request):
                     break
                 raise
+            slowness, began_at = self._slowness, self._loop.time()
+            attempt_s = max(attempt_s, slowness.attempt_s)
             try:
-                async with until(min(deadline, self._loop.time() + attempt_s)):
+                async with until(min(deadline, began_at + attempt_s)):
                     return await self._exchange(
                         connection, method, request, is_repeatable, is_urgent
                     )
@@ -225,6 +256,9 @@ class Channel:
                 is_in_doubt |= not errors.had_no_effect(error)
                 self.report(connection, error)
                 await backoff.wait()
+            finally:
+                if is_repeatable:
+                    slowness.note_attempt(began_at)
         advice = "the outcome of a write cannot be resolved on etcd; read the keys instead"
         raise OutcomeUnknown(self.timeout_message, unresolvable(advice))
 
@@ -369,6 +403,7 @@ class Channel:
         self._connections = [existing for existing in self._connections if not existing.is_closed]
         self._connections.append(connection)
         self._attempt_s = ATTEMPT_S
+        self._slowness = Slowness()  # the previous member may have been silent, and not slow
         self._problem = ""
         if self._monitor is not None:
             self._monitor.cancel()
