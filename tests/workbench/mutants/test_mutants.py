@@ -123,6 +123,7 @@ LONGER = {
     ("master_lease", "needs_no_lease"): 40,
     ("abcast_by_token", "gives_it_twice"): 40,
     ("multi_paxos", "forgets_promise"): 40,
+    ("bayou", "writes_without_read"): 40,
 }
 """Mutants with longer traces: they need several complete writes, reads or multicasts, or their
 first failing seed shrinks only to a local minimum."""
