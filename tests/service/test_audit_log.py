@@ -90,10 +90,16 @@ def test_each_change_is_written_once_with_its_origin(tmp_path: Path, protocol: A
 
         cluster.crash("n1")
         cluster.start()
-        with cluster.client(timeout=HANG_S) as root:
+
+        def has_written_a_later_change() -> bool:
+            # Under PBFT, n1 may still be starting, and then skips the change by catching up.
             root.users.set("later")
-        wait_until(lambda: events(cluster, "n1", name="later"))
-        assert len(events(cluster, "n1", audit="user.removed")) == 1
+            root.users.remove("later")
+            return bool(events(cluster, "n1", name="later"))
+
+        with cluster.client(timeout=HANG_S) as root:
+            wait_until(has_written_a_later_change)
+        assert len(events(cluster, "n1", audit="user.removed", name="web")) == 1
 
 
 @pytest.mark.slow

@@ -113,6 +113,8 @@ class Client:
         """Read until the leader has nothing more to send."""
         self.read()
         while self in self._watchers._lagging:
+            # The event loop does not run here. A time slice that had ended would stay so for ever.
+            self._watchers._slice._reset()
             self._watchers._catch_up()
             self.read()
 
