@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import itertools
+from unittest import mock
 
 import pytest
 
@@ -24,6 +25,7 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.service.transports.native import session
 from quorate.service.transports.native.admin import status
 from quorate.service.transports.native.dispatcher import SILENCE_S
+from quorate.service.transports.native.leader import LeaderSearch
 from quorate.testing import World, simulate, start_service
 from support.service.client.scripted import ScriptedClient, ScriptedReplica
 from support.service.results import applied, deleted
@@ -100,6 +102,25 @@ async def test_a_write_completes_although_the_leader_stalls_during_each_commit(
         stalls = asyncio.create_task(stall())
         await client.put("key", "slow")
         stalls.cancel()
+
+
+@simulate(seeds=1)
+async def test_short_stalls_during_a_write_do_not_cost_the_connection(world: World) -> None:
+    endpoints = start_service(world, ["n1"])
+    leader = world.host("n1")
+    async with AsyncClient(endpoints, timeout=20) as client:
+        await client.put("key", "fast")
+        leader.disk.slow(3, 3)
+        await client.put("key", "first")  # the first slow sync blocks the leader's event loop
+        with mock.patch.object(LeaderSearch, "avoid") as avoid:
+            put = asyncio.ensure_future(client.put("key", "slow"))
+            while not put.done():
+                await asyncio.sleep(0.61)  # so that stalls begin at varying times after a ping
+                leader.pause()
+                await asyncio.sleep(0.55 * SILENCE_S)
+                leader.resume()
+        await put
+        avoid.assert_not_called()
 
 
 @simulate(seeds=1)
