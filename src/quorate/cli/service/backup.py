@@ -15,6 +15,7 @@ from quorate._util import terminal
 from quorate._util.files import explain_os_errors
 from quorate._util.parameters import Argument, Option
 from quorate._util.progress import progress_on_stderr
+from quorate._util.sizes import format_count
 from quorate.cli.service.databases import read_url
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.init import Insecure, print_next_steps, print_replicas
@@ -297,7 +298,7 @@ def _print(subject: str, info: BackupInfo, json: bool = False) -> None:
     if json:
         terminal.print_json(info)
         return
-    keys = "1 key" if info.keys == 1 else f"{info.keys:,} keys"
+    keys = format_count(info.keys, "key")
     made = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(info.created))
     print(f"{subject} {keys}, as of revision {info.revision} ({info.cluster}, {made})")
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from quorate._util.parameters import Argument, Option
 from quorate._util.progress import progress_on_stderr
+from quorate._util.sizes import format_count
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.errors import UsageError
@@ -64,21 +65,21 @@ def import_command(
     try:
         asyncio.run(run())
     except ServiceError as error:
-        count = _keys(copy.report.copied)
+        count = format_count(copy.report.copied, "key")
         return fail(f"the import stopped after {count}, and is safe to retry: {error}", UNAVAILABLE)
     _print(copy.report)
     return INCOMPLETE if copy.report.conflicts or copy.report.too_large else 0
 
 
 def _print(report: ImportReport) -> None:
-    print(f"copied {_keys(report.copied)}, as of revision {report.revision}")
+    print(f"copied {format_count(report.copied, 'key')}, as of revision {report.revision}")
     for count, reason in (
         (report.unchanged, "with the same value here"),
         (report.leased, "with a lease"),
         (report.reserved, "under quorate/"),
     ):
         if count:
-            print(f"skipped {_keys(count)} {reason}")
+            print(f"skipped {format_count(count, 'key')} {reason}")
     for keys, problem in (
         (report.conflicts, "exists with a different value; use --overwrite to replace it"),
         (
@@ -90,7 +91,3 @@ def _print(report: ImportReport) -> None:
         for key in sorted(keys):
             name = key[:KEY_BYTES_SHOWN].decode(errors="backslashreplace")
             fail(f"{name!r} {problem}", INCOMPLETE)
-
-
-def _keys(count: int) -> str:
-    return "1 key" if count == 1 else f"{count:,} keys"

@@ -11,6 +11,7 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
+from quorate._util.sizes import format_count
 from quorate.cli.workbench.file_warnings import unchecked_in_file
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
 from quorate.kernel import Kind, Noted
@@ -155,8 +156,8 @@ def _table(task: Task, result: Campaign) -> None:
     cut = f"after {task.steps_max:,} steps, before a verdict"
     walks = f"{result.walks:,} walks, " if result.walks else ""
     terminal.say(
-        f"{task.protocol}, {what}{failing}: {_counted(result.seeds)}, {result.steps:,} steps, "
-        f"{result.deliveries:,} deliveries, {walks}{result.seconds:.1f} s"
+        f"{task.protocol}, {what}{failing}: {format_count(result.seeds, 'seed')}, "
+        f"{result.steps:,} steps, {result.deliveries:,} deliveries, {walks}{result.seconds:.1f} s"
         + (f"; {result.bounded} seeds cut off {cut}" if result.bounded else "")
     )
     print()
@@ -165,7 +166,7 @@ def _table(task: Task, result: Campaign) -> None:
     for prop in world.properties:
         count = broken.count(prop.name)
         verdict = "violated" if count else "unknown" if result.bounded else "holds"
-        note = f"by {_counted(count)}" if count else ""
+        note = f"by {format_count(count, 'seed')}" if count else ""
         if prop.kind is Kind.EVENTUALLY and not count:
             note = "once faults cease"
         if prop.kind is Kind.SOMETIMES and prop.name not in result.reached:
@@ -175,10 +176,6 @@ def _table(task: Task, result: Campaign) -> None:
     terminal.table(("property", "kind", "verdict in these runs", ""), rows)
     display.print_warnings(warnings_in(task, result.noted, result.seeds))
     _print_failures(task, result)
-
-
-def _counted(seeds: int) -> str:
-    return "1 seed" if seeds == 1 else f"{seeds} seeds"
 
 
 def _print_failures(task: Task, result: Campaign) -> None:
@@ -193,7 +190,7 @@ def _sum_table(results: Sequence[tuple[Task, Campaign]]) -> None:
     for task, result in results:
         code = _exit_code([(task, result)])
         verdict = ("holds", "violated", "unknown")[code]
-        note = _counted(len(result.failures)) if result.failures else ""
+        note = format_count(len(result.failures), "seed") if result.failures else ""
         if code == 2:
             note = "cut off" if result.bounded or result.interrupted else "a goal is not reached"
         figures = (f"{result.seeds:,}", f"{result.deliveries:,}", f"{result.cpu_seconds:,.1f}")

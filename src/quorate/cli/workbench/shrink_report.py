@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
+from quorate._util.sizes import format_count
 from quorate.errors import UsageError
 from quorate.kernel import Kind, Trace
 from quorate.workbench import display
@@ -59,7 +60,7 @@ def _headline(shrunk: Shrunk) -> str:
         return f"{header.violated} is violated: it does not come to hold in this run{ending}"
     is_exception = str(header.violated).startswith("no step fails")
     what = "a handler raises an exception" if is_exception else f"{header.violated} is violated"
-    steps = "1 step" if shrunk.after == 1 else f"{shrunk.after} steps"
+    steps = format_count(shrunk.after, "step")
     origin = f" (shrunk from {shrunk.before:,})" if shrunk.after < shrunk.before else ""
     return f"{what} in {steps}{origin}{ending}"
 

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from quorate._platform import shell
 from quorate._util import terminal
+from quorate._util.sizes import format_count
 from quorate.cli.workbench.check_spec import print_counterexample, print_verdicts
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.workbench.modelcheck.specs.trace import check_spec_trace_name
@@ -48,9 +49,7 @@ def simulate_spec_file(
 
 def _report(target: SpecTarget, walks: Walks, steps_max: int | None) -> None:
     terminal.say(target.title)
-    terminal.say(
-        f"{walks.walks:,} random walk{'' if walks.walks == 1 else 's'}, {walks.steps:,} steps"
-    )
+    terminal.say(f"{format_count(walks.walks, 'random walk')}, {walks.steps:,} steps")
     print_verdicts(walks.verdicts)
     if walks.violation is None:
         print()

@@ -8,6 +8,7 @@ import tempfile
 import time
 from pathlib import Path
 
+from quorate._util.sizes import format_count
 from quorate.kernel import Actor, NodeId, Output, World, brief, roles_of
 from quorate.runtime import Address, Cluster, Node, run
 from quorate.runtime.fault_proxy import HOST, FaultProxy
@@ -49,7 +50,7 @@ class OnSockets(Stage, frozen=True, kw_only=True):
         return Grade(Mark.PASSED, f"no violation in {self.extent()}")
 
     def extent(self) -> str:
-        runs = "1 run" if len(self.cases) == 1 else f"{len(self.cases)} runs"
+        runs = format_count(len(self.cases), "run")
         restarts = f", with a restart of {', '.join(self.restarts)}" if self.restarts else ""
         return f"{runs} over TCP{restarts}"
 

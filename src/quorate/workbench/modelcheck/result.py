@@ -7,6 +7,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.sizes import format_count
 from quorate.kernel import Kind, Trace
 
 BOUNDED = "up to the bound"
@@ -118,7 +119,7 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
         if self.bounds:
             sentences.append(f"Nothing is checked beyond the bounds: {'; '.join(self.bounds)}.")
         if self.cut:
-            states = "1 state" if self.cut == 1 else f"{self.cut:,} states"
+            states = format_count(self.cut, "state")
             sentences.append(
                 f"The bound `within` cut the search at {states}. The states just beyond it were "
                 "judged, but not explored."

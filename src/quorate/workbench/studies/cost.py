@@ -19,6 +19,7 @@ import msgspec
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Option
+from quorate._util.sizes import format_count
 from quorate.errors import UsageError
 from quorate.kernel.cost import QUANTITIES, Cost
 from quorate.protocols import Protocol, all_protocols, find, settings_of
@@ -178,7 +179,7 @@ def _summary(chosen: Sequence[Protocol], participants: int, faults: int) -> list
             (commit if "participants" in settings else others).extend(size_rows(protocol, settings))
     people = f"{participants} participants"
     if commit:
-        _table(f"{people}, {faults} {'fault' if faults == 1 else 'faults'}", commit, _shape)
+        _table(f"{people}, {format_count(faults, 'fault')}", commit, _shape)
         print()
     if others:
         _table("others", others, lambda row: f"{row.protocol} {_size(row)}")

@@ -18,6 +18,8 @@ from itertools import product
 
 import msgspec
 
+from quorate._util.sizes import format_count
+
 Pattern = tuple[tuple[bool, bool], ...]
 """For each round: whether a's letter reached b, and whether b's reached a."""
 GENERALS = ("a", "b")
@@ -107,9 +109,8 @@ def groups(runs: Iterable[Pattern]) -> int:
 def report() -> Iterator[str]:
     """The result of the search, line by line."""
     for rounds in range(1, ROUNDS_MAX + 1):
-        noun = "round" if rounds == 1 else "rounds"
         yield (
-            f"{rounds} {noun}, {4**rounds:,} patterns of loss: "
+            f"{format_count(rounds, 'round')}, {4**rounds:,} patterns of loss: "
             f"{groups(patterns(rounds))} group of runs"
         )
     yield (

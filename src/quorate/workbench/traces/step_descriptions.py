@@ -12,6 +12,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.sizes import format_count
 from quorate.kernel import (
     Actor,
     At,
@@ -115,7 +116,7 @@ def headline(event: TraceEvent, node: NodeId, show: Show = brief) -> str:
             lost = f", {forgets + undone} writes lost" if forgets + undone else ""
             if during is None:
                 return f"{role} crash{lost}"
-            sends = "1 send" if sent == 1 else f"{sent} sends"
+            sends = format_count(sent, "send")
             return f"{headline(during, node, show)}, crash in mid-step after {sends}{lost}"
         case _:
             return f"{role} {'restart' if inner.recovered else 'start'}"

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from quorate._util.sizes import format_count
 from quorate.workbench.modelcheck.result import BOUNDED, Status
 from quorate.workbench.modelcheck.search import StateRef
 from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
@@ -64,8 +65,8 @@ class Judge:
         """What the verdicts assume and leave out. Call `verdicts` first."""
         if self._search.cut:
             yield (
-                f"The bound `within` cut the search in {_count(self._search.cut, 'place')}. The "
-                "states just beyond it were judged, but not explored."
+                f"The bound `within` cut the search in {format_count(self._search.cut, 'place')}. "
+                "The states just beyond it were judged, but not explored."
             )
         if self._search.process_states.canonicalizer is not None:
             yield (
@@ -82,8 +83,8 @@ class Judge:
             )
         elif deadlocks.count:
             yield (
-                f"No action is enabled in {_count(deadlocks.count, 'state')}. That is not reported "
-                f"as a deadlock, because {deadlocks.expected_because}."
+                f"No action is enabled in {format_count(deadlocks.count, 'state')}. "
+                f"That is not reported as a deadlock, because {deadlocks.expected_because}."
             )
         elif self._stop_reason is None:
             yield (
@@ -203,7 +204,3 @@ def location_of(error: BaseException | None) -> str:
             code = frame.f_code
             return f" in {Path(code.co_filename).name}, line {line}, in {code.co_name}"
     return ""
-
-
-def _count(number: int, noun: str) -> str:
-    return f"{number:,} {noun}" if number == 1 else f"{number:,} {noun}s"
