@@ -5,7 +5,7 @@ import json
 from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, make_dataclass
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import UTC, date, datetime, time, timedelta, tzinfo
 from decimal import Decimal
 from typing import Any, Literal, NamedTuple, NewType, TypedDict, TypeVar
 from uuid import UUID
@@ -16,6 +16,13 @@ import pytest
 
 from quorate.errors import BadMessage, InvalidType, InvalidValue
 from quorate.service.recipes.codec import DEPTH_MAX, FRAME_TOKENS, Codec, describe, tokens_in
+
+
+class Seasonal(tzinfo):
+    """Like the zones of dateutil and pytz, this has no offset without a date."""
+
+    def utcoffset(self, moment: datetime | None) -> timedelta | None:
+        return moment and timedelta(hours=2 if 4 <= moment.month <= 10 else 1)
 
 
 class Colour(enum.StrEnum):
@@ -104,6 +111,7 @@ def test_a_value_comes_back_with_its_types_and_its_order(is_state: bool) -> None
         (Options, {"other": 1}, "'other'"),
         (dict[str, Tree], {"a": Tree(1, [Oak()])}, r"value\['a'\].children\[0\] .* Oak"),
         (Any, Tree(), "Tree"),
+        (list[datetime], [datetime(2020, 1, 1, tzinfo=Seasonal())], r"value\[0\] .* ZoneInfo"),
         (list[int] | list[str], [], "one list"),
         (defaultdict[str, int], None, "defaultdict"),
         (TypeVar("Item"), None, "Item"),

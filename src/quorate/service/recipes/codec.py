@@ -311,9 +311,17 @@ class _Text(typing.NamedTuple):
 
 
 def _format_time(value: datetime | time) -> str:
-    # An offset alone would not do: adding a day must respect the zone's daylight saving time.
-    zone = value.tzinfo.key if isinstance(value.tzinfo, ZoneInfo) else None
-    return f"{value.isoformat()} {value.fold} {zone}" if zone else value.isoformat()
+    # An offset alone is enough only if it never changes. Adding a day must respect the zone's
+    # daylight saving time, in a process that has loaded the value as in the one that stored it.
+    zone = value.tzinfo
+    if isinstance(zone, ZoneInfo) and zone.key:
+        return f"{value.isoformat()} {value.fold} {zone.key}"
+    if zone is not None and zone.utcoffset(None) is None:
+        raise _Mismatch(
+            f"must have a ZoneInfo or a fixed offset as its time zone, got {zone!r:.60}; "
+            'use a zone such as ZoneInfo("Europe/Berlin")'
+        )
+    return value.isoformat()
 
 
 def _parse_time(kind: type[datetime | time], text: str) -> datetime | time:
