@@ -64,6 +64,12 @@ class AsyncReplicated(Generic[T]):
     def __repr__(self) -> str:
         return f"<replicated {self._definition.kind.__name__} {self._log.name!r}>"
 
+    if not TYPE_CHECKING:  # a type checker would otherwise accept every attribute
+
+        def __getattr__(self, name: str) -> Any:
+            advice = "" if name.startswith("_") else self._definition.advice_on(name)
+            raise AttributeError(f"a replicated object has no attribute {name!r}{advice}")
+
     async def __aenter__(self) -> Self:
         self._is_closed = False
         self._open_blocks += 1

@@ -7,7 +7,9 @@ from pathlib import Path
 
 import pytest
 
+import quorate
 from support.servers.process import Process
+from support.service.recipes.bank import Bank
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -66,6 +68,21 @@ def test_a_forgotten_decorator(author: Author) -> None:
 
 def test_a_read_that_changes_the_state(author: Author) -> None:
     assert "@quorate.command" in author.last_line(decorator="", body=DRAW.replace("call", "read"))
+
+
+def test_using_a_member_of_the_class_directly(endpoints: str) -> None:
+    endings = {
+        "deposit": "; use .call(Bank.deposit, ...)",
+        "balance": "; use .read(Bank.balance, ...)",
+        "balances": "; use .read(lambda state: state.balances)",
+        "withdraw": "",
+        "_hidden": "",
+    }
+    with quorate.Client(endpoints) as client:
+        bank = client.replicated("bank", Bank)
+        for name, ending in endings.items():
+            with pytest.raises(AttributeError, match=re.escape(f"{name!r}{ending}") + "$"):
+                getattr(bank, name)
 
 
 def test_iterating_over_a_set(author: Author) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable
-from typing import Any, Concatenate, Generic, Self
+from typing import TYPE_CHECKING, Any, Concatenate, Generic, Self
 
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.values import Duration
@@ -33,6 +33,11 @@ class Replicated(Generic[T]):
 
     def __repr__(self) -> str:
         return repr(self._async)
+
+    if not TYPE_CHECKING:  # a type checker would otherwise accept every attribute
+
+        def __getattr__(self, name: str) -> Any:
+            return AsyncReplicated.__getattr__(object.__getattribute__(self, "_async"), name)
 
     def __enter__(self) -> Self:
         self._loop.call(self._async.__aenter__())

@@ -135,6 +135,17 @@ class ObjectDefinition:
         example = next(iter(self.commands), "method")
         raise InvalidType(f"expected a command such as {owner}.{example}, got {method!r:.80}")
 
+    def advice_on(self, name: str) -> str:
+        """The end of an error message that says how to reach a member; "" if there is none."""
+        member = f"{self.kind.__name__}.{name}"
+        if name in self.commands:
+            return f"; use .call({member}, ...)"
+        if inspect.isfunction(getattr(self.kind, name, None)):
+            return f"; use .read({member}, ...)"
+        if hasattr(self.kind, name) or name in annotations_of(self.kind):
+            return f"; use .read(lambda state: state.{name})"
+        return ""
+
     def result_codec(self, call: log.Call) -> Codec:
         """The encoding of a call's result, also if its command has been edited since."""
         command = self._by_version.get(call.version) or self.commands.get(call.command)
