@@ -19,6 +19,7 @@ from math import perm
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Map, Message, Network, NodeId, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.consensus import (
     Commanded,
     Decided,
@@ -142,10 +143,8 @@ PROPERTIES = (agreement, obedience, decision, full_termination)
 
 def names(generals: int, faults: int) -> tuple[NodeId, ...]:
     """Commander p1 and lieutenants p2…. Raises UsageError for impossible numbers."""
-    if generals < 2:
-        raise UsageError(f"generals must be at least 2, got {generals}")
-    if faults < 0:
-        raise UsageError(f"faults must be at least 0, got {faults}")
+    require_at_least(2, generals=generals)
+    require_at_least(0, faults=faults)
     return tuple(f"p{i}" for i in range(1, generals + 1))
 
 

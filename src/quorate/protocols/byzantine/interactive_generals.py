@@ -16,6 +16,7 @@ from functools import partial
 from quorate.errors import UsageError
 from quorate.kernel import Network, NodeId, Process, World, instance
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.consensus import agreement, completeness, decision, full_termination
 from quorate.protocols import Protocol
 from quorate.protocols.byzantine import byzantine_generals
@@ -39,10 +40,8 @@ PROPERTIES = (agreement, completeness, decision, full_termination)
 def world(nodes: int = 4, faults: int = 1, traitors: str = "n4") -> World:
     """Nodes n1…, which propose to attack and to retreat in turn. `traitors`: their names, separated
     by commas; they lie in every instance."""
-    if nodes < 2:
-        raise UsageError(f"nodes must be at least 2, got {nodes}")
-    if faults < 0:
-        raise UsageError(f"faults must be at least 0, got {faults}")
+    require_at_least(2, nodes=nodes)
+    require_at_least(0, faults=faults)
     if nodes * paths(nodes, faults + 1) > MESSAGES_MAX:
         raise UsageError(
             f"nodes={nodes} and faults={faults} need {nodes * paths(nodes, faults + 1):,} "

@@ -219,8 +219,7 @@ def world(
     """Nodes n1…, each of which pings one other every `period_ms`, after `ask_ms` through `proxies`.
     `suspicion_ms`: the initial time to refute a suspicion; `in_turn`: all nodes are pinged before
     any is pinged again; 0 `periods`: unlimited."""
-    if nodes < 3:
-        raise UsageError(f"nodes must be at least 3, got {nodes}")
+    require_at_least(3, nodes=nodes)
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     first = Node(
         names[0],

@@ -12,9 +12,9 @@ the request that it answers, since it may be duplicated or late.
 
 from __future__ import annotations
 
-from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Message, NodeId, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.exclusion import (
     Asked,
     Door,
@@ -115,8 +115,7 @@ PROPERTIES = (exclusion, order, entered, turns)
 def world(nodes: int = 3, turns: int = 4, asking: int = 0) -> World:
     """Nodes n1…, of which the first `asking` enter the critical section `turns` times each; 0: all
     nodes."""
-    if nodes < 2:
-        raise UsageError(f"nodes must be at least 2, got {nodes}")
+    require_at_least(2, nodes=nodes)
     names = [f"n{i}" for i in range(1, nodes + 1)]
     processes = []
     for index, name in enumerate(names):

@@ -16,6 +16,7 @@ from __future__ import annotations
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Map, NodeId, Output, Process, World, instance, runner_of
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.link import Delivered
 from quorate.properties.snapshot import (
     Arrived,
@@ -120,8 +121,7 @@ def world(
 ) -> World:
     """Nodes n1…, each with a balance and a number of transfers; the first `initiators` start a
     snapshot. `window`: of the links."""
-    if nodes < 2:
-        raise UsageError(f"nodes must be at least 2, got {nodes}")
+    require_at_least(2, nodes=nodes)
     if transfers * (transfers + 1) > 2 * balance:
         raise UsageError(
             f"balance must be at least {transfers * (transfers + 1) // 2} "

@@ -12,9 +12,9 @@ properties do. Lamport's event is called a step here.
 
 from __future__ import annotations
 
-from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Message, Network, NodeId, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.causality import (
     Happened,
     Past,
@@ -88,8 +88,7 @@ PROPERTIES = (clock_condition, exact_vectors, needless_order, heard_by_all)
 def world(nodes: int = 3, sends: int = ENDLESS, acts: int = ENDLESS, sending: int = 0) -> World:
     """Nodes n1…, of which the first `sending` send `sends` messages and perform `acts` local steps
     each; 0 senders: all nodes; -1: unlimited."""
-    if nodes < 2:
-        raise UsageError(f"nodes must be at least 2, got {nodes}")
+    require_at_least(2, nodes=nodes)
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     processes = []
     for index, name in enumerate(names):

@@ -32,9 +32,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from quorate.errors import UsageError
 from quorate.kernel import Clocks, Message, NodeId, Property, Signed, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.linearizable import History, linearizable_counter
 from quorate.properties.replication import (
     exactly_once,
@@ -152,8 +152,7 @@ def shipped(
     between checkpoints. The default of `max_skew_ms` covers the clock errors that the simulator
     draws; a replica whose clock is further off counts as faulty.
     """
-    if interval < 1:
-        raise UsageError(f"interval must be at least 1, got {interval}")
+    require_at_least(1, interval=interval)
     group = shipped_group(
         replica_names(nodes),
         Clock(max_skew_ms, max_delay_ms),

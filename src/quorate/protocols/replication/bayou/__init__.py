@@ -24,6 +24,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import NodeId, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.convergence import (
     Dot,
     converged,
@@ -141,8 +142,7 @@ def store(
     drains: bool = False,
 ) -> World:
     """A world with a session for each of these lists of tasks."""
-    if replicas < 2:
-        raise UsageError(f"replicas must be at least 2, got {replicas}")
+    require_at_least(2, replicas=replicas)
     names = tuple(f"s{i}" for i in range(1, replicas + 1))
     processes: list[Replica | Session] = []
     for name in names:
