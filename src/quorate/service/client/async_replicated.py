@@ -294,7 +294,8 @@ class AsyncReplicated(Generic[T]):
         Raises:
             TimeoutError: If the call was still tentative after `wait`. It stays in the directory.
             UsageError: If there is no such call, or the directory is a copy.
-            RequestFailed: If this copy has stopped.
+            RequestFailed: If this copy has stopped, or the store rejects the call, as with
+                `StoreFull`. The call stays in the directory.
         """
         number, wait_s = as_int(number, "number"), optional_seconds(wait, "wait")
         return await (await self._loaded_copy()).tentative.wait_committed(number, wait_s)

@@ -353,7 +353,10 @@ async def test_a_full_store_keeps_calls_tentative_and_is_reported_until_it_has_r
         await room.wait_committed(1, wait=2)
     reasons = [problem.reason for problem in site.client.health().problems]
     assert reasons == [HealthReason.STORE_FULL]
+    with pytest.raises(quorate.StoreFull):
+        await room.wait_committed(1, wait=2)
     await site.client.set_limits(quota_bytes=1 << 20)
+    assert (await room.wait_committed(1)).result() == 9
     await asyncio.sleep(1)
     assert site.client.health().ok
     await room.call_tentative(Room.book, "bob", 9, 10)

@@ -232,7 +232,8 @@ class Replicated(Generic[T]):
         Raises:
             TimeoutError: If the call was still tentative after `wait`. It stays in the directory.
             UsageError: If there is no such call, or the directory is a copy.
-            RequestFailed: If this copy has stopped.
+            RequestFailed: If this copy has stopped, or the store rejects the call, as with
+                `StoreFull`. The call stays in the directory.
         """
         return self._loop.call(self._async.wait_committed(number, wait=wait))
 

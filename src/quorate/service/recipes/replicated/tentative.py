@@ -166,11 +166,14 @@ class TentativeLog:
     async def _reach(self, number: int, wait_s: float | None) -> bool:
         journal, follower = self._journal, self._follower
         deadline = follower.clock() + (math.inf if wait_s is None else wait_s)
+        # Only an attempt that fails from now on counts. A program that has caught StoreFull and
+        # made room would otherwise be told, until the next retry, that the store is still full.
+        outdated = self._obstacle
         while True:
             self._record_outcomes()
             if number <= journal.committed:
                 return True
-            if self._obstacle is not None:
+            if self._obstacle not in (None, outdated):
                 raise copy(self._obstacle)
             if follower.clock() >= deadline:
                 return False
@@ -250,7 +253,7 @@ class TentativeLog:
                     self._obstacle = None
                 except QuorateError as error:
                     is_outage = isinstance(error, Unavailable | Overloaded | OutcomeUnknown)
-                    self._obstacle = None if is_outage or self._follower.error else error
+                    self._obstacle = None if is_outage or self._follower.error else copy(error)
                     self._report(error)
                     await asyncio.sleep(RETRY_S)
 
