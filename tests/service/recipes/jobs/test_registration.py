@@ -33,6 +33,7 @@ from quorate.service.recipes.jobs.state import Definition, JobState
 from quorate.service.recipes.jobs.worker import Worker
 from quorate.testing import World, simulate, start_service
 from service.test_users import ROOT_TOKEN, connect, start_secured
+from support.service.client.helpers import spy
 from support.service.recipes.jobs.workers import PERIOD_S, Workers
 from support.waiting import eventually
 
@@ -278,6 +279,17 @@ def test_a_worker_that_leaves_wakes_only_the_jobs_that_it_owns() -> None:
     key = followed.workers + b"two/2"
     assert followed.apply({key: b""}, is_snapshot=False) == ["workers"]
     assert followed.apply({key: None}, is_snapshot=False) == ["b", "workers"]
+
+
+def test_workers_that_leave_together_cost_one_search_of_the_jobs() -> None:
+    followed = Followed()
+    followed.it.jobs["a"].state.owner = "two"
+    followed.it.jobs["b"].state.owner = "three"
+    keys = [followed.workers + worker for worker in (b"two/2", b"three/3")]
+    with spy(registration.Registration, "_jobs_owned_by") as search:
+        followed.apply(dict.fromkeys(keys, b""), is_snapshot=False)
+        assert followed.apply(dict.fromkeys(keys), is_snapshot=False) == ["a", "b", "workers"]
+    assert search.call_count == 1
 
 
 def test_a_new_snapshot_replaces_what_was_known_of_its_prefix() -> None:

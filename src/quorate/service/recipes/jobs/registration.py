@@ -157,6 +157,7 @@ class Registration:
     def _apply(self, prefix: bytes, changes: list[Change]) -> None:
         programs = self._roster.programs
         changed: dict[JobVersions, None] = {}
+        departed: set[str] = set()
         has_moved = has_snapshot = False
         for change in changes:
             if change.is_snapshot:
@@ -166,10 +167,14 @@ class Registration:
                 if worker := self._roster.apply(key, item is not None):
                     has_moved = True
                     if item is None:
-                        changed.update(dict.fromkeys(self._jobs_owned_by(worker)))
+                        departed.add(worker)
                 elif job := self._by_prefix.get(key[: key.find(b"/", len(JOBS_PREFIX)) + 1]):
                     job.apply(key, item)
                     changed[job] = None
+        # On an overloaded host, many registrations expire together. If each worker searched all
+        # jobs for each of them, the searches would delay the renewals, and more would expire.
+        if departed:
+            changed.update(dict.fromkeys(self._jobs_owned_by(departed)))
         # A worker that joins others of its version concerns no job that is idle or has a holder.
         # If each arrival woke each standby, a deployment would cost singletons × workers².
         concerns_all = has_snapshot or programs != self._roster.programs
@@ -184,8 +189,9 @@ class Registration:
             self.workers_changed = asyncio.Event()
         self._review()
 
-    def _jobs_owned_by(self, worker: str) -> list[JobVersions]:
-        return [job for job in self.jobs.values() if job.state and job.state.owner == worker]
+    def _jobs_owned_by(self, workers: set[str]) -> list[JobVersions]:
+        jobs = self.jobs.values()
+        return [job for job in jobs if job.stored_state and job.stored_state.owner in workers]
 
     def _review(self) -> None:
         if self._outdated:
