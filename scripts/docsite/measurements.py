@@ -284,7 +284,7 @@ def _locks() -> Parts:
         (row["how"], website["strikes"], f"{row['median_s']:.2f}", f"{row['longest_s']:.2f}")
         for row in website["rows"]
     ]
-    fleets = load_result("workers")["rows"]
+    fleets = load_result("workers")
     columns = {
         "": "store",
         "workers": "workers",
@@ -298,7 +298,8 @@ def _locks() -> Parts:
         "a new worker serves (s)": "start_s",
     }
     return {
-        "fleets": _table_of(fleets, columns),
+        "fleets": _table_of(fleets["rows"], columns),
+        "fleets_machine": fleets["machine"],
         "website": website,
         "gaps": table(("", "times", "no worker (s): median", "longest"), gaps),
         "ledger": table(("", *kinds), fences),
@@ -747,7 +748,6 @@ def _long_runs(result: dict[str, Any]) -> Parts:
     return {
         "inputs": f"{result['inputs']:,}",
         "machine": result["machine"],
-        "load": str(result["load"]),
         "table": table(("protocol", *columns.values()), rows),
     }
 
