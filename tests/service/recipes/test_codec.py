@@ -25,6 +25,12 @@ class Seasonal(tzinfo):
         return moment and timedelta(hours=2 if 4 <= moment.month <= 10 else 1)
 
 
+class Unnamed(ZoneInfo):
+    """Like the result of `ZoneInfo.from_file`, this has no name by which to load it again."""
+
+    key = None
+
+
 class Colour(enum.StrEnum):
     RED = "red"
 
@@ -112,6 +118,7 @@ def test_a_value_comes_back_with_its_types_and_its_order(is_state: bool) -> None
         (dict[str, Tree], {"a": Tree(1, [Oak()])}, r"value\['a'\].children\[0\] .* Oak"),
         (Any, Tree(), "Tree"),
         (list[datetime], [datetime(2020, 1, 1, tzinfo=Seasonal())], r"value\[0\] .* ZoneInfo"),
+        (datetime, datetime(2020, 1, 1, tzinfo=Unnamed("Europe/Berlin")), "time zone"),
         (list[int] | list[str], [], "one list"),
         (defaultdict[str, int], None, "defaultdict"),
         (TypeVar("Item"), None, "Item"),

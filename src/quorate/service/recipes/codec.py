@@ -318,7 +318,7 @@ def _format_time(value: datetime | time) -> str:
         return f"{value.isoformat()} {value.fold} {zone.key}"
     if zone is not None and zone.utcoffset(None) is None:
         raise _Mismatch(
-            f"must have a ZoneInfo or a fixed offset as its time zone, got {zone!r:.60}; "
+            f"must have a named ZoneInfo or a fixed offset as its time zone, got {zone!r:.60}; "
             'use a zone such as ZoneInfo("Europe/Berlin")'
         )
     return value.isoformat()

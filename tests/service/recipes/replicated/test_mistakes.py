@@ -71,15 +71,19 @@ def test_a_read_that_changes_the_state(author: Author) -> None:
 
 
 def test_using_a_member_of_the_class_directly(endpoints: str) -> None:
+    class Branch(Bank):
+        total = property(lambda self: sum(self.balances.values()))
+
     endings = {
-        "deposit": "; use .call(Bank.deposit, ...)",
-        "balance": "; use .read(Bank.balance, ...)",
+        "total": "; use .read(lambda state: state.total)",
+        "deposit": "; use .call(Branch.deposit, ...)",
+        "balance": "; use .read(Branch.balance, ...)",
         "balances": "; use .read(lambda state: state.balances)",
         "withdraw": "",
         "_hidden": "",
     }
     with quorate.Client(endpoints) as client:
-        bank = client.replicated("bank", Bank)
+        bank = client.replicated("bank", Branch)
         for name, ending in endings.items():
             with pytest.raises(AttributeError, match=re.escape(f"{name!r}{ending}") + "$"):
                 getattr(bank, name)

@@ -84,7 +84,7 @@ class TentativeLog:
         self._machine: ObjectMachine | None = None
         self._base: object = None
         self._rebuild_at = 0.0
-        self._obstacle: QuorateError | None = None  # what keeps calls tentative, besides an outage
+        self._obstacle: QuorateError | None = None  # the latest failure to commit, unless an outage
 
     # For callers.
 
@@ -250,10 +250,9 @@ class TentativeLog:
                 try:
                     await self._follower.wait(lambda: self._follower.is_loaded)
                     await self._commit_batch()
-                    self._obstacle = None
                 except QuorateError as error:
                     is_outage = isinstance(error, Unavailable | Overloaded | OutcomeUnknown)
-                    self._obstacle = None if is_outage or self._follower.error else copy(error)
+                    self._obstacle = None if is_outage else copy(error)
                     self._report(error)
                     await asyncio.sleep(RETRY_S)
 
