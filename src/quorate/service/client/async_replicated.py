@@ -67,6 +67,7 @@ class AsyncReplicated(Generic[T]):
     if not TYPE_CHECKING:  # a type checker would otherwise accept every attribute
 
         def __getattr__(self, name: str) -> Any:
+            # `copy` asks an empty instance for `__setstate__`. Reading `_definition` would recurse.
             advice = "" if name.startswith("_") else self._definition.advice_on(name)
             raise AttributeError(f"a replicated object has no attribute {name!r}{advice}")
 

@@ -1,5 +1,6 @@
 """What the author of a real program sees after each of the usual mistakes."""
 
+import copy
 import os
 import re
 import sys
@@ -87,6 +88,13 @@ def test_using_a_member_of_the_class_directly(endpoints: str) -> None:
         for name, ending in endings.items():
             with pytest.raises(AttributeError, match=re.escape(f"{name!r}{ending}") + "$"):
                 getattr(bank, name)
+
+
+def test_the_advice_on_members_does_not_break_copying(endpoints: str) -> None:
+    with quorate.Client(endpoints) as client:
+        bank = client.replicated("bank", Bank)
+        for handle in bank, bank._async:
+            assert repr(copy.copy(handle)) == "<replicated Bank 'bank'>"
 
 
 def test_iterating_over_a_set(author: Author) -> None:

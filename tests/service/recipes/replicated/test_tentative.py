@@ -17,6 +17,7 @@ from msgspec.structs import replace
 import quorate
 from campaigns.offline import live, seeded
 from quorate import AsyncReplicated, HealthReason, UsageError
+from quorate.errors import StorageError
 from quorate.properties import convergence, sessions
 from quorate.service.recipes.replicated import control, outcomes
 from quorate.service.recipes.replicated.appender import Appender
@@ -361,6 +362,19 @@ async def test_a_full_store_keeps_calls_tentative_and_is_reported_until_it_has_r
     assert site.client.health().ok
     await room.call_tentative(Room.book, "bob", 9, 10)
     assert (await room.wait_committed(2)).result() == 10
+
+
+@on_site
+async def test_each_wait_reports_a_directory_that_has_failed(site: Site) -> None:
+    room = await open_room(site, online=True)
+    with (
+        mock.patch.object(CallJournal, "_write", side_effect=StorageError("disk full")),
+        pytest.raises(StorageError),
+    ):
+        await room.call_tentative(Room.book, "ada", 9)
+    for _ in range(2):
+        with pytest.raises(StorageError, match="disk full"):
+            await room.wait_committed(1, wait=2)
 
 
 @on_site

@@ -37,6 +37,7 @@ class Replicated(Generic[T]):
     if not TYPE_CHECKING:  # a type checker would otherwise accept every attribute
 
         def __getattr__(self, name: str) -> Any:
+            # `copy` asks an empty instance for `__setstate__`, where `self._async` would recurse.
             return AsyncReplicated.__getattr__(object.__getattribute__(self, "_async"), name)
 
     def __enter__(self) -> Self:

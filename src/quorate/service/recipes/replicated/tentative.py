@@ -252,6 +252,8 @@ class TentativeLog:
                     await self._commit_batch()
                 except QuorateError as error:
                     is_outage = isinstance(error, Unavailable | Overloaded | OutcomeUnknown)
+                    # After a failed write, each flush raises the same exception object. Without
+                    # the copy, `_reach` would take each new failure for the outdated one, and hang.
                     self._obstacle = None if is_outage else copy(error)
                     self._report(error)
                     await asyncio.sleep(RETRY_S)
