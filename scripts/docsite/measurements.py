@@ -748,6 +748,7 @@ def _long_runs(result: dict[str, Any]) -> Parts:
     return {
         "inputs": f"{result['inputs']:,}",
         "machine": result["machine"],
+        "load": str(result["load"]),
         "table": table(("protocol", *columns.values()), rows),
     }
 

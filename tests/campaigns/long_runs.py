@@ -242,7 +242,7 @@ def main(inputs: str = "100000", *names: str) -> None:
     logging.basicConfig(level=logging.ERROR)
     heartbeat.BEAT_MS = failure_detector.REST_MS = (1, 1)  # half an hour of messages in a minute
     rows = [measure(name, int(inputs)) for name in names or SUBJECTS]
-    load = round(os.getloadavg()[2], 1)
+    load = round(os.getloadavg()[1], 1)  # of five minutes, which is about the whole run
     result = {"machine": describe_machine(), "load": load, "inputs": int(inputs), "rows": rows}
     print(json.dumps(result, indent=1))
 
