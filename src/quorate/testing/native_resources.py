@@ -30,8 +30,12 @@ class NativeResources:
 
     def bypasses(self) -> Iterator[str]:
         """What has appeared since. Other threads of the test may have made objects of Python."""
-        of_python = {thread.native_id for thread in threading.enumerate()}
-        if _numbers(_THREADS) - self._threads - of_python:
+        # A thread pool of the test may start or end threads right now. So only a thread counts that
+        # exists both before and after Python lists its own. And a thread of Python has no id until
+        # it first runs, so each of those explains one unknown thread.
+        started = _numbers(_THREADS) - self._threads
+        of_python = [thread.native_id for thread in threading.enumerate()]
+        if len(started.difference(of_python) & _numbers(_THREADS)) > of_python.count(None):
             yield "a C library has started a real thread"
         if new := _sockets() - self._sockets:
             objects = (
