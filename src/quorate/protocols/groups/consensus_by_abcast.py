@@ -33,6 +33,7 @@ from quorate.protocols import Protocol
 from quorate.protocols.groups import views
 from quorate.protocols.groups.abcast_by_sequencer import Member
 from quorate.protocols.groups.views import Ack, Data, Group, Settled, crash_tolerant_votes
+from quorate.protocols.groups.views.messages import MODEL_TIMEOUT_MS
 
 
 class Invoke(Message, frozen=True):
@@ -94,7 +95,15 @@ def world(
     votes = crash_tolerant_votes(nodes, crashing)
     members = tuple(instance(name, "abcast") for name in votes.nodes)
     quorum = Weighted(members, votes.weights, votes.threshold)
-    group = Group(quorum, nodes, uniform, beats=beats, views=views, rounds=0 if beats else 1)
+    group = Group(
+        quorum,
+        nodes,
+        uniform,
+        beats=beats,
+        views=views,
+        rounds=0 if beats else 1,
+        timeout_ms=MODEL_TIMEOUT_MS,
+    )
     processes = []
     for at, (name, member) in enumerate(zip(votes.nodes, members, strict=True), 1):
         initial_value = f"v{at}" if at <= (proposers or nodes) else ""

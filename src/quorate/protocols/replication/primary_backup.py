@@ -33,6 +33,7 @@ from quorate.protocols.groups.views import (
     View,
     crash_tolerant_votes,
 )
+from quorate.protocols.groups.views.messages import MODEL_TIMEOUT_MS
 
 PAUSE_MS = (20, 500)
 RETRY_MS = (100, 200)
@@ -153,7 +154,15 @@ def world(
     """Replicas n1…, of which the first `crashing` may crash, and clients with `calls` operations
     each."""
     votes = crash_tolerant_votes(nodes, crashing)
-    group = Group(votes, nodes, uniform, beats=beats, views=views, rounds=0 if beats else 1)
+    group = Group(
+        votes,
+        nodes,
+        uniform,
+        beats=beats,
+        views=views,
+        rounds=0 if beats else 1,
+        timeout_ms=MODEL_TIMEOUT_MS,
+    )
     replicas = tuple(Replica(name, group) for name in votes.nodes)
     users = tuple(Client(f"c{i}", votes.nodes, calls) for i in range(1, clients + 1))
     return World(

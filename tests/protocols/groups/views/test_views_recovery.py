@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import msgspec
 import pytest
 
-from quorate.errors import StateLost
+from quorate.errors import StateLost, UsageError
 from quorate.kernel import Ignore, World
 from quorate.properties.delivery import Delivered, Rejected, Unconfirmed, agreement
 from quorate.properties.progress import Blocked
@@ -13,9 +15,10 @@ from quorate.properties.views import Installed, View, rising, view_agreement
 from quorate.protocols import build_world
 from quorate.protocols.groups import causal_multicast
 from quorate.protocols.groups.views import Group, Join, Log, Say, Stateless, Talker, Wedge, Welcome
-from quorate.protocols.groups.views.member import BLOCKED_BEATS
+from quorate.protocols.groups.views.member import BLOCKED_BEATS, SILENCE
 from quorate.protocols.replication import primary_backup
 from quorate.workbench import Ballot, Faults, simulate
+from quorate.workbench.sim.fault_script import Moment, Pause, run_scripted
 from support.protocols.manual_network import Cast
 
 NODES = ("n1", "n2", "n3")
@@ -114,3 +117,33 @@ def test_a_node_with_another_first_view_is_reported_and_stops_nobody() -> None:
     group.run()
     assert {name for name, _ in group.outputs(Blocked)} == {*NODES}
     assert [output.message for name, output in group.outputs(Delivered) if name == "n3"] == ["n2"]
+
+
+@pytest.mark.parametrize(("options", "waits_ms"), [({}, 5_000), ({"timeout_ms": 30_000}, 30_000)])
+def test_members_wait_for_the_timeout_of_the_group_before_they_suspect(
+    options: dict[str, Any], waits_ms: int
+) -> None:
+    members = tuple(Talker(me, Group.of(NODES, **options)) for me in NODES)
+    group = Cast(World(processes=members, properties=()))
+    assert group.timers["n1", (SILENCE, "n3")][0] == waits_ms
+    del group.timers["n1", (SILENCE, "n3")]
+    beat(group, 1)
+    assert group.timers["n1", (SILENCE, "n3")][0] == waits_ms
+
+
+def test_a_timeout_as_short_as_a_heartbeat_is_rejected() -> None:
+    with pytest.raises(UsageError, match="timeout_ms"):
+        Group.of(NODES, timeout_ms=5)
+
+
+def test_a_member_that_pauses_for_two_seconds_gets_every_multicast() -> None:
+    texts = ("a", "b", "c")
+    members = (
+        Talker("n1", Group.of(NODES), messages=texts),
+        *(Talker(me, Group.of(NODES)) for me in NODES[1:]),
+    )
+    pause = Pause(at=Moment(node="n3", event="Data"), pause_ms=2_000)
+    run = run_scripted(World(processes=members, properties=()), [pause], until_ms=3_000)
+    state = run.monitor.global_state()
+    assert {output.view.number for _, output in state.outputs(Installed)} == {1}
+    assert {out.message for node, out in state.outputs(Delivered) if node == "n3"} == set(texts)

@@ -32,6 +32,7 @@ from quorate.protocols.commit import two_phase_commit
 from quorate.protocols.detectors import heartbeat
 from quorate.protocols.detectors.failure_detector import Patience
 from quorate.protocols.groups import causal_multicast, views
+from quorate.protocols.groups.views.messages import MODEL_TIMEOUT_MS
 from quorate.protocols.leases import lease
 from quorate.protocols.links import reliable_link
 from quorate.protocols.paxos import multi_paxos, paxos
@@ -129,7 +130,8 @@ def multicast_roles(choose: Choose) -> dict[str, Any]:
         return DeliverText(output.message) if isinstance(output, delivery.Delivered) else None
 
     def group(members: tuple[NodeId, ...]) -> views.Group:
-        return views.Group(Weighted(members, (1,) * len(members), len(members)), len(members))
+        quorum = Weighted(members, (1,) * len(members), len(members))
+        return views.Group(quorum, len(members), timeout_ms=MODEL_TIMEOUT_MS)
 
     member = translating(Member, translate)
     return {"member": lambda me, members: member(me, group(members))}

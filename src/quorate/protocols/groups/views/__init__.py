@@ -31,6 +31,7 @@ from quorate.properties.views import View, rising, self_inclusion, succeeded, vi
 from quorate.protocols import Protocol
 from quorate.protocols.groups.views.member import Member
 from quorate.protocols.groups.views.messages import (
+    MODEL_TIMEOUT_MS,
     Ack,
     Agree,
     Alive,
@@ -107,9 +108,8 @@ def world(
     `crashing`: the first members may crash for good; `views`: the maximum; 0: unlimited; `primary`:
     only one side of a partition goes on, otherwise each does.
     """
-    group = Group(
-        crash_tolerant_votes(nodes, crashing), nodes, uniform, direct, beats, views, 0, primary
-    )
+    quorum = crash_tolerant_votes(nodes, crashing)
+    group = Group(quorum, nodes, uniform, direct, beats, views, 0, primary, MODEL_TIMEOUT_MS)
     return multicast_world(Talker, PROPERTIES, group, messages, speakers, crashing)
 
 
@@ -129,7 +129,7 @@ def small(
     """Without heartbeats, so that the checker can explore all states. The first `members` of the
     nodes form the first view, and the others join."""
     quorum = crash_tolerant_votes(nodes, crashing)
-    group = Group(quorum, members, uniform, False, False, views, rounds, primary)
+    group = Group(quorum, members, uniform, False, False, views, rounds, primary, MODEL_TIMEOUT_MS)
     return multicast_world(
         Talker, PROPERTIES, group, messages, speakers, crashing, crashes, leavers
     )

@@ -42,8 +42,6 @@ from quorate.protocols.groups.views.messages import (
 )
 
 BEAT_MS = (40, 60)
-SILENCE_MS = (400, 600)
-"""How long a member may be silent before it is suspected."""
 SILENCE = "silence"
 BLOCKED_BEATS = 40
 """After this many heartbeats without an open view, a node reports that it is blocked."""
@@ -208,7 +206,7 @@ class Member(Actor, Generic[P, S]):
         self.pump(ctx)
         for node in self.nodes:
             if node in view.members and not self.is_last(view):
-                ctx.set_timer((SILENCE, node), SILENCE_MS)
+                ctx.set_timer((SILENCE, node), self.group.silence_ms)
             else:
                 ctx.cancel_timer((SILENCE, node))
         if self.me == view.members[0]:
@@ -376,7 +374,7 @@ class Member(Actor, Generic[P, S]):
             return False
         if self.view is not None and number == self.view.number and self.group.beats:
             self.suspects -= {src}
-            ctx.set_timer((SILENCE, src), SILENCE_MS)
+            ctx.set_timer((SILENCE, src), self.group.silence_ms)
         return True
 
     def on_alive(self, ctx: Context, src: NodeId, m: Alive) -> None:

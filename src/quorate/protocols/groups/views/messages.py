@@ -17,6 +17,13 @@ P = TypeVar("P", bound=Message)
 S = TypeVar("S", bound=Message)
 """The state of the protocol on top, transferred to new members."""
 
+TIMEOUT_MS = 5_000
+"""The default timeout of a group. A real process can pause for a second without having failed."""
+MODEL_TIMEOUT_MS = 400
+"""The timeout in the worlds of the catalogue, where a short run should include view changes."""
+TIMEOUT_MS_MIN = 100
+"""With a shorter timeout, members would suspect each other between two heartbeats."""
+
 
 class Group(msgspec.Struct, frozen=True):
     """The configuration of a group. The first `members` of the quorum's nodes form the first view.
@@ -25,7 +32,7 @@ class Group(msgspec.Struct, frozen=True):
     to each other, not only to the sender. `beats`: there are heartbeats and retransmissions.
     `views` and `rounds`: limits of views, and of ballots in each change; 0: unlimited. `primary`:
     only a side of a partition with a majority of the votes goes on; otherwise each side does, until
-    they merge.
+    they merge. `timeout_ms`: how long a member may be silent before the others suspect it.
     """
 
     quorum: Weighted
@@ -36,9 +43,11 @@ class Group(msgspec.Struct, frozen=True):
     views: int = 0
     rounds: int = 0
     primary: bool = True
+    timeout_ms: int = TIMEOUT_MS
 
     def __post_init__(self) -> None:
         require_at_least(0, views=self.views, rounds=self.rounds)
+        require_at_least(TIMEOUT_MS_MIN, timeout_ms=self.timeout_ms)
         if not 1 <= self.members <= len(self.nodes):
             raise UsageError(
                 f"members must be between 1 and the number of nodes ({len(self.nodes)}), "
@@ -46,10 +55,33 @@ class Group(msgspec.Struct, frozen=True):
             )
 
     @classmethod
-    def of(cls, nodes: Iterable[NodeId], *, uniform: bool = False) -> Group:
-        """A group in which all nodes are members from the start, with one vote each."""
+    def of(
+        cls, nodes: Iterable[NodeId], *, uniform: bool = False, timeout_ms: int = TIMEOUT_MS
+    ) -> Group:
+        """Return a group in which all nodes are members from the start, with one vote each.
+
+        Args:
+            nodes: The names of the nodes, in the same order at every node.
+            uniform: Whether a multicast is delivered only once all members have received it.
+            timeout_ms: How long a member may be silent before the others remove it, in
+                milliseconds. A removed member misses multicasts until it has joined again.
+
+        Raises:
+            UsageError: If `timeout_ms` is less than 100.
+
+        Example:
+            >>> Group.of(["n1", "n2", "n3"], timeout_ms=10_000).silence_ms
+            (10000, 15000)
+        """
         names = tuple(nodes)
-        return cls(Weighted(names, (1,) * len(names), len(names) // 2 + 1), len(names), uniform)
+        quorum = Weighted(names, (1,) * len(names), len(names) // 2 + 1)
+        return cls(quorum, len(names), uniform, timeout_ms=timeout_ms)
+
+    @property
+    def silence_ms(self) -> tuple[int, int]:
+        """The range of the timer that waits for a member. The members draw different delays from
+        it, so that they rarely begin view changes at the same moment."""
+        return self.timeout_ms, self.timeout_ms * 3 // 2
 
     @property
     def nodes(self) -> tuple[NodeId, ...]:

@@ -18,7 +18,7 @@ from quorate.properties.delivery import (
 )
 from quorate.properties.views import View, succeeded
 from quorate.protocols.groups.views.member import Member
-from quorate.protocols.groups.views.messages import Group, P
+from quorate.protocols.groups.views.messages import MODEL_TIMEOUT_MS, Group, P
 
 SAY_MS = (0, 2_000)
 OUTBOX_MAX = 10_000
@@ -186,7 +186,8 @@ def worlds(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> dict[s
         beats: bool = True,
         views: int = 0,
     ) -> World:
-        group = Group(crash_tolerant_votes(nodes, crashing), nodes, uniform, direct, beats, views)
+        votes = crash_tolerant_votes(nodes, crashing)
+        group = Group(votes, nodes, uniform, direct, beats, views, timeout_ms=MODEL_TIMEOUT_MS)
         return multicast_world(role, properties, group, messages, speakers, crashing)
 
     def small(
@@ -200,7 +201,9 @@ def worlds(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> dict[s
         crashes: int = 0,
     ) -> World:
         votes = crash_tolerant_votes(nodes, crashing)
-        group = Group(votes, members, uniform, beats=False, views=views, rounds=1)
+        group = Group(
+            votes, members, uniform, beats=False, views=views, rounds=1, timeout_ms=MODEL_TIMEOUT_MS
+        )
         return multicast_world(role, properties, group, messages, speakers, crashing, crashes)
 
     def equal(
@@ -213,7 +216,9 @@ def worlds(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> dict[s
         """All messages have the same text. Without `beats`, there is one view and no crash."""
         crashing = 1 if beats else 0
         votes = crash_tolerant_votes(nodes, crashing)
-        group = Group(votes, nodes, uniform, beats=beats, views=0 if beats else 1)
+        group = Group(
+            votes, nodes, uniform, beats=beats, views=0 if beats else 1, timeout_ms=MODEL_TIMEOUT_MS
+        )
         return multicast_world(role, properties, group, messages, speakers, crashing, text="+1")
 
     return {"main": main, "small": small, "equal": equal}

@@ -14,6 +14,7 @@ from quorate.protocols.groups.views import (
     crash_tolerant_votes,
     multicast_world,
 )
+from quorate.protocols.groups.views.messages import MODEL_TIMEOUT_MS
 from quorate.workbench import mutants
 
 CHANGING = {"messages": 3, "views": 0, "rounds": 0, "beats": True, "members": 3}
@@ -35,7 +36,15 @@ def meeting(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> World
         beats: bool = False,
     ) -> World:
         votes = crash_tolerant_votes(nodes, crashing)
-        group = Group(votes, members, uniform, beats=beats, views=views, rounds=rounds)
+        group = Group(
+            votes,
+            members,
+            uniform,
+            beats=beats,
+            views=views,
+            rounds=rounds,
+            timeout_ms=MODEL_TIMEOUT_MS,
+        )
         return multicast_world(role, properties, group, messages, speakers, crashing, crashing)
 
     return world
