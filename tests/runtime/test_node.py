@@ -13,6 +13,9 @@ import pytest
 
 from quorate.errors import ProtocolBug, StorageError, UsageError
 from quorate.kernel import Actor, Context, Message, NodeId, Output, Stable, Timed, Timer
+from quorate.properties.delivery import Delivered
+from quorate.protocols.groups import causal_multicast
+from quorate.protocols.groups.views import Group, Say
 from quorate.runtime import Address, Node, Tls, Transport, Wal, run
 from quorate.runtime.node import COMPACTION_BYTES, FULL_DISK_SHARE, LOCAL_EVENTS_MAX
 from quorate.runtime.rejections import Rejection
@@ -664,3 +667,18 @@ def test_with_tls_only_nodes_of_the_same_authority_connect(tmp_path: Path) -> No
         assert node.transport.linked == {"c"}
 
     play(main)
+
+
+@pytest.mark.parametrize("wrong", [Say(b"bid"), Say(None), Say("\ud800"), "bid"])  # type: ignore[arg-type]
+def test_a_bad_input_is_rejected_and_the_node_keeps_running(wrong: Any, tmp_path: Path) -> None:
+    async def main(watch: Watch) -> None:
+        node = node_of(causal_multicast.Member("n1", Group.of(["n1"])), tmp_path, watch)
+        await node.start()
+        with pytest.raises(UsageError, match=r"Say\.message|'bid'"):
+            node.submit("user", wrong)
+        node.submit("user", Say("after"))
+        await watch.until(lambda: any(isinstance(out, Delivered) for _, out in watch.outputs))
+
+    watch = play(main)
+    assert [out.message for _, out in watch.outputs if isinstance(out, Delivered)] == ["after"]
+    assert watch.stops == [None]

@@ -101,7 +101,7 @@ class Node:
         secure: A `Tls`, which encrypts each connection. By default, nothing is encrypted.
         auto_compact: Whether the node compacts its log as that grows. Otherwise call `compact`.
         verify_values: Whether the node decodes all that it stores and sends, and stops with a
-            `UsageError` if a value would come back changed.
+            `UsageError` if a value would come back changed. `submit` then rejects such a value.
         host_messages: The types of the messages that hosts send each other by `tell`.
         on_message: Called with the peer and each message from that peer's host.
         on_sync: Called after each sync of the log, with its duration in seconds.
@@ -272,11 +272,19 @@ class Node:
             role: The role that receives it, if the actor is a `Process` with several.
 
         Raises:
-            UsageError: If this node has no such role.
+            UsageError: If this node has no such role or, with `verify_values`, if a field of the
+                message does not have its declared type. The node keeps running.
         """
         to = self.actor.me if role is None else role
         if to not in self._roles:
             raise UsageError(f"role must be one of {sorted(self._roles)}, got {to!r}")
+        if self._round_trip is not None:
+            # Verify the input before the actor takes it. If `Say(b"x")` were accepted where a
+            # `str` is declared, the step that multicasts it would fail the same check, and would
+            # stop the whole node for the mistake of one caller.
+            if not isinstance(msg, Message):
+                raise UsageError(f"msg must be an instance of a Message class, got {msg!r}")
+            self._round_trip.check_message(msg, to, to)
         event = address(self.actor, to, Receive(src, msg))
         if self._running and asyncio._get_running_loop() is not self._loop:
             self._loop.call_soon_threadsafe(self._accept, event)
