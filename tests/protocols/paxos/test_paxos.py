@@ -59,7 +59,7 @@ def preparing(*promises: tuple[NodeId, Vote | None]) -> Proposer:
 
 
 def accepting(*accepted: NodeId) -> Proposer:
-    return proposer(round=1, phase=Phase.ACCEPTING, chosen="v1", accepted=frozenset(accepted))
+    return proposer(round=1, phase=Phase.ACCEPTING, proposal="v1", accepted=frozenset(accepted))
 
 
 # Phase 1(a): "A proposer selects a proposal number n and sends a prepare request".
@@ -162,7 +162,7 @@ def test_a_promise_received_twice_counts_once() -> None:
 def test_a_quorum_without_votes_lets_a_proposer_use_its_own_value() -> None:
     after, effects = preparing(("a1", None)).step(Receive("a2", Promise(B1, None)))
     assert effects == tuple(Send(node, Accept(B1, "v1")) for node in ACCEPTORS)
-    assert (after.phase, after.chosen) == (Phase.ACCEPTING, "v1")
+    assert (after.phase, after.proposal) == (Phase.ACCEPTING, "v1")
 
 
 def test_the_highest_vote_in_a_quorum_binds_the_proposer() -> None:
@@ -240,7 +240,7 @@ def test_acceptances_of_another_round_do_not_count() -> None:
 
 
 def test_a_decision_is_repeated_in_case_it_was_lost() -> None:
-    before = proposer(round=1, phase=Phase.DONE, chosen="v1")
+    before = proposer(round=1, phase=Phase.DONE, proposal="v1")
     assert before.step(Timeout("retry")) == (
         before,
         (Send("l1", Success("v1")), SetTimer("retry", RETRY_MS)),
@@ -323,7 +323,7 @@ def test_what_a_majority_has_accepted_survives_a_crash() -> None:
 
 def _who_knows_agrees(state: GlobalState) -> bool:
     known = {learner.decided for learner in state.roles(Learner) if learner.decided is not None}
-    known |= {lead.chosen for lead in state.roles(Proposer) if lead.phase is Phase.DONE}
+    known |= {lead.proposal for lead in state.roles(Proposer) if lead.phase is Phase.DONE}
     return len(known) <= 1
 
 

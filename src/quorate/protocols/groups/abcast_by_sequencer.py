@@ -78,11 +78,11 @@ class Member(Speaker[Payload | Next]):
         self.take(sender, payload)
         if isinstance(said, Next):
             self.take(self.sequencer, said)
-            self.chosen(sender)
+            self.sequenced(sender)
         self.deliver(ctx, sender, payload.message)
         return True
 
-    def chosen(self, sender: NodeId) -> None:
+    def sequenced(self, sender: NodeId) -> None:
         """Called when a message of `sender` is delivered in the sequencer's order."""
 
     def first_of(self, sender: NodeId) -> Payload | Next | None:

@@ -36,7 +36,7 @@ class Passer(Member):
         self.given = True
         super().choose(ctx, sender)
 
-    def chosen(self, sender: NodeId) -> None:
+    def sequenced(self, sender: NodeId) -> None:
         self.sequencer = sender
         self.given = False
 

@@ -134,7 +134,7 @@ class Proposer(Actor):
     round: Stable[int] = 0  # otherwise a restarted proposer could use one ballot for two values
     phase: Phase = Phase.IDLE
     promises: frozenset[tuple[NodeId, Vote | None]] = frozenset()
-    chosen: str = ""
+    proposal: str = ""  # the value in its Accept; it is chosen only once a quorum has voted for it
     accepted: frozenset[NodeId] = frozenset()
     refused: int = 0
     retry_ms: tuple[int, int] = RETRY_MS
@@ -174,10 +174,10 @@ class Proposer(Actor):
         # "the value of the highest-numbered proposal among the responses,
         # or is any value if the responses reported no proposals"
         votes = [vote for _, vote in self.promises if vote is not None]
-        self.chosen = max(votes).value if votes else self.value
+        self.proposal = max(votes).value if votes else self.value
         self.phase = Phase.ACCEPTING
         self.promises = frozenset()
-        ctx.broadcast(self.quorums.phase2.nodes, Accept(self.ballot, self.chosen))
+        ctx.broadcast(self.quorums.phase2.nodes, Accept(self.ballot, self.proposal))
 
     def on_accepted(self, ctx: Context, src: NodeId, m: Accepted) -> None:
         if m.ballot != self.ballot or self.phase is not Phase.ACCEPTING:
@@ -186,12 +186,12 @@ class Proposer(Actor):
         if self.quorums.phase2.won(self.accepted):
             self.phase = Phase.DONE
             self.accepted = frozenset()
-            ctx.output(Decided(self.chosen))
+            ctx.output(Decided(self.proposal))
             self.tell(ctx)
 
     def tell(self, ctx: Context) -> None:
         """Send the chosen value to the learners, repeatedly, since messages may be lost."""
-        ctx.broadcast(self.learners, Success(self.chosen))
+        ctx.broadcast(self.learners, Success(self.proposal))
         ctx.set_timer("retry", self.retry_ms)
 
     def on_nack(self, ctx: Context, src: NodeId, m: Nack) -> None:
@@ -331,7 +331,7 @@ def _chosen_for_good(state: GlobalState) -> bool:
             later |= {output.value for _, output in state.outputs(Decided)}
             for lead in state.roles(Proposer):
                 if lead.phase is Phase.ACCEPTING and lead.ballot > vote.ballot:
-                    later.add(lead.chosen)
+                    later.add(lead.proposal)
             if later - {vote.value}:
                 return False
     return True

@@ -27,7 +27,7 @@ class GivesItTwice(Passer):
 class TellsNobody(Passer):
     """Only the new holder learns that the token has moved."""
 
-    def chosen(self, sender: NodeId) -> None:
+    def sequenced(self, sender: NodeId) -> None:
         self.given = False
         if sender == self.me:
             self.sequencer = sender

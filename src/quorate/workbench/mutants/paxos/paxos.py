@@ -190,8 +190,10 @@ class ChoosesTwice(Proposer):
 
     def on_promise(self, ctx: Context, src: NodeId, m: paxos.Promise) -> None:
         if m.ballot == self.ballot and self.phase is Phase.ACCEPTING:
-            self.chosen = m.vote.value if m.vote else self.value
-            return ctx.broadcast(self.quorums.phase2.nodes, paxos.Accept(self.ballot, self.chosen))
+            self.proposal = m.vote.value if m.vote else self.value
+            return ctx.broadcast(
+                self.quorums.phase2.nodes, paxos.Accept(self.ballot, self.proposal)
+            )
         Proposer.on_promise(self, ctx, src, m)
 
 
@@ -258,7 +260,7 @@ class DecidesEarly(FreshValue):
         phase = self.phase
         Proposer.on_promise(self, ctx, src, m)
         if phase is not self.phase:
-            ctx.output(Decided(self.chosen))
+            ctx.output(Decided(self.proposal))
 
 
 @mutant(breaks="agreement", world=paxos.flexible, phase1=1, phase2=1)

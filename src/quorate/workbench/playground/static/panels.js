@@ -11,7 +11,7 @@ const unfolded = new Set();
 export function drawPanels(state, previous) {
   $("#properties").replaceChildren(...state.properties.map(property));
   $("#assumptions").textContent = state.broken_assumptions.length
-    ? `This run goes beyond the chosen world, in which ${state.broken_assumptions.join(", and ")}.`
+    ? `This run goes beyond the selected world, in which ${state.broken_assumptions.join(", and ")}.`
     : "";
   $("#count").textContent = state.in_flight.length || "";
   $("#heal").replaceChildren(state.heal ? moveButton(state.heal) : "");
