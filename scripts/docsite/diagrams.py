@@ -14,8 +14,8 @@ from itertools import cycle, groupby
 from typing import NamedTuple
 
 from quorate.kernel import Choice, Crash, Start, Timeout, brief, core
-from quorate.workbench.traces.diagram_model import Sent, SpaceTime, Step
-from quorate.workbench.traces.text_diagram import FACT_MARK, step_marks
+from quorate.workbench.traces.diagram_model import Fate, Sent, SpaceTime, Step
+from quorate.workbench.traces.text_diagram import FACT_MARK, FATE_MARKS, step_marks
 
 ACCENTS = ("#3b82f6", "#d97706", "#a855f7", "#0d9488", "#ec4899", "#8a8f1a", "#64748b")
 GREEN = "#16a34a"
@@ -121,6 +121,11 @@ def sequence(run: SpaceTime, rows_max: int = 40, column: int = 150, *, lost: boo
         for row in (*_rows(run, step),) or ((_Mark(step.node, step.title),) * (index in marks))
         if lost or isinstance(row, _Mark) or row.received is not None
     ]
+    middle_lane = len(run.nodes) // 2
+    numbered += [(None, _Mark(middle_lane, text, RED)) for text in run.remarks(len(run.steps))]
+    fates = {run.fate(row) for _, row in numbered if isinstance(row, Sent)}
+    if legend := [f"{mark} {fate.value}" for fate, mark in FATE_MARKS.items() if fate in fates]:
+        numbered.append((None, _Mark(middle_lane, ", ".join(legend))))
     gutter = GUTTER if run.explanation else 10
     x = [column // 2 + gutter + column * lane for lane in range(len(run.nodes))]
     width = column * len(x) + gutter + 10
@@ -161,7 +166,9 @@ def sequence(run: SpaceTime, rows_max: int = 40, column: int = 150, *, lost: boo
         if row.received is None:
             end += 16 if end < start else -16
             shapes.append(_line(start, y, end, y, colours[row.name], dashed=True))
-            shapes.append(_text(end, y + 4, "✕", RED))
+            fate = run.fate(row)
+            colour = RED if fate is Fate.LOST else colours[row.name]
+            shapes.append(_text(end, y + 4, FATE_MARKS[fate], colour))
         else:
             shapes.append(_arrow(start, y, end, y, colours[row.name], label))
     return _svg(width, height, "The events of a run, from top to bottom", shapes)

@@ -15,8 +15,8 @@ from quorate._util.escaping import LAYOUT, EscapingStream, escaped_bytes
 
 ASCII_FALLBACKS = dict(
     zip(
-        "–—−…×·→←↔▶◀▲●○◇✗✖✓≥≤“”’─│┄┊↻",
-        '---.x.><-><^*ooxxv><""\'-|-|@',
+        "–—−…×·→←↔▶◀▲●○◇✗✖✓≥≤“”’─│┄┊↻◆═",
+        '---.x.><-><^*ooxxv><""\'-|-|@#=',
         strict=True,
     )
 )

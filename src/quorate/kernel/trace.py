@@ -12,10 +12,10 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel.effects import Effect
+from quorate.kernel.effects import Effect, Send
 from quorate.kernel.events import TraceEvent
 from quorate.kernel.jsonl import lines
-from quorate.kernel.values import NodeId, encode_hook
+from quorate.kernel.values import Message, NodeId, encode_hook
 
 FORMAT = 1
 _BINARY = msgspec.msgpack.Encoder(enc_hook=encode_hook, order="deterministic")
@@ -46,7 +46,8 @@ class Record(msgspec.Struct, frozen=True, gc=False):
     """One step: its time, its node, what happened, and a digest of its effects.
 
     `at_us`: µs since the start, or the step's index. `cause`: the index of the step that sent the
-    message received, if known.
+    message received, if known. `lost`: the `message_digest` of each message that this step sent
+    and that is known to have been lost.
     """
 
     at_us: int
@@ -55,10 +56,18 @@ class Record(msgspec.Struct, frozen=True, gc=False):
     digest: str
     line: str = ""
     cause: int | None = None
+    lost: tuple[str, ...] = ()
+
+    def losing(self, to: NodeId, msg: Message) -> Record:
+        """Return this record with the information that one of the step's messages was lost."""
+        return msgspec.structs.replace(self, lost=(*self.lost, message_digest(to, msg)))
 
 
 class Note(msgspec.Struct, frozen=True, gc=False):
-    """Something that happened to the network or to nodes, in words, but was not a step."""
+    """Something that happened to the network or to nodes, in words, but was not a step.
+
+    In a trace without times, `at_us` is the number of steps that come before the note.
+    """
 
     at_us: int
     note: str
@@ -100,6 +109,11 @@ class Trace(msgspec.Struct, frozen=True):
 def digest(effects: tuple[Effect, ...]) -> str:
     """A hash of a step's effects."""
     return hashlib.blake2b(_encoded(effects), digest_size=8).hexdigest()
+
+
+def message_digest(to: NodeId, msg: Message) -> str:
+    """Return a hash that identifies a message among those of one step."""
+    return digest((Send(to, msg),))
 
 
 def _encoded(value: object) -> bytes:

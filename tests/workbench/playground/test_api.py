@@ -14,14 +14,14 @@ from quorate.protocols import names
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world, find_mutants
 from quorate.workbench.playground import violation_search
-from quorate.workbench.playground.api import COUNT_MAX, NODES_MAX, Playground
+from quorate.workbench.playground.api import COUNT_MAX, NODES_MAX, Playground, Request
 from quorate.workbench.playground.autoplay import next_move
 from quorate.workbench.playground.links import Playthrough, fragment_of, run_in
 from quorate.workbench.playground.session import Session
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.playground.verdicts import Status, verdicts
 from quorate.workbench.sim import Task
-from quorate.workbench.studies.lecture import claims
+from quorate.workbench.studies.lecture import claims, find_claim
 from quorate.workbench.studies.lecture.evidence import gives_up
 from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.diagram_model import Step
@@ -314,3 +314,11 @@ def test_every_run_of_the_lecture_opens() -> None:
         for finding in claim.findings():
             if finding.trace is not None:
                 assert_reproduced(finding.trace)
+
+
+def test_a_message_that_a_recorded_run_has_lost_is_not_in_flight() -> None:
+    trace = find_claim("two-generals").show()[0].trace
+    assert trace is not None
+    page = Playground().respond(Request(run=run_of(trace)))
+    assert page["in_flight"] == []
+    assert [arrow["received"] is None for arrow in page["arrows"]] == [False, False, False, True]

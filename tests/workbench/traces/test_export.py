@@ -290,7 +290,7 @@ def test_a_step_in_a_chrome_trace_has_a_later_time_and_vector_than_its_message()
 MERMAID = re.compile(
     r"""sequenceDiagram
     |\ \ participant\ N\d+\ as\ [^;#\n]*(?:\#(?:\d+|lt|gt);[^;#\n]*)*
-    |\ \ N\d+(?:->>|-->>|-x)N\d+:\ (?P<message>[^;#\n]*(?:\#(?:\d+|lt|gt);[^;#\n]*)*)
+    |\ \ N\d+(?:->>|-->>|-x|--\))N\d+:\ (?P<message>[^;#\n]*(?:\#(?:\d+|lt|gt);[^;#\n]*)*)
     |\ \ note\ over\ N\d+(?:,N\d+)?:\ [^;#\n]*(?:\#(?:\d+|lt|gt);[^;#\n]*)*""",
     re.VERBOSE,
 )

@@ -18,6 +18,10 @@ from workbench.traces.test_diagram_model import told
 EVERY = diagrams(4)
 
 
+def without_legend(text: str) -> list[str]:
+    return text.partition("\nMessages: ")[0].splitlines()
+
+
 def test_a_small_run_is_drawn_like_this() -> None:
     records = [
         Record(0, "s", Start(), ""),
@@ -32,7 +36,7 @@ def test_a_small_run_is_drawn_like_this() -> None:
     noted = msgspec.structs.replace(diagram, notes=(Note(2_500, "partition: s | c d"),))
     assert text_diagram(noted, 60).splitlines() == [
         "step        ms  s             c             d",
-        "   1       0.0  │───────── Ping(1) ─────────✗",
+        "   1       0.0  │───────── Ping(1) ─────────○",
         "   2       1.0  │─ Ping(1) ──▶│             │",
         "                │             ● Got(1)      │",
         "   3       1.5  │┄ Ping(1) ┄┄▶│             │",
@@ -44,6 +48,7 @@ def test_a_small_run_is_drawn_like_this() -> None:
         "   6       3.5  │◀─ Pong(1) ──┊             │",
         "                ● Got(1)      ┊             │",
         "   7       4.0  │             ▲ restart     │",
+        "Messages: ○ still in transit",
     ]
 
 
@@ -81,8 +86,8 @@ def test_lines_fit_the_width_and_steps_are_numbered(width: int) -> None:
 @pytest.mark.parametrize("lines_max", [10, 25, 60])
 def test_a_long_run_is_shortened_in_the_middle(lines_max: int) -> None:
     for diagram in EVERY:
-        whole = text_diagram(diagram, 80).splitlines()
-        lines = text_diagram(diagram, 80, lines_max).splitlines()
+        whole = without_legend(text_diagram(diagram, 80))
+        lines = without_legend(text_diagram(diagram, 80, lines_max))
         if len(whole) - 1 <= lines_max:
             assert lines == whole
             continue

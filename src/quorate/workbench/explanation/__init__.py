@@ -19,7 +19,8 @@ from functools import partial
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Header, NodeId, Note, Trace, World, roles_of
+from quorate.kernel import Actor, Header, Kind, NodeId, Note, Trace, World, roles_of
+from quorate.workbench.adversary.arbitrary_sender import Traitor, with_traitors
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.explanation.facts import find_facts
 from quorate.workbench.explanation.mutation import describe_mutation
@@ -90,13 +91,35 @@ def explained_diagram(trace: Trace, world: World | None = None) -> SpaceTime:
     notation = Notation()
     diagram = build_diagram(trace, world.processes, notation)
     steps = (s.as_byzantine() if s.role in world.byzantine else s for s in diagram.steps)
-    diagram = msgspec.structs.replace(diagram, steps=tuple(steps))
+    diagram = msgspec.structs.replace(
+        diagram,
+        steps=tuple(steps),
+        # The simulator delivers messages to traitors in steps of their own. The checker does not.
+        traitors=frozenset() if diagram.timed else _traitors(world),
+        knows_losses=diagram.knows_losses and not _hides_losses(world, trace.header),
+    )
     name = trace.header.violated
     if name is None:
         return diagram
     length, actors = _state_at_violation(world, trace, name)
     explanation = explain(world, trace.header, name, diagram.steps[:length], actors, notation)
     return msgspec.structs.replace(diagram, explanation=explanation)
+
+
+def _traitors(world: World) -> frozenset[NodeId]:
+    """Return the Byzantine roles, including those that share a process with one."""
+    roles = (role for node in with_traitors(world).processes for role in roles_of(node))
+    return frozenset(role.me for role in roles if isinstance(role, Traitor))
+
+
+def _hides_losses(world: World, header: Header) -> bool:
+    """Return whether a run may depend on losses that its trace does not record.
+
+    A walk only lists what has arrived. If a safety property is violated, the other
+    messages may as well be in transit. A run that waits forever may do so because one was lost.
+    """
+    endless = {prop.name for prop in world.properties if prop.kind is Kind.EVENTUALLY}
+    return header.executor == "walk" and header.violated in endless
 
 
 def _state_at_violation(world: World, trace: Trace, name: str) -> tuple[int, dict[NodeId, Actor]]:

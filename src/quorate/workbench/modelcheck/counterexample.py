@@ -5,7 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.kernel import Event, Message, NodeId, Record, Timeout, TraceEvent, address, digest
+from quorate.kernel import (
+    Event,
+    Message,
+    NodeId,
+    Receive,
+    Record,
+    Timeout,
+    TraceEvent,
+    address,
+    digest,
+)
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import Path
@@ -27,6 +37,32 @@ def records_of_path(model: Model, path: Path) -> tuple[Record, ...]:
         records.append(Record(len(records), me, trace_event, digest(effects), line))
         here[process] = after
     return tuple(records)
+
+
+def with_losses(model: Model, records: tuple[Record, ...], loop: int | None) -> tuple[Record, ...]:
+    """Record the losses of an infinite run, which repeats from the step `loop` on, or else ends.
+
+    A message counts as lost if it is not sent again in the loop, and if its arrival would still
+    have an effect. A fair run over reliable links would have had to deliver such a message.
+    """
+    processes = {initial.me: process for process, initial in enumerate(model.initials)}
+    here = [LocalState(initial) for initial in model.initials]
+    sends = []
+    for record in records:
+        process = processes[record.node]
+        here[process], _, sent = model.apply(process, here[process], record.event)
+        sends.append(sent)
+    repeated = set() if loop is None else {envelope for sent in sends[loop:] for envelope in sent}
+    marked = list(records)
+    for index, sent in enumerate(sends):
+        for src, to, msg in sent:
+            if (src, to, msg) not in repeated and to in model.hosts:
+                process = model.hosts[to]
+                event = address(model.initials[process], to, Receive(src, msg))
+                after, _, responses = model.apply(process, here[process], event)
+                if after != here[process] or responses:
+                    marked[index] = marked[index].losing(to, msg)
+    return tuple(marked)
 
 
 def _line(before: LocalState, event: Any) -> str:

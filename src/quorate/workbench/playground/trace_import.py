@@ -20,10 +20,12 @@ from quorate.kernel import (
     brief,
     core,
 )
+from quorate.kernel.trace import message_digest
 from quorate.workbench.playground.links import EXECUTOR, Playthrough
 from quorate.workbench.playground.moves import (
     CrashNode,
     Deliver,
+    Drop,
     Duplicate,
     Fire,
     Loss,
@@ -50,6 +52,7 @@ def follow(session: Session, records: Iterable[Record]) -> None:
     """Make the moves that cause these steps. Raises UsageError if one is impossible."""
     steps = tuple(records)
     unheard = unheard_steps(steps)
+    crashing = {record.node for record in steps if isinstance(record.event, Crash)}
     for index, record in enumerate(steps):
         event = record.event
         loss = None
@@ -61,9 +64,27 @@ def follow(session: Session, records: Iterable[Record]) -> None:
         event = handled(event)
         at_ms = event.at_ms if isinstance(event, At) else None
         move = _move_for(session, record.node, event)
+        first_sent = len(session.messages)
         session.make(
             msgspec.structs.replace(move, at_ms=at_ms, heard=index not in unheard, crash=loss)
         )
+        _drop_lost(session, record, first_sent, crashing)
+
+
+def _drop_lost(session: Session, record: Record, first_sent: int, crashing: set[NodeId]) -> None:
+    """Drop the lost messages of a step, which would otherwise appear to be in flight.
+
+    Over reliable links, a message to a node that crashes stays in flight. To drop it would break
+    an assumption of the world, although only the crash has caused that loss.
+    """
+    losses = list(record.lost)
+    for number in range(first_sent, len(session.messages) if losses else 0):
+        message = session.messages[number]
+        digest = message_digest(message.to, message.msg)
+        may_drop = session.is_lossy or session.nodes[message.target].initial.me not in crashing
+        if digest in losses and number in session.in_flight and may_drop:
+            losses.remove(digest)
+            session.make(Drop(number))
 
 
 def _move_for(

@@ -232,13 +232,21 @@ def violation_kind(name: str) -> str:
     return name.partition(" (")[0]
 
 
-def recorded(performed: CausalRun, timed: bool) -> tuple[Record, ...]:
-    """The records of a performed causal trace; unless `timed`, step numbers stand for times."""
+def recorded(
+    performed: CausalRun, timed: bool, lost: frozenset[Ref] = frozenset()
+) -> tuple[Record, ...]:
+    """Return the records of a performed causal trace, in which the messages `lost` never arrive.
+
+    Unless `timed`, step numbers stand for times.
+    """
     index = {entry.number: number for number, entry in enumerate(performed.entries)}
     records: list[Record] = []
     for entry, step in zip(performed.entries, performed.steps, strict=True):
         cause = index.get(entry.cause[0]) if entry.cause else None
         records.append(step.record(entry.at_us if timed else len(records), cause))
+    for ref in sorted(lost & performed.refs.keys()):
+        _, to, msg = performed.refs[ref]
+        records[index[ref[0]]] = records[index[ref[0]]].losing(to, msg)
     return tuple(records)
 
 

@@ -194,6 +194,7 @@ class Simulation:
             else:
                 self.lost += 1
                 self._lost_to_stopped += node.gone
+                self.recorder.lose(node.me, what)
         elif kind == RELEASE:
             incarnation, effects, sender, after = what
             if node.incarnation == incarnation:
@@ -424,6 +425,9 @@ class Simulation:
         node.incarnation += 1
         self.lost += 1  # whatever it was about to send or receive
         self._lost_to_stopped += node.gone
+        for _, _, kind, _, what in node.backlog:
+            if kind == DELIVER:
+                self.recorder.lose(node.me, what)
         node.forget()
         if node.gone:
             self.monitor.unsettled.discard(node.me)

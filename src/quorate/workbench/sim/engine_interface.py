@@ -12,6 +12,7 @@ from quorate.workbench.sim.fault_budget import FaultBudget
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.node import SimNode
+from quorate.workbench.sim.recorder import TraceRecorder
 
 
 class Engine(Protocol):
@@ -25,6 +26,7 @@ class Engine(Protocol):
     fault_budget: FaultBudget
     cut: frozenset[tuple[int, int]]
     lost: int
+    recorder: TraceRecorder
 
     def crash(self, node: SimNode) -> None:
         """Crash a node."""

@@ -81,7 +81,8 @@ def fair_suffix(
         simulation.run(max(end_us, simulation.queue.heap[0][0]), simulation.steps + 1)
     # Their causes are numbered from here, not from the beginning of the trace.
     failing = failing if prop.holds_in(simulation.monitor.global_state()) else len(records)
-    return tuple(msgspec.structs.replace(record, cause=None) for record in records[:failing])
+    kept = simulation.recorder.finished()[:failing]
+    return tuple(msgspec.structs.replace(record, cause=None) for record in kept)
 
 
 def _continue(world: World, performed: CausalRun, lost: Lost, tracing: bool) -> Simulation:

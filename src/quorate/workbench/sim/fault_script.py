@@ -203,6 +203,13 @@ class _Run:
             self._now_ms = at_ms
             if self._is_possible(number, node, event):
                 self._take(node, event, cause)
+            else:
+                self._lose(node, event, cause)
+
+    def _lose(self, node: NodeId, event: Event, cause: int | None) -> None:
+        """Record that a message from the step `cause` never reaches a node, if `event` is one."""
+        if cause is not None and isinstance(received := core(event), Receive):
+            self.records[cause] = self.records[cause].losing(role_of(event, node), received.msg)
 
     def _push(self, at_ms: int, node: NodeId, event: Event, cause: int | None = None) -> int:
         number = self._number()
@@ -229,6 +236,8 @@ class _Run:
             sends = sum(isinstance(unwrapped(effect), Send) for effect in step.effects)
             self.steps.append((moment, sends))
         if fault is not None:
+            if fault.before:
+                self._lose(node, event, cause)
             during = None if fault.before or fault.sent is None else event
             self._crash(
                 node, fault, events.Crash(during, fault.sent or 0), cause if during else None
@@ -265,7 +274,10 @@ class _Run:
         match effect:
             case Send(to, msg) if to in self.execution.hosts:
                 host, event = self.execution.arrival((role, to, msg))
-                for after_ms in self._delays((role, to, msg)):
+                delays_ms = self._delays((role, to, msg))
+                if not delays_ms:
+                    self._lose(host.initial.me, event, len(self.records) - 1)
+                for after_ms in delays_ms:
                     at_ms = max(self._now_ms + after_ms, self._held_ms.get((role, to), 0))
                     at_ms = self._now_ms if host is process else at_ms
                     self._push(at_ms, host.initial.me, event, len(self.records) - 1)

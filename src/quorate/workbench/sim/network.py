@@ -47,7 +47,10 @@ class Links:
 
     def send(self, source: SimNode, target: SimNode, event: Event) -> None:
         """Carry `event`, the arrival of a message, to `target`."""
-        for delay_us in self._delays(source.index, target.index):
+        delays_us = self._delays(source.index, target.index)
+        if not delays_us:
+            self._simulation.recorder.lose(target.me, event)
+        for delay_us in delays_us:
             self._queue.deliver(target, event, self._in_order(target, event, delay_us))
 
     def hastened(self, latest_us: int) -> None:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from quorate.kernel import Effect, Message, NodeId, Receive, Record, core, digest
-from quorate.workbench.traces.step_descriptions import handled
+from quorate.kernel import Effect, Event, Message, NodeId, Receive, Record, core, digest
+from quorate.workbench.traces.step_descriptions import handled, role_of
 
 
 class TraceRecorder:
@@ -17,12 +17,26 @@ class TraceRecorder:
         self.sender = 0
         # By identity, because several steps may send equal messages; this keeps the events alive.
         self._sent: dict[int, tuple[Receive, int]] = {}
+        self._losses: list[tuple[int, NodeId, Message]] = []  # the sending step, and the receiver
 
     def receive(self, src: NodeId, msg: Message) -> Receive:
         """The event for the arrival of `msg`, which the current step sends."""
         event = Receive(src, msg)
         self._sent[id(event)] = event, self.sender
         return event
+
+    def lose(self, to: NodeId, event: Event) -> None:
+        """Note that a message never reaches the node `to`. `event` would have been its arrival."""
+        received, sender = self._sent.get(id(core(event)), (None, 0))
+        if received is not None:
+            self._losses.append((sender, role_of(event, to), received.msg))
+
+    def finished(self) -> tuple[Record, ...]:
+        """Return the records, each with those of its messages that were lost."""
+        records = list(self.records)
+        for sender, to, msg in self._losses:
+            records[sender] = records[sender].losing(to, msg)
+        return tuple(records)
 
     def record(
         self, at_us: int, node: NodeId, event: Any, effects: tuple[Effect, ...], line: str

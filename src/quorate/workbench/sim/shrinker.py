@@ -200,7 +200,9 @@ class _Search:
         return self._result()
 
     def _result(self) -> Shrunk:
-        records = recorded(self._best, self._timed)
+        # A safety property is violated after finitely many steps, so no message has to be lost.
+        lost = self._lost.messages if self._kind is Kind.EVENTUALLY else frozenset()
+        records = recorded(self._best, self._timed, lost)
         kept = len(records)
         if self._kind is Kind.EVENTUALLY:
             tail = fair_suffix(self._world, self._best, self._lost, self._awaited(self._world))

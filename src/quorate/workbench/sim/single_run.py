@@ -95,7 +95,7 @@ def simulate(
                     header, seed=seed, violated=broken, adversaries=(*header.adversaries, *hidden)
                 )
                 trace = Trace(
-                    named, tuple(simulation.recorder.records), tuple(simulation.nemesis.notes)
+                    named, simulation.recorder.finished(), tuple(simulation.nemesis.notes)
                 )
             monitor = simulation.monitor
             unknown = simulation.steps >= steps_max and monitor.violated is None

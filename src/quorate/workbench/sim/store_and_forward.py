@@ -74,8 +74,13 @@ class ForwardingLinks(Links):
 
     def crashed(self, node: SimNode) -> None:
         self._waits.pop(node.index, None)
-        self._outbox[node.index].clear()
+        while self._outbox[node.index]:
+            self._record_loss(self._outbox[node.index].popleft())
         self._freed(node.index)
+
+    def _record_loss(self, packet: Packet) -> None:
+        target, event = packet
+        self._simulation.recorder.lose(self._names[target], event)
 
     def _next_link(self, at: int, packet: Packet) -> Hop:
         return self._links[at, self._next[packet[0]][at]]
@@ -91,13 +96,17 @@ class ForwardingLinks(Links):
                 self._carry(link)
         elif self._drops:
             self._simulation.lost += 1
+            self._record_loss(packet)
         else:
             return False
         return True
 
     def _hop(self, link: Hop, packet: Packet) -> None:
         """Carry a message at once, because the link is unbounded."""
-        for delay_us in self._delays(link.start, link.end):
+        delays_us = self._delays(link.start, link.end)
+        if not delays_us:
+            self._record_loss(packet)
+        for delay_us in delays_us:
             if self._simulation.fifo:  # routes are fixed, so the order is kept from end to end
                 delay_us = self._behind(self._hop_arrivals_us, link, delay_us)
             self._queue.after(delay_us, partial(self._reach, link.end, packet))
@@ -108,7 +117,7 @@ class ForwardingLinks(Links):
             delays = self._delays(link.start, link.end)
             if delays:
                 return self._queue.after(delays[0], partial(self._arrive, link))
-            link.queue.popleft()
+            self._record_loss(link.queue.popleft())
             self._freed(link)
 
     def _arrive(self, link: Hop) -> None:
@@ -135,6 +144,7 @@ class ForwardingLinks(Links):
             return not node.blocked
         if not node.up:
             self._simulation.lost += 1
+            self._record_loss(packet)
             return True
         return self._forward(at, packet)
 

@@ -94,5 +94,6 @@ def _step(
     for number in step.sent:
         message = diagram.messages[number]
         if message.received is None and message.target < diagram.inside and not message.local:
-            name = f"{message.name} to {message.to} never arrives"
-            yield {"ph": "i", "s": "t", "cat": "lost", "name": name, **place}
+            fate = diagram.fate(message)
+            name = f"{message.name} to {message.to}: {fate.value}"
+            yield {"ph": "i", "s": "t", "cat": fate.name.lower(), "name": name, **place}

@@ -5,6 +5,7 @@ Source: Lamport, Time, Clocks, and the Ordering of Events in a Distributed Syste
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Iterable
 
 import msgspec
@@ -36,6 +37,7 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
+from quorate.kernel.trace import message_digest
 from quorate.workbench.traces.crash_effects import unheard_steps
 from quorate.workbench.traces.explanation import Explanation
 from quorate.workbench.traces.notation import Notation, Show, Slots
@@ -115,11 +117,21 @@ class Step(msgspec.Struct, frozen=True, gc=False):
         return " | ".join((self.title, *self.changes, *self.done))
 
 
+class Fate(enum.Enum):
+    """What has become of a message when the trace ends. The value says it in words."""
+
+    RECEIVED = "received"
+    LOST = "lost"
+    IN_TRANSIT = "still in transit"
+    TRAITOR = "received by a traitor"  # whose steps in response are not modelled
+    UNKNOWN = "lost or still in transit"  # the trace does not say which
+
+
 class Sent(msgspec.Struct, frozen=True, gc=False):
     """A message between nodes; `sent` and `received` are indices of steps.
 
     `sent` is None if the sender's steps are not in the trace. `received` is None if no step in the
-    trace received it: it was lost or still in flight, or the receiver is not in the trace. A
+    trace received it, and `SpaceTime.fate` then says why. `lost`: the trace records its loss. A
     message that arrived twice has two entries, the second with `again`.
     """
 
@@ -131,6 +143,7 @@ class Sent(msgspec.Struct, frozen=True, gc=False):
     sent: int | None
     received: int | None = None
     again: bool = False
+    lost: bool = False
 
     @property
     def name(self) -> str:
@@ -149,6 +162,8 @@ class SpaceTime(msgspec.Struct, frozen=True):
     `nodes`: the names of the lanes. The first `inside` are the processes of the trace. The others
     exchange messages with these, but have no steps in the trace. `notation` is set if the diagram
     is for a reader and not for another program, and `explanation` if it also shows a violation.
+    `traitors`: the roles that have no steps for the messages that they get. `knows_losses`: whether
+    the trace records each loss, so that all other messages without a receiver are in transit.
     """
 
     header: Header
@@ -159,6 +174,20 @@ class SpaceTime(msgspec.Struct, frozen=True):
     notes: tuple[Note, ...]
     notation: Notation | None = None
     explanation: Explanation | None = None
+    traitors: frozenset[NodeId] = frozenset()
+    knows_losses: bool = True
+
+    def fate(self, message: Sent) -> Fate:
+        """Return what has become of a message."""
+        if message.received is not None:
+            return Fate.RECEIVED
+        if message.lost:
+            return Fate.LOST
+        if message.to in self.traitors:
+            return Fate.TRAITOR
+        return (
+            Fate.IN_TRANSIT if self.knows_losses and message.target < self.inside else Fate.UNKNOWN
+        )
 
     def show(self, value: object) -> str:
         """Write a value as the steps of this diagram do."""
@@ -183,6 +212,10 @@ class SpaceTime(msgspec.Struct, frozen=True):
     def timed(self) -> bool:
         """Whether `at_us` is a time, not the number of the step."""
         return self.header.executor not in ("check", "shrink", "walk")
+
+    def remarks(self, steps: int) -> list[str]:
+        """Return the notes that follow so many steps of a trace without times."""
+        return [] if self.timed else [note.note for note in self.notes if note.at_us == steps]
 
     def cause(self, step: Step) -> int | None:
         """The step that sent the message received by this one, if there is one."""
@@ -251,6 +284,7 @@ class _DiagramBuilder:
             tuple(self.messages),
             self.trace.notes,
             self.notation,
+            knows_losses=self.trace.header.executor != "runtime",  # a sender cannot see a loss
         )
 
     def _take(
@@ -285,9 +319,13 @@ class _DiagramBuilder:
         arrival = arrival_of(taken, record.node)
         received = None if arrival is None else self._receive(arrival, record.cause)
         sent = []
+        losses = list(record.lost)
         for src, effect in by_role(role, effects or ()):
             if isinstance(effect, Send):
-                sent.append(self._send((src, effect.to, effect.msg), lane))
+                lost = bool(losses) and message_digest(effect.to, effect.msg) in losses
+                if lost:
+                    losses.remove(message_digest(effect.to, effect.msg))
+                sent.append(self._send((src, effect.to, effect.msg), lane, lost))
         step = Step(
             at_us=record.at_us,
             node=lane,
@@ -307,11 +345,11 @@ class _DiagramBuilder:
             step.name_digests()
         self.steps.append(step)
 
-    def _send(self, link: Link, lane: int) -> int:
+    def _send(self, link: Link, lane: int, lost: bool) -> int:
         number = len(self.messages)
         self.waiting.setdefault(link, []).append(number)
         self.latest[link] = number
-        self.messages.append(Sent(*link, lane, self._lane(link[1]), len(self.steps)))
+        self.messages.append(Sent(*link, lane, self._lane(link[1]), len(self.steps), lost=lost))
         return number
 
     def _receive(self, link: Link, cause: int | None) -> int:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
+import msgspec
+
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Trace
 from quorate.workbench.traces.chrome import chrome
@@ -68,15 +70,19 @@ def write_trace(
     people read. Raises UsageError for an unknown format, and if the file cannot be written.
     """
     name = check_name(path).name
+    processes = tuple(processes)
     try:
         if is_replayable(path):
             trace.write(path)
         else:
             write = next(FORMATS[end] for end in FORMATS if name.endswith(end))
+            diagram = explain(trace) if explain else build_diagram(trace, processes, Notation())
             if not name.endswith(FOR_READERS):
-                diagram = build_diagram(trace, processes)
-            else:
-                diagram = explain(trace) if explain else build_diagram(trace, processes, Notation())
+                diagram = msgspec.structs.replace(
+                    build_diagram(trace, processes),
+                    traitors=diagram.traitors,
+                    knows_losses=diagram.knows_losses,
+                )
             path.write_text(write(diagram), encoding="utf-8")
     except OSError as error:
         raise UsageError(f"cannot write {path}: {error.strerror}") from error

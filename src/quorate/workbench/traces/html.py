@@ -79,6 +79,9 @@ def _data(diagram: SpaceTime) -> dict[str, Any]:
         "outputs": [[texts[text] for text in _outputs(step)] for step in steps],
         "sent": [-1 if m.sent is None else m.sent for m in messages],
         "arrived": [-1 if m.received is None else m.received for m in messages],
+        "fates": {
+            number: diagram.fate(m).value for number, m in enumerate(messages) if m.received is None
+        },
         "source": [m.source for m in messages],
         "target": [m.target for m in messages],
         "again": [number for number, m in enumerate(messages) if m.again],

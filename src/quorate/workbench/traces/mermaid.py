@@ -1,7 +1,7 @@
 """Writes Mermaid sequence diagrams, which Markdown pages can show.
 
-A message is drawn where it arrives. If it never arrives, it is drawn where it was sent, with a
-cross.
+A message is drawn where it arrives. If no step receives it, it is drawn where it was sent: with a
+cross if it was lost, and otherwise with an open arrow and its fate in words.
 Source: mermaid.js.org/syntax/sequenceDiagram.
 """
 
@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from quorate.kernel import Crash, Start, Timeout, brief, core
-from quorate.workbench.traces.diagram_model import Sent, SpaceTime, Step
+from quorate.workbench.traces.diagram_model import Fate, Sent, SpaceTime, Step
 
 _SPECIAL = {"#": "#35;", ";": "#59;", "%": "#37;", "<": "#lt;", ">": "#gt;"}
 
@@ -19,12 +19,13 @@ def mermaid(diagram: SpaceTime) -> str:
     """The diagram."""
     lines = ["sequenceDiagram"]
     lines += [f"  participant N{i} as {_text(name)}" for i, name in enumerate(diagram.nodes)]
-    notes = list(diagram.notes)
+    notes = list(diagram.notes) if diagram.timed else []
     ends = f"N0,N{len(diagram.nodes) - 1}" if len(diagram.nodes) > 1 else "N0"
-    for step in diagram.steps:
+    for number, step in enumerate(diagram.steps, start=1):
         while notes and notes[0].at_us <= step.at_us:
             lines.append(f"  note over {ends}: {_text(notes.pop(0).note)}")
         lines += _step(diagram, step)
+        lines += (f"  note over {ends}: {_text(text)}" for text in diagram.remarks(number))
     return "\n".join(lines) + "\n"
 
 
@@ -44,7 +45,12 @@ def _step(diagram: SpaceTime, step: Step) -> Iterator[str]:
     for number in step.sent:
         message = diagram.messages[number]
         if message.received is None and not message.local:
-            yield _arrow(message, "-x")
+            fate = diagram.fate(message)
+            yield (
+                _arrow(message, "-x")
+                if fate is Fate.LOST
+                else f"{_arrow(message, '--)')} ({fate.value})"
+            )
 
 
 def _arrow(message: Sent, stroke: str) -> str:

@@ -80,7 +80,8 @@ def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
             if "note" in raw:
                 notes.append(msgspec.convert(raw, Note))
                 continue
-            records.append(Record(**{**raw, "event": _event(raw["event"], kinds)}))
+            typed = {"event": _event(raw["event"], kinds), "lost": tuple(raw.get("lost", ()))}
+            records.append(Record(**raw | typed))
         except (msgspec.DecodeError, UnicodeDecodeError, KeyError, TypeError) as error:
             raise UsageError(f"{path}, line {number}: invalid trace record ({error})") from error
     return Trace(header, tuple(records), tuple(notes))

@@ -1,7 +1,8 @@
 """Draws the space-time diagram as text: a column for each node, and a line for each event.
 
 │ ── ▶   a message, drawn where it arrives     ┄┄ ▶   the same message once more
-│ ── ✗   a message that no step of the trace received
+│ ── ✗   a message that was lost               ── ○   one that is still in transit
+│ ── ◆   one that a traitor received           ── ?   one that is lost or in transit
 ●        an output                             ◷      a timer that expired
 ✖ ▲      a crash, a restart                    ┊      a node that is down
 *        a step that violates the property     ≠      a step in which a mutant differs
@@ -9,12 +10,13 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections import Counter
 from collections.abc import Iterator
 from itertools import groupby, pairwise
 
 from quorate.kernel import Choice, Crash, Receive, Start, Timeout, brief, core
-from quorate.workbench.traces.diagram_model import Sent, SpaceTime, Step
+from quorate.workbench.traces.diagram_model import Fate, Sent, SpaceTime, Step
 
 COLUMN_MAX = 18
 COLUMN_MIN = 4
@@ -23,15 +25,20 @@ WHOLE_MAX = 48
 HEAD = 4
 FACT_MARK = "*"
 DEPARTURE_MARK = "≠"
+FATE_MARKS = {Fate.LOST: "✗", Fate.IN_TRANSIT: "○", Fate.TRAITOR: "◆", Fate.UNKNOWN: "?"}
+"""The end of a message that no step received. Such a message is drawn where it was sent."""
 
 
 def text_diagram(diagram: SpaceTime, width: int, lines_max: int = 0) -> str:
     """The diagram in lines of `width` columns.
 
     With `lines_max`, only the first and the last lines are drawn, and the omitted steps counted.
-    Steps that the explanation refers to are always drawn.
+    Steps that the explanation refers to are always drawn. A legend explains the marks of the
+    messages that no step received.
     """
-    return "\n".join(_Drawing(diagram, width).lines(lines_max))
+    drawing = _Drawing(diagram, width)
+    lines = drawing.lines(lines_max)
+    return "\n".join((*lines, *drawing.legend(lines)))
 
 
 def step_marks(diagram: SpaceTime) -> dict[int, str]:
@@ -56,6 +63,7 @@ class _Drawing:
         self.column = self._column(self.gutter)
         self.down: set[int] = set()
         self.marks = step_marks(diagram)
+        self.fates: dict[str, Fate] = {}  # the fate that a line shows, by its drawn part
 
     def _gutter(self) -> int:
         return self.digits + (12 if self.times else 2)
@@ -92,6 +100,12 @@ class _Drawing:
             *(line for _, lines in tail for line in lines),
         ]
 
+    def legend(self, lines: list[str]) -> list[str]:
+        """Return lines that explain the marks of the messages in `lines`; none without marks."""
+        shown = {self.fates.get(line[self.gutter :]) for line in lines}
+        entries = [f"{mark} {fate.value}" for fate, mark in FATE_MARKS.items() if fate in shown]
+        return textwrap.wrap(f"Messages: {', '.join(entries)}", self.width) if entries else []
+
     def _left_out(self, steps: list[Step]) -> str:
         """The number of omitted steps, with as many of their kinds as fit into a line."""
         kinds = Counter(
@@ -126,6 +140,10 @@ class _Drawing:
                 yield index, [self._fit(line) for line in lines]
             if isinstance(step.event, Crash):
                 self.down.add(step.node)
+            for remark in self.diagram.remarks(index + 1):
+                indent = " " * self.gutter
+                lines = textwrap.wrap(f"══ {remark} ══", max(self.width - self.gutter, 1))
+                yield None, [indent + line for line in lines]
 
     def _label(self, index: int, step: Step) -> str:
         label = str(index + 1).rjust(self.digits) + self.marks.get(index, " ")
@@ -161,7 +179,7 @@ class _Drawing:
             at = step.node * self.column
             fits = len(full) <= max(at + 1, self.width - self.gutter - at)
             yield self._note(step.node, full if fits else f"● {by}{self.diagram.compact(output)}")
-        yield from self._lost(step)
+        yield from self._unreceived(step)
 
     def _contents(self, message: Sent, arrow: str) -> Iterator[str]:
         """A line with the fields of a message, if its arrow has no room for them but a line has."""
@@ -172,24 +190,28 @@ class _Drawing:
             room = self.width - self.gutter - left * self.column
             yield from [self._note(left, note) for note in notes if len(note) <= room][:1]
 
-    def _lost(self, step: Step) -> Iterator[str]:
-        """One line for all messages of a kind that a step sent and no node received."""
-        kinds: dict[str, dict[int, tuple[str, ...]]] = {}
+    def _unreceived(self, step: Step) -> Iterator[str]:
+        """Draw the messages that a step sent and no step received, by their kind and fate."""
+        kinds: dict[tuple[str, Fate], dict[int, tuple[str, ...]]] = {}
         for number in step.sent:
             message = self.diagram.messages[number]
             inside = message.target < self.diagram.inside
             if message.received is None and inside and not message.local:
-                kinds.setdefault(message.name, {})[message.target] = self.diagram.labels(message)
-        for name, labels in kinds.items():
-            yield from self._lost_arrows(step.node, name, labels)
+                kind = (message.name, self.diagram.fate(message))
+                kinds.setdefault(kind, {})[message.target] = self.diagram.labels(message)
+        for (name, fate), labels in kinds.items():
+            for line in self._open_arrows(step.node, name, FATE_MARKS[fate], labels):
+                drawn = self._fit(" " * self.gutter + line)[self.gutter :]
+                self.fates[drawn] = fate
+                yield line
 
-    def _lost_arrows(
-        self, source: int, name: str, labels: dict[int, tuple[str, ...]]
+    def _open_arrows(
+        self, source: int, name: str, mark: str, labels: dict[int, tuple[str, ...]]
     ) -> Iterator[str]:
         whole = min(labels.values()) if len(set(labels.values())) == 1 else ()
         for side in ({t for t in labels if t < source}, {t for t in labels if t > source}):
             if side:
-                yield self._shaft(source, side, name, "─", "✗", whole)
+                yield self._shaft(source, side, name, "─", mark, whole)
 
     def _arrow(self, message: Sent) -> str:
         source = message.source

@@ -21,7 +21,7 @@ import numpy as np
 
 from quorate.kernel import Header, Property, Trace
 from quorate.workbench.lint.predicate_dependencies import ActorsRead
-from quorate.workbench.modelcheck.counterexample import records_of_path
+from quorate.workbench.modelcheck.counterexample import records_of_path, with_losses
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.liveness.ballot_folding import BallotFolding
 from quorate.workbench.modelcheck.liveness.scc import Components, Lasso
@@ -184,6 +184,8 @@ class FairRuns:
             self.ballots.confirm(before, [(p, event) for p, events in lap for event in events])
         records = records_of_path(model, [*start, *stem, *lap])
         loop = len(records_of_path(model, [*start, *stem])) if lap else None
+        if self.graph.losable.any() and self.ballots is None:
+            records = with_losses(model, records, loop)
         return Trace(msgspec.structs.replace(header, loop=loop), records)
 
     def _events(self, transitions: Sequence[int], by: int) -> tuple[Path, int]:

@@ -72,6 +72,16 @@ class StateGraph:
     def __len__(self) -> int:
         return len(self.first) - 1
 
+    def leading_to(self, states: Mask) -> Mask:
+        """Return all states from which one of `states` can be reached."""
+        source = self.sources()
+        reach = states.copy()
+        while True:
+            before = reach.sum()
+            reach[source[reach[self.target]]] = True
+            if reach.sum() == before:
+                return reach
+
     @property
     def classes(self) -> list[tuple[Hashable, ...]]:
         """The classes of events, by label."""
