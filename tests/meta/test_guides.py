@@ -44,7 +44,7 @@ VARIES = (
     (re.compile(r'(?<="seconds": )[\d.]+'), "#"),
     (re.compile(r"(\$ quorate simulate .*\n.*: \d+ seeds?), .*"), r"\1"),  # random results
     (re.compile(r"\bby \d+ seeds\b"), "by # seeds"),
-    (re.compile(r"(^seed \d+ .*\n)+", re.MULTILINE), "seed # …\n"),
+    (re.compile(r"(^seed \d+ .*\n(  quorate .*\n( {6}--.*\n)*)?)+", re.MULTILINE), "seed # …\n"),
     (re.compile(r"(?<=last run\n)─+|\d{4}-\d\d-\d\d(?= )|\S+(?= ago$)", re.MULTILINE), "#"),  # jobs
     (re.compile(r"(?<=:\d\d )[+-]\d{4}\b"), "#"),  # the offset of a time zone
     (re.compile(r"^ *\d+ (?=[> ] +\S)", re.MULTILINE), "# "),  # numbers of source lines

@@ -100,7 +100,7 @@ def test_2pc_blocks_only_if_the_coordinator_stops_before_telling_all(
     for crash in crashes(TWO, participants=participants):
         how = end(TWO, crash, participants=participants)
         if crash.at.node == "tm" and crash != told:
-            assert how == "blocks", crash
+            assert how == "waits", crash
             back = msgspec.structs.replace(crash, restart_ms=BACK_MS)
             decided = crash.at.event == "commit" and not crash.before
             after = "commits" if decided else "aborts"
@@ -118,7 +118,7 @@ def test_a_participant_that_asks_the_others_blocks_only_if_all_are_uncertain(
         ran = run(ASKS, (crash,), participants=participants)
         all_voted = len([m for m in ran.messages if m.message == "Prepared"]) == participants
         told = any(m.message in ("Commit", "Abort") for m in ran.messages)
-        blocked = ending(ran.monitor.global_state()) == "blocks"
+        blocked = ending(ran.monitor.global_state()) == "waits"
         assert blocked == (crash.at.node == "tm" and all_voted and not told), crash
 
 
@@ -149,7 +149,7 @@ def test_3pc_survives_every_two_crashes_of_nodes_that_come_back(restart_ms: int)
         for other in crashes(THREE, first, participants=2):
             for two in (other, msgspec.structs.replace(other, restart_ms=BACK_MS)):
                 alone = two.restart_ms is None and {one.at.node, two.at.node} == {"rm1", "rm2"}
-                ends = ("commits", "aborts", "blocks") if alone else ("commits", "aborts")
+                ends = ("commits", "aborts", "waits") if alone else ("commits", "aborts")
                 assert end(THREE, first, two) in ends, (first, two)
 
 
@@ -193,7 +193,7 @@ def test_paxos_commit_survives_its_leader_and_any_acceptors_that_it_tolerates(fa
             assert end(PAXOS, one, two, **settings) in ("commits", "aborts"), (one, two)
 
 
-# Rows of crashes: what fails, and how the run ends. If it blocks, the second word is how it ends
+# Rows of crashes: what fails, and how the run ends. If a node waits, the second word is how it ends
 # when all failed nodes restart later.
 
 ROWS: dict[str, dict[str, list[tuple[str, tuple[Fault, ...], dict[str, Any]]]]] = {}
@@ -230,12 +230,12 @@ for back in (None, 100, LATE_MS):
         row(ROW, THREE, "commits", down("rm2", "Commit", before=before, restart_ms=back))
 
 ROW = "5 the coordinator, before it asks anybody to prepare"
-row(ROW, TWO, "blocks aborts", down("tm", "Prepared", before=True))
+row(ROW, TWO, "waits aborts", down("tm", "Prepared", before=True))
 row(ROW, THREE, "aborts", down("tm", "Prepared", before=True))
 row(ROW, PAXOS, "commits", down("l1", "Inquire", before=True))  # another leader asks them
 
 ROW = "6 the coordinator, with some of the votes"
-row(ROW, TWO, "blocks aborts", down("tm", "Prepared", 2), participants=3)
+row(ROW, TWO, "waits aborts", down("tm", "Prepared", 2), participants=3)
 row(ROW, THREE, "aborts", down("tm", "Prepared", 2), participants=3)
 row(ROW, PAXOS, "commits", down("l1", "Inquire", sent=1), participants=3)
 row(
@@ -248,28 +248,28 @@ row(
 )
 
 ROW = "7 the coordinator, with all of the votes, before it writes its decision"
-row(ROW, TWO, "blocks aborts", down("tm", "Prepared", 2))
+row(ROW, TWO, "waits aborts", down("tm", "Prepared", 2))
 row(ROW, THREE, "aborts", down("tm", "Prepared", 2))
 row(ROW, PAXOS, "commits", down("l1", "Accepted", 1, before=True))
 row(ROW, PAXOS, "commits", down("l1", "Accepted", 2, before=True))
 
 ROW = "8 the coordinator, after it writes its decision, before it tells anybody"
-row(ROW, TWO, "blocks commits", down("tm", "commit", sent=0))
+row(ROW, TWO, "waits commits", down("tm", "commit", sent=0))
 row(ROW, THREE, "aborts", down("tm", "commit", sent=0))
 row(ROW, THREE, "commits", down("tm", "Ack", 2, sent=0))
 row(ROW, PAXOS, "commits", down("l1", "Accepted", 2, sent=0))
 
 ROW = "9 the coordinator, after it has told one participant"
-row(ROW, TWO, "blocks commits", down("tm", "commit", sent=1))
+row(ROW, TWO, "waits commits", down("tm", "commit", sent=1))
 row(ROW, ASKS, "commits", down("tm", "commit", sent=1))  # the other one asks it
 row(ROW, THREE, "commits", down("tm", "Ack", 2, sent=1))
 row(ROW, PAXOS, "commits", down("l1", "Accepted", 2, sent=1))
 
 ROW = "10 the coordinator, and the one participant that it has told"
-row(ROW, TWO, "blocks commits", down("tm", "commit", sent=1), down("rm1", "Commit"))
-row(ROW, ASKS, "blocks commits", down("tm", "commit", sent=1), down("rm1", "Commit"))
+row(ROW, TWO, "waits commits", down("tm", "commit", sent=1), down("rm1", "Commit"))
+row(ROW, ASKS, "waits commits", down("tm", "commit", sent=1), down("rm1", "Commit"))
 row(ROW, ASKS, "commits", down("tm", "commit", sent=1), down("rm1", "Commit", **BACK))
-row(ROW, TWO, "blocks commits", down("tm", "commit", sent=1), down("rm1", "Commit", **BACK))
+row(ROW, TWO, "waits commits", down("tm", "commit", sent=1), down("rm1", "Commit", **BACK))
 row(ROW, THREE, "commits", down("tm", "Ack", 2, sent=1), down("rm1", "Commit"))
 row(ROW, PAXOS, "commits", down("l1", "Accepted", 2, sent=1), down("rm1", "Commit"))
 
@@ -295,7 +295,7 @@ for faults, ends in ((VOTED, "aborts"), (KNOWS, "commits"), (SOME_KNOW, "commits
     for last in participants:  # restarted nodes wait for the last participant, but not for tm
         back = (msgspec.structs.replace(one, **BACK) for one in participants if one is not last)
         tm = [fault for fault in faults if fault.at.node == "tm"]
-        row(ROW, THREE, f"blocks {ends}", *tm, last, *back)
+        row(ROW, THREE, f"waits {ends}", *tm, last, *back)
     row(ROW, THREE, ends, *tm, *(msgspec.structs.replace(one, **BACK) for one in participants))
 row(
     ROW,
@@ -319,7 +319,7 @@ row(ROW, PAXOS, "commits", down("a3", "start"))
 ROW = "15 one acceptor more than it tolerates"
 for how, after in (({"before": True}, "aborts"), ({"sent": 0}, "commits")):
     both = (down("a1", "Vote", 2, **how), down("a2", "Vote", 2, **how))
-    row(ROW, PAXOS, f"blocks {after}", *both)
+    row(ROW, PAXOS, f"waits {after}", *both)
 
 ROW = "16 an acceptor, and its disk"
 AMNESIA = (
@@ -328,7 +328,7 @@ AMNESIA = (
 )
 row(ROW, PAXOS, "inconsistent", *AMNESIA, down("a2", "Vote", 2, **LOST))
 row(ROW, PAXOS, "commits", *AMNESIA, down("a2", "Vote", 2, restart_ms=100))
-row(ROW, PAXOS, "blocks commits", *AMNESIA, down("a2", "Vote", 2))  # its log refuses it
+row(ROW, PAXOS, "waits commits", *AMNESIA, down("a2", "Vote", 2))  # its log refuses it
 
 ROW = "17 an acceptor, after it writes its votes, before it says so"
 for name in ("a1", "a2"):
@@ -357,7 +357,7 @@ row(
 OLD = (Pause(at=at("l1", "lead"), pause_ms=LATE_MS), down("rm2", "Prepare", before=True))
 row(ROW, PAXOS, "aborts", *OLD)
 
-# Rows of network faults. If a run blocks, the second word is how it ends after the network heals.
+# Rows of network faults. If a node waits, the second word is how it ends after the network heals.
 
 RM3 = frozenset({"rm3"})
 ALONE = Partition(side=frozenset({"rm1"}), since_ms=3)
@@ -381,33 +381,33 @@ for to in ("rm1", "rm2"):
 
 ROW = "a partition, the coordinator with a majority"
 for side in (RM3, frozenset({"tm", "rm1", "rm2"})):
-    row(ROW, TWO, "blocks commits", Partition(side=side, since_ms=3), participants=3)
+    row(ROW, TWO, "waits commits", Partition(side=side, since_ms=3), participants=3)
     row(ROW, THREE, "inconsistent", Partition(side=side, since_ms=3), participants=3)
-row(ROW, PAXOS, "blocks commits", Partition(side=RM3, since_ms=3), participants=3)
+row(ROW, PAXOS, "waits commits", Partition(side=RM3, since_ms=3), participants=3)
 row(ROW, THREE, "inconsistent", ALONE)  # one participant, when PreCommit is on its way
 
 ROW = "a partition, the coordinator with a minority"
-row(ROW, TWO, "blocks aborts", Partition(side=frozenset({"tm"}), since_ms=2))
-row(ROW, TWO, "blocks commits", Partition(side=frozenset({"tm"}), since_ms=3))
+row(ROW, TWO, "waits aborts", Partition(side=frozenset({"tm"}), since_ms=2))
+row(ROW, TWO, "waits commits", Partition(side=frozenset({"tm"}), since_ms=3))
 row(
     ROW, THREE, "inconsistent", Partition(side=frozenset({"tm", "rm1"}), since_ms=3), participants=3
 )
 FEW = frozenset({"l1", "a1", "rm1"})
-row(ROW, PAXOS, "blocks commits", Partition(side=FEW, since_ms=3))
+row(ROW, PAXOS, "waits commits", Partition(side=FEW, since_ms=3))
 
 ROW = "a partition that leaves no majority"
 ALONE_2 = Partition(side=frozenset({"rm2"}), since_ms=3)
 ISLANDS = [Partition(side=frozenset({name}), since_ms=3) for name in ("tm", "rm1", "rm2")]
-row(ROW, TWO, "blocks commits", *ISLANDS)
+row(ROW, TWO, "waits commits", *ISLANDS)
 row(ROW, THREE, "aborts", *ISLANDS)  # no PreCommit arrives, and so none is acknowledged
 ALL_BUT_ONE_KNOW = (Partition(side=frozenset({"tm"}), since_ms=5), ALONE_2)
 row(ROW, THREE, "inconsistent", *ALL_BUT_ONE_KNOW)
 APART = (Partition(side=frozenset({name}), since_ms=1) for name in ("a1", "a2", "a3"))
-row(ROW, PAXOS, "blocks aborts", *APART)
+row(ROW, PAXOS, "waits aborts", *APART)
 
 ROW = "a link that carries in one direction only"
 row(ROW, TWO, "aborts", Partition(side=frozenset({"rm2"}), one_way=True))
-row(ROW, TWO, "blocks commits", Partition(side=frozenset({"tm"}), one_way=True, since_ms=3))
+row(ROW, TWO, "waits commits", Partition(side=frozenset({"tm"}), one_way=True, since_ms=3))
 row(ROW, THREE, "aborts", Partition(side=frozenset({"tm"}), one_way=True, since_ms=3))
 row(ROW, THREE, "inconsistent", Partition(side=frozenset({"tm", "rm2"}), one_way=True, since_ms=3))
 row(ROW, PAXOS, "commits", Partition(side=frozenset({"l1"}), one_way=True, since_ms=2))

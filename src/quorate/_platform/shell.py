@@ -20,6 +20,21 @@ def join(words: Iterable[str]) -> str:
     return " ".join(map(quote, words))
 
 
+def continued(command: str, width: int, indent: str) -> str:
+    """Break a command before its options, into lines that fit and that the shell joins again."""
+    continuation = " `" if sys.platform == "win32" else " \\"
+    if len(command) <= width or "'" in command:  # a break must not fall within a quoted word
+        return command
+    first, *options = re.split(r" (?=--)", command)
+    lines = [first]
+    for option in options:
+        if len(f"{lines[-1]} {option}{continuation}") <= width:
+            lines[-1] += f" {option}"
+        else:
+            lines.append(indent + option)
+    return f"{continuation}\n".join(lines)
+
+
 def set_variable(name: str, value: str) -> str:
     """Return the command that sets an environment variable."""
     if sys.platform != "win32":

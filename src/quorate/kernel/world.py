@@ -39,11 +39,14 @@ class Clocks(msgspec.Struct, frozen=True, kw_only=True):
         tick_ms: The length of a tick, in milliseconds.
         ticks: The most ticks in a run.
         drift_ppm: Each clock is always too fast, or always too slow, by so many parts per million.
+        assumed_ppm: The drift for which the actors are configured, if they have such a setting.
+            It has no effect on a run; a counterexample names it next to the actual drift.
     """
 
     tick_ms: int
     ticks: int
     drift_ppm: int
+    assumed_ppm: int | None = None
 
     def __post_init__(self) -> None:
         if self.tick_ms < 1 or self.ticks < 0 or not 0 <= self.drift_ppm < PPM:

@@ -83,9 +83,7 @@ def _committed(state: GlobalState) -> bool:
 
 
 def _free(state: GlobalState) -> bool:
-    live = _participants(state) & set(state.actors)
-    readers = {node for node, _ in state.outputs(Released)}
-    return live <= readers | {node for node, _ in _decisions(state)}
+    return not waiting(state)
 
 
 def _informed(state: GlobalState) -> bool:
@@ -97,13 +95,20 @@ def _ended(state: GlobalState) -> bool:
     return any(state.outputs(Began)) and _free(state)
 
 
+def waiting(state: GlobalState) -> set[NodeId]:
+    """Return the running participants that need the outcome, and have not learned it."""
+    live = _participants(state) & set(state.actors)
+    readers = {node for node, _ in state.outputs(Released)}
+    return live - readers - {node for node, _ in _decisions(state)}
+
+
 def ending(state: GlobalState) -> str:
-    """The result of a run: "commits"; "aborts"; "blocks" if a running participant does not learn
-    the outcome; "inconsistent" if AC1, AC2 or AC3 is violated."""
+    """The result of a run: "commits"; "aborts"; "waits" if a running participant does not learn
+    the outcome, whether or not others have; "inconsistent" if AC1, AC2 or AC3 is violated."""
     if not (_agree(state) and _keep(state) and _unanimous(state)):
         return "inconsistent"
     if not _free(state):
-        return "blocks"
+        return "waits"
     return "commits" if _committed(state) else "aborts"
 
 

@@ -109,6 +109,20 @@ def print_step(number: int, line: str, mark: str = " ") -> None:
     print(wrapped(f"{number:4}{mark} {line}", " " * 8))
 
 
+def print_command(command: str, prefix: str = "  ") -> None:
+    """Print a command to copy. A long command continues on further lines, as the shell allows."""
+    print(shell.continued(prefix + command, width(), " " * 6))
+
+
+def offer_command(label: str, command: str) -> None:
+    """Print a command after a label or, if both do not fit into one line, below it."""
+    if len(f"{label}: {command}") <= width():
+        print(f"{label}: {command}")
+    else:
+        print(wrapped(f"{label}:"))
+        print_command(command)
+
+
 def print_warnings(warnings: Iterable[str]) -> None:
     """Print likely mistakes in a world, below a report on stdout."""
     for number, warning in enumerate(warnings):
@@ -128,9 +142,12 @@ def narration(diagram: SpaceTime) -> tuple[str, ...]:
 def print_diagram(trace: Trace, lines_max: int = 0) -> SpaceTime:
     """Print and return a space-time diagram; with `lines_max`, only its first and last lines."""
     from quorate.workbench.explanation import explained_diagram
+    from quorate.workbench.explanation.drift import describe_drift
     from quorate.workbench.traces.text_diagram import text_diagram
 
     diagram = explained_diagram(trace)
+    if drift := describe_drift(trace):
+        print(f"{wrapped(drift)}\n")
     print(text_diagram(diagram, width(), lines_max))
     return diagram
 

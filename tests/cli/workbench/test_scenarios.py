@@ -8,6 +8,7 @@ import msgspec
 import pytest
 
 from quorate.cli import BAD_ARGUMENTS, run
+from support.cli.runner import offered_command
 
 
 @pytest.fixture(autouse=True)
@@ -125,8 +126,7 @@ def test_a_scenario_file_may_only_set_faults(
 def test_a_failure_with_an_adversary_can_be_run_again(capsys: pytest.CaptureFixture[str]) -> None:
     code, out, _ = call(capsys, "paxos --seeds 20 --adversary equivocator=p1")
     assert code == 1
-    line = next(line for line in out.splitlines() if line.startswith("seed "))
-    command = line.partition("quorate simulate ")[2]
+    command = " ".join(offered_command(out, r"seed \d+ violates .*")[1:])
     assert "--adversary equivocator=p1" in command
     assert call(capsys, command)[0] == 1
 

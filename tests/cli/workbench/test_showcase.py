@@ -14,9 +14,19 @@ POINTS = {
     "paxos": ("check paxos --mutant ignores_votes", r"│ Promise\(.*Vote\(.*v1"),
     "generals": ("lecture two-generals", r"✗─+ Letter\((number=)?4\)"),
     "views": ("check views --mutant skips_the_flush", r"too long to list.*\n\nWhat went wrong"),
-    "lease": ("check lease --set drift_ppm=240000", r"drift by 25%"),
+    "lease": (
+        "check lease --set drift_ppm=240000",
+        r"assumes a drift of at most 24%.* actually\sdrift by 25%",
+    ),
     "log": ("lecture a-log-of-decisions", r"s3  log (\[.=.\]){5}  state x=5, y=4"),
-    "flp": ("lecture an-undeciding-schedule", r"undecided after 30 stages"),
+    "flp": ("lecture an-undeciding-schedule", r"(?s)after 30 stages.*══ still possible: v1 or v2"),
+    "consensus": ("lecture consensus", r"n1  proposes v1  fails\n +n2  proposes v2  decides v1"),
+    "point": ("lecture the-point-of-no-return", r"Accepted.*\n +══ the point of no return"),
+    "traitor": ("lecture four-generals", r"(?s)2:1:v ─+◆.*◆ received by a traitor"),
+    "commit": (
+        "lecture 3pc-breaks-when-partitioned",
+        r"Paxos Commit, rm1 cut off for good\n  rm2 has committed, and rm1 waits\n",
+    ),
     "cap": ("lecture choose-two", r"(?s)✓ AP[^✓]*merged.*✓ CA[^✓]*conflict"),
 }
 
@@ -30,3 +40,23 @@ def test_a_command_makes_its_point(quorate: Quorate, system: str) -> None:
     code, out, _ = quorate(*shlex.split(command))
     assert code == int(command.startswith("check"))
     assert re.search(point, out)
+    assert max(map(len, out.splitlines())) <= 80
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("claim", ["an-undeciding-schedule", "accept-commit-reply"])
+def test_a_run_that_loses_nothing_shows_no_loss(quorate: Quorate, claim: str) -> None:
+    _, out, _ = quorate("lecture", claim)
+    assert "○ still in transit" in out
+    assert "✗" not in out
+
+
+def test_undecided_properties_share_a_line_after_a_violation(quorate: Quorate) -> None:
+    _, out, _ = quorate("check", "two_phase_commit", "--mutant", "gives_up")
+    assert "unknown" not in out
+    assert re.search(r"Undecided at the first violation: AC2 stability, AC3 unanimity", out)
+
+
+@pytest.fixture(autouse=True)
+def _eighty_columns(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("COLUMNS", "80")

@@ -10,7 +10,7 @@ import pytest
 from quorate.cli import BAD_ARGUMENTS
 from quorate.protocols import names
 from quorate.workbench.sim import parallel
-from support.cli.runner import Quorate
+from support.cli.runner import Quorate, offered_command
 
 
 def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(
@@ -54,7 +54,7 @@ def test_a_failing_seed_is_reported_with_the_command_that_repeats_it(
     first = ("--seeds", 1, "--no-shrink", "--trace", tmp_path / "first.json")
     code, out, _ = quorate(*broken, *first)
     assert code == 1
-    command = out.partition("seed 0 violates termination: quorate ")[2].splitlines()[0].split()
+    command = offered_command(out, "seed 0 violates termination")
     code, out, _ = quorate(*command, "--trace", tmp_path / "second.json")
     assert code == 1
     assert "Seed 0 violates termination" in out

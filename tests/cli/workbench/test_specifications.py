@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import json
-import shlex
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import sync_playwright
 
-from support.cli.runner import Quorate
+from support.cli.runner import Quorate, offered_command
 from support.prerequisites import program
 
 JUG = '''
@@ -58,7 +57,7 @@ def test_walks_find_a_violation_and_say_how_to_repeat_it(quorate: Quorate, jug: 
     code, out, _ = quorate("simulate", jug, "--set", "size=5", "--seeds", "20")
     assert code == 1
     assert "never four is violated after 4 steps" in out
-    again = shlex.split(out.partition("Run it again: quorate ")[2])
+    again = offered_command(out, "Run it again")
     assert quorate(*again)[:2] == (1, out)
 
 

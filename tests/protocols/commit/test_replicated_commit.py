@@ -104,7 +104,7 @@ def test_no_crash_of_coordinator_acceptor_or_leader_blocks() -> None:
     found = endings("replicated_commit", ("n1", "n2", "a3"))
     assert set(found) == {"commits", "aborts"}
     # In two-phase commit, the coordinator must not stop.
-    assert "blocks" in endings("gray_lamport_commit", ("tm",))
+    assert "waits" in endings("gray_lamport_commit", ("tm",))
 
 
 def test_with_one_acceptor_it_is_two_phase_commit() -> None:

@@ -180,7 +180,7 @@ def _table(task: Task, result: Campaign) -> None:
 
 def _print_failures(task: Task, result: Campaign) -> None:
     for run in result.failures[:FAILURES_SHOWN]:
-        print(f"seed {run.seed} violates {run.violated}: {task.command(run.seed)}")
+        display.offer_command(f"seed {run.seed} violates {run.violated}", task.command(run.seed))
     if len(result.failures) > FAILURES_SHOWN:
         print(f"… and {len(result.failures) - FAILURES_SHOWN} more; --json lists them all")
 

@@ -3,15 +3,41 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from quorate._platform.process_info import resident_bytes
 from quorate._util import terminal
 from quorate.workbench import display
-from quorate.workbench.modelcheck.search import Progress
+from quorate.workbench.modelcheck.result import Status
+from quorate.workbench.modelcheck.search import FIRST_VIOLATION, Progress
 
 if TYPE_CHECKING:
-    from quorate.workbench.modelcheck import Result, specs
+    from quorate.workbench.modelcheck import Result, Verdict, specs
+
+
+def print_verdicts(verdicts: Sequence[Verdict] | Sequence[specs.Verdict]) -> None:
+    """Print a table of verdicts, if there are any.
+
+    After a violation, the undecided properties share one line below the table, so that they do not
+    hide the violated one.
+    """
+    if not verdicts:
+        return
+    is_violated = any(v.verdict is Status.VIOLATED for v in verdicts)
+    undecided = [v for v in verdicts if is_violated and v.verdict is Status.UNKNOWN]
+    print()
+    terminal.table(
+        ("property", "kind", "verdict", ""),
+        [(v.name, v.kind, v.verdict, v.reason) for v in verdicts if v not in undecided],
+    )
+    if undecided:
+        names = ", ".join(v.name for v in undecided)
+        reasons = dict.fromkeys(v.reason for v in undecided)
+        if any(FIRST_VIOLATION in reason for reason in reasons):
+            terminal.say(f"Undecided at {FIRST_VIOLATION}: {names}.")
+        else:
+            terminal.say(f"Undecided: {names} ({'; '.join(reasons)}).")
 
 
 def print_scope(result: Result | specs.Result) -> None:

@@ -7,7 +7,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_output import print_scope, print_warnings, progress_on
+from quorate.cli.workbench.check_output import (
+    print_scope,
+    print_verdicts,
+    print_warnings,
+    progress_on,
+)
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
 from quorate.protocols import load_module, unknown
@@ -84,14 +89,6 @@ def check_spec_file(
     return result.exit_code
 
 
-def print_verdicts(verdicts: Sequence[Verdict]) -> None:
-    """Print a table of verdicts, if there are any."""
-    if verdicts:
-        print()
-        rows = [(v.name, v.kind, v.verdict, v.reason) for v in verdicts]
-        terminal.table(("property", "kind", "verdict", ""), rows)
-
-
 def print_counterexample(violation: Verdict, is_shortest: bool) -> None:
     """Print how a property is violated."""
     count = len(violation.steps) - 1
@@ -100,7 +97,8 @@ def print_counterexample(violation: Verdict, is_shortest: bool) -> None:
         detail = f", because steps {violation.loop} to {count} can repeat forever"
     elif violation.stutters:
         detail = f", because nothing has to happen after step {count}"
-    print(f"\n{violation.name} is violated{detail}:\n")
+    headline = f"{violation.name} is violated{detail}:"
+    print(f"\n{terminal.wrapped(headline)}\n")
     print_steps(violation.steps, violation.loop)
 
 

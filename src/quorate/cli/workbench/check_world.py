@@ -9,16 +9,20 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_output import print_scope, print_warnings, progress_on
+from quorate.cli.workbench.check_output import (
+    print_scope,
+    print_verdicts,
+    print_warnings,
+    progress_on,
+)
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.file_warnings import unchecked_in_file
-from quorate.kernel import At, Header, Kind, NodeId, Trace
+from quorate.kernel import Header, Kind, Trace
 from quorate.protocols import worlds_of
 from quorate.workbench import display
 from quorate.workbench.modelcheck import Result, Status, Verdict, check
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Task
-from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.export import is_replayable
 
 
@@ -73,11 +77,7 @@ def _report(header: Header, result: Result) -> None:
         f"depth {result.depth}, {result.seconds:.1f} s"
         + (f"; cut off at {result.stop_reason}" if result.stop_reason else "")
     )
-    print()
-    terminal.table(
-        ("property", "kind", "verdict", ""),
-        [(v.name, v.kind, v.verdict, v.reason) for v in result.verdicts],
-    )
+    print_verdicts(result.verdicts)
     print_scope(result)
     print_warnings(result)
     if _is_too_large(result):
@@ -103,37 +103,18 @@ def _reduce_advice(result: Result) -> str:
 
 def print_counterexample(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
     """Print a run that the checker has found. `reduced`: there may be a shorter one."""
-    print(f"\n{verdict.name} is violated{_detail(verdict, trace, reduced)}:\n")
-    if drift := _drift(trace):
-        terminal.say(drift)
-        print()
+    headline = f"{verdict.name} is violated{_detail(verdict, trace, reduced)}:"
+    print(f"\n{terminal.wrapped(headline)}\n")
     # The author of a protocol knows its fields, and needs them. A reader of the catalogue does not.
     display.print_run(trace, concise=not trace.header.protocol.endswith(".py"))
     if path is None:
         replay = f"quorate replay {display.trace_arguments('T.json', trace.header)}"
-        print(f"\nTo save this run, add --trace T.json; to repeat it:\n  {replay}")
+        print("\nTo save this run, add --trace T.json; to repeat it:")
+        display.print_command(replay)
     elif is_replayable(path):
-        print(f"\nRun it again: quorate replay {display.trace_arguments(path, trace.header)}")
-
-
-def _drift(trace: Trace) -> str:
-    """Say which clocks are slow and which are fast in a run; "" if the run shows no drift."""
-    clocks = world_of(trace.header).clocks
-    if clocks is None or not clocks.drift_ppm:
-        return ""
-    nodes: dict[int, set[NodeId]] = {}
-    for record in trace.records:
-        if isinstance(record.event, At):
-            paces_ms = [pace for pace in clocks.paces_ms if record.event.at_ms % pace == 0]
-            if len(paces_ms) == 1:  # a reading such as 0 ms fits a slow and a fast clock
-                nodes.setdefault(paces_ms[0], set()).add(record.node)
-    if len(nodes) < len(clocks.paces_ms):
-        return ""
-    slow, fast = (f"{pace} ms at {' and '.join(sorted(nodes[pace]))}" for pace in clocks.paces_ms)
-    return (
-        f"The clocks drift by {clocks.drift_ppm / 10_000:g}% ({clocks.drift_ppm:,} ppm): while "
-        f"{clocks.tick_ms} ms pass, they advance by {slow}, but by {fast}."
-    )
+        replay = f"quorate replay {display.trace_arguments(path, trace.header)}"
+        print()
+        display.offer_command("Run it again", replay)
 
 
 def _detail(verdict: Verdict, trace: Trace, reduced: bool) -> str:

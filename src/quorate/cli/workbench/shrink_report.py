@@ -94,4 +94,5 @@ def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
     for fault in faults:
         print(terminal.wrapped(f"  {fault}", "    "))
     if path is not None and is_replayable(path):
-        print(f"Step through it again: quorate replay {display.trace_arguments(path, header)}")
+        replay = f"quorate replay {display.trace_arguments(path, header)}"
+        display.offer_command("Step through it again", replay)

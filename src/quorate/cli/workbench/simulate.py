@@ -266,6 +266,6 @@ def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, jso
             f"{extent}, trace {run.trace_hash}"
         )
         if run.violated:
-            print(f"Run it again: {task.command(seed)}")
+            display.offer_command("Run it again", task.command(seed))
         display.print_warnings(warnings_in(task, noted))
     return 1 if run.violated else 2 if run.bounded else 0

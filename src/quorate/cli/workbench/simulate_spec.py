@@ -7,8 +7,10 @@ from pathlib import Path
 from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.sizes import format_count
-from quorate.cli.workbench.check_spec import print_counterexample, print_verdicts
+from quorate.cli.workbench.check_output import print_verdicts
+from quorate.cli.workbench.check_spec import print_counterexample
 from quorate.cli.workbench.spec_target import SpecTarget
+from quorate.workbench import display
 from quorate.workbench.modelcheck.specs.trace import check_spec_trace_name
 from quorate.workbench.modelcheck.specs.walks import STEPS_MAX, Walks, simulate_spec
 
@@ -67,4 +69,5 @@ def _report(target: SpecTarget, walks: Walks, steps_max: int | None) -> None:
         word for name, value in target.settings.items() for word in ("--set", f"{name}={value}")
     ]
     words += ["--steps-max", str(steps_max)] if steps_max else []
-    print(f"\nRun it again: {shell.join(words)} --seed {walks.seed}")
+    print()
+    display.offer_command("Run it again", f"{shell.join(words)} --seed {walks.seed}")

@@ -209,7 +209,7 @@ def world(
     tries: int = 0,
     looks: bool = True,
 ) -> World:
-    """Clients c1…, acceptors a1…, and resource r. `drift_ppm`: the maximum clock drift.
+    """Clients c1…, acceptors a1…, and resource r. `drift_ppm`: the assumed maximum drift.
 
     `tries`: the attempts of each client; 0: unlimited. `looks`: a client checks its clock again
     right before it writes.
@@ -225,7 +225,8 @@ def world(
 def small(acceptors: int = 1, drift_ppm: int = CLOCKS.drift_ppm, looks: bool = True) -> World:
     """Two clients with one attempt each. `drift_ppm`: the drift allowed for, not the actual one."""
     base = world(2, acceptors, 250, drift_ppm, renewals=0, tries=1, looks=looks)
-    return msgspec.structs.replace(base, clocks=CLOCKS)
+    clocks = msgspec.structs.replace(CLOCKS, assumed_ppm=drift_ppm)
+    return msgspec.structs.replace(base, clocks=clocks)
 
 
 def cost(acceptors: int) -> Cost:

@@ -249,7 +249,7 @@ def small(drift_ppm: int = 250_000, clocks_ppm: int = 0, ticks: int = 1) -> Worl
         observers=(Ledger("ledger"),),
         properties=(exclusion, held),
         bounds=("n1 leads round 1, n2 round 2",),
-        clocks=Clocks(tick_ms=100, ticks=ticks, drift_ppm=clocks_ppm),
+        clocks=Clocks(tick_ms=100, ticks=ticks, drift_ppm=clocks_ppm, assumed_ppm=drift_ppm),
     )
 
 

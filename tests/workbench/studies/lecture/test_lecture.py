@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import shlex
+
 import pytest
 from msgspec.structs import replace
 
 from docsite import lecture as site
+from quorate._platform import shell
 from quorate.cli import run
 from quorate.kernel import Context, Header, NodeId, Trace
 from quorate.protocols import names
@@ -33,10 +36,13 @@ from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [claim.name for claim in claims()])
 def test_a_claim_holds_and_has_a_run_to_play_or_says_why_not(
-    name: str, capsys: pytest.CaptureFixture[str]
+    name: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setenv("COLUMNS", "80")
     assert run(["lecture", name]) == 0
-    is_playable = f"quorate play --claim {name}:1" in capsys.readouterr().out
+    out = capsys.readouterr().out
+    assert [line for line in out.splitlines() if len(line) > 80] == []
+    is_playable = f"quorate play --claim {name}:1" in out
     assert is_playable != bool(find_claim(name).no_run)
 
 
@@ -155,3 +161,21 @@ def test_claims_are_listed_in_order(capsys: pytest.CaptureFixture[str]) -> None:
     places = [out.index(f"  {claim.name}") for claim in claims()]
     assert places == sorted(places)
     assert find_claim("paxos-is-safe").section in out
+
+
+def test_only_two_phase_commit_blocks_when_its_coordinator_is_cut_off() -> None:
+    found = {each.what: each for each in find_claim("3pc-breaks-when-partitioned").show()}
+    assert [what for what, each in found.items() if "blocks" in each.found] == [
+        "two-phase commit, the coordinator cut off for good"
+    ]
+    assert found["Paxos Commit, rm1 cut off for good"].rows == (
+        "rm1  waits for the outcome",
+        "rm2  committed",
+    )
+
+
+def test_a_long_command_is_printed_in_lines_that_the_shell_joins() -> None:
+    command = "quorate simulate pbft --seeds 60 --adversary equivocator=r1 --set signed=True"
+    text = shell.continued(command, 40, "    ")
+    assert max(map(len, text.splitlines())) <= 40
+    assert shlex.split(text.replace("\\\n", "")) == command.split()

@@ -25,6 +25,7 @@ from quorate.kernel import (
     For,
     Header,
     Network,
+    Note,
     Receive,
     Start,
     Timeout,
@@ -37,7 +38,7 @@ from quorate.workbench import display
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.world_model import Envelope, Model
-from quorate.workbench.studies.flp.trilemma import Decision, decision_of
+from quorate.workbench.studies.flp.trilemma import Decision, decision_of, still_possible
 
 RUN_MAX = 300  # steps of a run that shows a reachable decision
 DETOURS_MAX = 400  # states explored in one stage
@@ -46,13 +47,15 @@ DETOURS_MAX = 400  # states explored in one stage
 class Stall(msgspec.Struct, frozen=True):
     """A run in which nothing is decided.
 
-    `turns` counts the stages of each process; `decisions` are those that were reachable at first.
+    `turns` counts the stages of each process; `decisions` are those that were reachable at first,
+    and `possible` those that are still reachable at the end. There may be more of both.
     `stuck` is the process whose stage could not be completed, if that ended the run.
     """
 
     stages: int
     turns: dict[str, int]
     decisions: tuple[Hashable, ...]
+    possible: tuple[Hashable, ...]
     stuck: str | None
     trace: Trace
 
@@ -96,8 +99,10 @@ def stall(
             turns[names[process]] += 1
         completed += 1
     records = records_of_path(adversary.model, [(process, (event,)) for process, event in path])
-    trace = Trace(header or Header(protocol="", executor="check"), records)
-    return Stall(completed, turns, tuple(sorted(decisions, key=str)), stuck, trace)
+    possible = tuple(sorted(adversary.reachable(state), key=str))
+    notes = (Note(len(records), still_possible(possible)),) if possible else ()
+    trace = Trace(header or Header(protocol="", executor="check"), records, notes)
+    return Stall(completed, turns, tuple(sorted(decisions, key=str)), possible, stuck, trace)
 
 
 class _Adversary:
@@ -220,6 +225,9 @@ def show(run: Stall) -> None:
     terminal.say(f"{run.stages} stages, {len(run.trace.records)} steps, and nothing is decided.")
     reachable = ", ".join(map(str, run.decisions)) or "none"
     terminal.say(f"Decisions that were reachable at the beginning: {reachable}.")
+    possible = ", ".join(map(str, run.possible)) or "none"
+    terminal.say(f"Decisions that are still possible: {possible}.")
+    terminal.say("No message is lost. Those that have not arrived yet are still in transit.")
     terminal.table(("node", "turns"), [(name, str(count)) for name, count in run.turns.items()])
     if run.stuck:
         terminal.say(f"No schedule was found that keeps the decision open in {run.stuck}'s turn.")

@@ -20,11 +20,20 @@ import numpy.typing as npt
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.kernel import GlobalState, Header, Network, Receive, Trace, TraceEvent, World, core
+from quorate.kernel import (
+    GlobalState,
+    Header,
+    Network,
+    Note,
+    Receive,
+    Trace,
+    TraceEvent,
+    World,
+    core,
+)
 from quorate.workbench import display
 from quorate.workbench.modelcheck.liveness.fairness import FairRuns, explore
 from quorate.workbench.modelcheck.liveness.scc import Lasso
-from quorate.workbench.modelcheck.liveness.state_graph import Int32s, Mask
 from quorate.workbench.modelcheck.search import Limits, Progress
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.studies.flp.trilemma import STATES_MAX, Decision, decision_of
@@ -96,7 +105,7 @@ def points_of_no_return(
     source = graph.sources()
     order = sorted(decisions, key=str)
     reach = [
-        _before(where(lambda state, value=value: value in decided(state), False), source, target)
+        graph.leading_to(where(lambda state, value=value: value in decided(state), False))
         for value in order
     ]
     several = np.sum(reach, axis=0) > 1
@@ -108,16 +117,6 @@ def points_of_no_return(
             points.append(_point(runs, value, steps, header))
     points.sort(key=lambda point: len(point.trace.records))
     return PointsOfNoReturn(tuple(points), len(graph), int(several.sum()))
-
-
-def _before(states: Mask, source: Int32s, target: Int32s) -> Mask:
-    """All states from which one of `states` can be reached."""
-    reach = states.copy()
-    while True:
-        before = reach.sum()
-        reach[source[reach[target]]] = True
-        if reach.sum() == before:
-            return reach
 
 
 def _point(
@@ -135,7 +134,8 @@ def _point(
             told[label] = _told(graph.event(step)[1])
         kinds[told[label]] += 1
     trace = runs.trace(lasso, header or Header(protocol="", executor="check"))
-    return Point(value, trace, dict(kinds.most_common()))
+    note = Note(len(trace.records), f"the point of no return: only {value} can be decided now")
+    return Point(value, msgspec.structs.replace(trace, notes=(note,)), dict(kinds.most_common()))
 
 
 def _told(trace_events: tuple[TraceEvent, ...]) -> str:
@@ -155,5 +155,6 @@ def show(found: PointsOfNoReturn) -> None:
         )
         print()
         display.print_steps(display.lines_of(point.trace), None, "", None)
+        terminal.say(f"      ══ {point.trace.notes[-1].note} ══")
     if not found.points:
         print("no step settles a decision before a limit of the world does")

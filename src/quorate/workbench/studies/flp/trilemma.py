@@ -10,7 +10,7 @@ JACM 32(2) 1985.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from typing import Any
 
 import msgspec
@@ -18,7 +18,18 @@ import numpy as np
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.kernel import Crash, GlobalState, Header, Kind, Network, NodeId, Output, Trace, World
+from quorate.kernel import (
+    Crash,
+    GlobalState,
+    Header,
+    Kind,
+    Network,
+    NodeId,
+    Note,
+    Output,
+    Trace,
+    World,
+)
 from quorate.properties import commit, consensus
 from quorate.workbench import display
 from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
@@ -43,6 +54,11 @@ def decision_of(output: Output) -> Hashable | None:
     if isinstance(output, consensus.Decided):
         return output.value
     return output.outcome.value if isinstance(output, commit.Decided) else None
+
+
+def still_possible(decisions: Iterable[Hashable]) -> str:
+    """Return the note for the end of a run, which names the decisions that can be reached."""
+    return f"still possible: {' or '.join(sorted(map(str, decisions)))}"
 
 
 class Violation(msgspec.Struct, frozen=True):
@@ -162,6 +178,7 @@ class _Stopping(Model):
 def _explored(
     world: World, network: Network, states_max: int, progress: Progress | None
 ) -> Iterator[FairRuns]:
+    world = msgspec.structs.replace(world, delivers=True)  # the theorem needs no lost message
     model = Model(world, network, 0)
     if ballots_grow(model):
         yield from explore_folded(model, progress)
@@ -231,7 +248,21 @@ class _Search:
             if prop.kind is kind and prop.per is None and not prop.holds(state)
         )
         named = msgspec.structs.replace(header, violated=next(broken, None))
-        return self._runs.trace(lasso, named)
+        trace = self._runs.trace(lasso, named)
+        if violation == NEVER and (possible := self._reachable(lasso.at)):
+            note = Note(len(trace.records), still_possible(possible))
+            return msgspec.structs.replace(trace, notes=(note,))
+        return trace
+
+    def _reachable(self, state: int) -> list[Hashable]:
+        """Return the decisions that the explored runs reach from a state."""
+        graph = self._runs.graph
+
+        def is_reachable(value: Hashable) -> bool:
+            decided = graph.where(lambda later: value in self._decided(later).values(), False)
+            return bool(graph.leading_to(decided)[state])
+
+        return [value for value in self.decisions if is_reachable(value)]
 
 
 def _why_nothing(result: FlpResult) -> str | None:

@@ -39,6 +39,8 @@ UNANIMOUS = "AC3 unanimity"
 BLOCKED = "no participant is blocked"
 WAITS = "no participant waits for what another knows"
 LATE_MS = 5_000
+BOTH_WAIT = "blocks: rm1 and rm2 wait"
+ONLY_RM1_WAITS = "rm2 has committed, and rm1 waits"
 BOTH: dict[str, Any] = {"participants": 2}
 APART: dict[str, Any] = {"participants": 2, "apart": True}
 RANDOM_FAULTS = "random crashes, partitions and message loss"
@@ -218,12 +220,13 @@ CLAIMS = (
     Claim(
         name="3pc-breaks-when-partitioned",
         section="Commit Protocols",
-        says="A partition makes three-phase commit disagree; two-phase and Paxos Commit wait.",
+        says="A partition makes three-phase commit disagree. In two-phase commit and Paxos Commit, "
+        "a participant that is cut off waits instead.",
         source=f"{BERNSTEIN}, section 7.5",
         protocols=(THREE_PHASE, TWO_PHASE, PAXOS_COMMIT),
         show=lambda: (
             scripted(
-                "three-phase commit, a node cut off for good",
+                "three-phase commit, rm1 cut off for good",
                 THREE_PHASE,
                 "inconsistent",
                 ALONE,
@@ -231,31 +234,45 @@ CLAIMS = (
                 shown=True,
             ),
             scripted(
-                "two-phase commit, a node cut off for good",
+                "two-phase commit, rm1 cut off for good",
                 TWO_PHASE,
-                "blocks",
+                ONLY_RM1_WAITS,
                 msgspec.structs.replace(ALONE, since_ms=2),
                 settings=BOTH,
             ),
             scripted(
-                "two-phase commit, a node cut off for a while",
+                "two-phase commit, rm1 cut off for a while",
                 TWO_PHASE,
                 "commits",
                 msgspec.structs.replace(ALONE_FOR_LONG, since_ms=2),
                 settings=BOTH,
             ),
             scripted(
-                "Paxos Commit, a node cut off for good",
+                "Paxos Commit, rm1 cut off for good",
                 PAXOS_COMMIT,
-                "blocks",
+                ONLY_RM1_WAITS,
                 ALONE,
                 settings=APART,
             ),
             scripted(
-                "Paxos Commit, a node cut off for a while",
+                "Paxos Commit, rm1 cut off for a while",
                 PAXOS_COMMIT,
                 "commits",
                 ALONE_FOR_LONG,
+                settings=APART,
+            ),
+            scripted(
+                "two-phase commit, the coordinator cut off for good",
+                TWO_PHASE,
+                BOTH_WAIT,
+                Partition(side=frozenset({"tm"}), since_ms=2),
+                settings=BOTH,
+            ),
+            scripted(
+                "Paxos Commit, the leader cut off for good",
+                PAXOS_COMMIT,
+                "commits",
+                Partition(side=frozenset({"l1"}), since_ms=3),
                 settings=APART,
             ),
         ),
@@ -328,7 +345,7 @@ CLAIMS = (
             scripted(
                 "it fails when all have voted, before it commits",
                 TWO_PHASE,
-                "blocks",
+                BOTH_WAIT,
                 crash("tm", "Vote", 2, before=True),
                 settings=BOTH,
             ),
@@ -373,14 +390,14 @@ CLAIMS = (
             scripted(
                 "the coordinator fails once it has committed, before it tells anybody",
                 TWO_PHASE,
-                "blocks",
+                BOTH_WAIT,
                 crash("tm", "Vote", 2, sent=0),
                 settings=BOTH,
             ),
             scripted(
                 "the coordinator fails once it has told one participant",
                 TWO_PHASE,
-                "blocks",
+                "rm1 has committed, and rm2 waits",
                 crash("tm", "Vote", 2, sent=1),
                 settings=BOTH,
             ),
@@ -413,7 +430,7 @@ CLAIMS = (
             scripted(
                 "the coordinator fails, and so does the participant that it has told",
                 COOPERATIVE,
-                "blocks",
+                "blocks: rm2 waits",
                 crash("tm", "commit", sent=1),
                 crash("rm1", "Commit"),
                 settings=BOTH,
@@ -421,7 +438,7 @@ CLAIMS = (
             scripted(
                 "the coordinator fails when it has all votes",
                 COOPERATIVE,
-                "blocks",
+                BOTH_WAIT,
                 crash("tm", "Prepared", 2),
                 settings=BOTH,
             ),

@@ -68,7 +68,7 @@ def tell(generals: int, traitor: NodeId, order: str, lies: Lies) -> Told:
 
 
 def _says(what: str, expected: str, told: Told) -> Finding:
-    notation = '3:1:u means "p3 says that p1 says u"; messages to the traitor are drawn with ✗'
+    notation = '3:1:u means "p3 says that p1 says u"'
     return Finding(what=what, expected=expected, found=told.said, detail=notation, trace=told.trace)
 
 

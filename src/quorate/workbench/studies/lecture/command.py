@@ -123,9 +123,9 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
         for row in finding.rows:
             print(f"    {row}")
         if finding.command:
-            print(f"  $ {finding.command}")
+            display.print_command(finding.command, "  $ ")
         if finding.trace is not None:
-            print(f"  $ quorate play --claim {claim.name}:{next(runs)}")
+            display.print_command(f"quorate play --claim {claim.name}:{next(runs)}", "  $ ")
             if finding.caption:
                 print(terminal.wrapped(f"    which opens {finding.caption}", "    "))
                 if finding.trace.header.violated is None:

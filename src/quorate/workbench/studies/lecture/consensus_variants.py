@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from quorate.kernel import Network
-from quorate.workbench.studies.lecture.claim import Claim
+from quorate.kernel import Header, Network
+from quorate.properties.consensus import Decided, Proposed
+from quorate.workbench.sim.fault_script import Crash, Fault, Moment, run_scripted
+from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, simulated
+from quorate.workbench.trace_world import world_of
 
 C = "flooding_consensus"
 BG = "command_consensus"
@@ -15,6 +18,29 @@ UNIFORM = "agreement"
 PLAIN = "agreement of correct nodes"
 FAILURES = "every schedule with a failure"
 STOPS = "nodes that stop at any point, even within a step"
+THREE = Header(protocol=C, settings={"nodes": 3, "faults": 1}, executor="sim")
+UNANIMOUS = Header(protocol=C, world="patient", settings={"votes": "bbb"}, executor="sim")
+
+
+def _decisions(
+    what: str, expected: str, header: Header, *faults: Fault, shown: bool = False
+) -> Finding:
+    """Run consensus once, and list what each node proposes and decides. `shown` keeps the trace."""
+    run = run_scripted(world_of(header), faults, header=header)
+    state = run.monitor.global_state()
+    decisions = {node: decided.value for node, decided in state.outputs(Decided)}
+    values = {decisions.get(node, "nothing") for node in state.actors}
+    return Finding(
+        what=what,
+        expected=f"every correct node decides {expected}",
+        found=f"every correct node decides {' or '.join(sorted(values))}",
+        rows=tuple(
+            f"{node}  proposes {proposed.value}  "
+            + (f"decides {decisions.get(node, 'nothing')}" if node in state.actors else "fails")
+            for node, proposed in sorted(state.outputs(Proposed), key=lambda output: output[0])
+        ),
+        trace=run.trace if shown else None,
+    )
 
 
 CLAIMS = (
@@ -69,6 +95,21 @@ CLAIMS = (
         source="Lynch, Distributed Algorithms, 1996, section 6.2.1",
         protocols=(C, IC),
         show=lambda: (
+            _decisions("all nodes propose the same value", "b", UNANIMOUS),
+            _decisions("each node proposes a different value", "v1", THREE),
+            _decisions(
+                "n1 fails before it has sent its value",
+                "v2",
+                THREE,
+                Crash(at=Moment(node="n1", event="start"), sent=0),
+            ),
+            _decisions(
+                "n1 fails when it has sent its value only to n2, which passes it on",
+                "v1",
+                THREE,
+                Crash(at=Moment(node="n1", event="start"), sent=1),
+                shown=True,
+            ),
             checked(FAILURES, C, UNIFORM, "holds"),
             checked(
                 "two of three nodes propose the same value",
@@ -78,13 +119,6 @@ CLAIMS = (
                 world="consensus",
                 settings={"faults": 0},
                 crashes=0,
-            ),
-            checked(
-                "deciding the least value instead",
-                IC,
-                "unanimity",
-                "violated",
-                mutant="takes_the_least",
             ),
             simulated(STOPS, C, 200),
         ),
@@ -142,6 +176,13 @@ CLAIMS = (
                 world="consensus",
                 settings={"wishes": "abb", "suspect_ms": 200},
                 faults={"stop_points": 1},
+            ),
+            checked(
+                "C from IC, deciding the least value instead of the most frequent one",
+                IC,
+                "unanimity",
+                "violated",
+                mutant="takes_the_least",
             ),
         ),
     ),

@@ -10,7 +10,6 @@ import msgspec
 
 from quorate._platform import shell
 from quorate.kernel import Header, Network, NodeId, Trace, World
-from quorate.properties.commit import ending
 from quorate.protocols import configured
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world, find_mutant
@@ -19,7 +18,7 @@ from quorate.workbench.sim.campaigns import CHUNK
 from quorate.workbench.sim.editable_trace import violation_kind
 from quorate.workbench.sim.fault_script import Fault, run_scripted
 from quorate.workbench.studies.flp.trilemma import flp
-from quorate.workbench.studies.lecture import examples
+from quorate.workbench.studies.lecture import commit_outcomes, examples
 from quorate.workbench.studies.lecture.claim import Finding
 
 CONTROL_STATES = 20_000
@@ -105,16 +104,18 @@ def scripted(
     settings: Mapping[str, Any] = {},
     shown: bool = False,
 ) -> Finding:
-    """Run a commit protocol with faults at chosen moments: does it commit, abort, block, or end
-    inconsistently? `shown` keeps the trace."""
+    """Run a commit protocol with faults at chosen moments: does it commit, abort or end
+    inconsistently, and who waits? `shown` keeps the trace."""
     header = Header(protocol=protocol, settings=dict(settings), executor="sim")
     ran = run_scripted(build_world(protocol, settings=settings), faults, header=header)
+    state = ran.monitor.global_state()
     # Later steps are only repeated questions of blocked participants.
     steps = [step for step in ran.trace.records if step.at_us <= ran.changed_ms * 1_000]
     return Finding(
         what=what,
         expected=expected,
-        found=ending(ran.monitor.global_state()),
+        found=commit_outcomes.summary(state),
+        rows=commit_outcomes.rows(state),
         trace=Trace(header, tuple(steps)) if shown else None,
         example=examples.recorded(Trace(header, tuple(steps)), "this run"),
     )

@@ -7,7 +7,7 @@ from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
 from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scripted
 from quorate.workbench.studies.flp.adversary import stall
-from quorate.workbench.studies.flp.trilemma import BLOCKS, DISAGREES, NEVER, flp
+from quorate.workbench.studies.flp.trilemma import BLOCKS, DISAGREES, NEVER, flp, still_possible
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import gives_up, simulated
@@ -44,8 +44,8 @@ def _stalled(what: str, protocol: str, world: str, stages: int) -> Finding:
         what=f"{what}: no node fails or starves, but an adversary orders the events",
         expected=f"still undecided after {stages} stages of the proof",
         found=f"still undecided after {run.stages} stages of the proof",
-        detail=f"at least {turns} turns for each node that has work; at first, it could decide "
-        f"{' or '.join(map(str, run.decisions))}",
+        detail=f"no message is lost, and each node that has work gets at least {turns} turns; "
+        f"{still_possible(run.possible)}",
         command=f"quorate flp {protocol} --world {world} --stages {stages}",
         trace=run.trace,
     )
@@ -64,7 +64,7 @@ def _unordered() -> Finding:
         what="ordered multicast: no node fails or starves, but an adversary orders the events",
         expected="nothing is delivered in 30 stages of the proof",
         found=f"nothing is delivered in {run.stages} stages of the proof",
-        detail=f"at first {' or '.join(map(str, run.decisions))} could have been delivered",
+        detail=f"no message is lost; as the first delivery, {still_possible(run.possible)}",
     )
 
 

@@ -176,7 +176,7 @@ def _settled() -> Finding:
         what="the step after which no other value can be decided",
         expected="an agent accepts: Accept",
         found=f"an agent accepts: {', '.join(point.steps)}",
-        detail=f"in all {sum(point.steps.values())} states with such a step; the last one is below",
+        detail=f"in all {sum(point.steps.values())} states with such a step; one is marked below",
         command="quorate flp paxos --world late --point-of-no-return",
         trace=point.trace,
     )
