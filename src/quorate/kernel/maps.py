@@ -257,6 +257,10 @@ class Map(Generic[K, V]):
     def __repr__(self) -> str:
         return "{" + ", ".join(f"{key!r}: {value!r}" for key, value in self.sorted()) + "}"
 
+    def _unordered_entries(self) -> dict[K, V]:
+        """Return the entries to `first_difference`, which then ignores their order."""
+        return self._entries
+
     def _lookup(self, key: K) -> Any:
         """The value at `key`, or _ABSENT."""
         return self._entries.get(key, _ABSENT)

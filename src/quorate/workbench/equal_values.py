@@ -4,14 +4,14 @@ A model checker explores only one of all equal states, so equal states must beha
 has three exceptions among immutable values. Equal frozensets may iterate in different orders,
 depending on how they were built and on PYTHONHASHSEED. Values of different types may be equal, such
 as 1, True and 1.0. And the `__eq__` of a class may ignore a part of its instances, such as a field
-with `compare=False`.
+with `compare=False`. This module removes the first exception, and `_util.comparison` finds
+the others.
 """
 
 from __future__ import annotations
 
 import dataclasses
 from collections.abc import Callable, Iterable, Iterator
-from functools import cached_property
 from operator import is_
 from typing import Any, Self
 
@@ -116,64 +116,3 @@ def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:
 def _replaced(record: Any, fields: dict[str, Any]) -> Any:
     replace: Any = structs.replace if isinstance(record, Struct) else dataclasses.replace
     return replace(record, **fields)
-
-
-def first_difference(one: Any, other: Any) -> tuple[Any, Any] | None:
-    """The first parts in which two values differ, whatever `__eq__` says; None if there are none.
-
-    Examples are 1 and True, and the values of a field that a dataclass does not compare.
-    """
-    if one is other:
-        return None
-    kind = _kind(one)
-    if kind is not _kind(other) or one != other:
-        return one, other
-    if kind in ATOMS:  # 0.0 and -0.0 are told apart by str() and math.copysign()
-        return (one, other) if kind is float and repr(one) != repr(other) else None
-    if kind is tuple and all(map(is_, one, other)):
-        return None
-    for mine, theirs in _corresponding_parts(kind, one, other):
-        if mine is not theirs and (found := first_difference(mine, theirs)):
-            return found
-    return None
-
-
-def _kind(value: Any) -> type:
-    """The type of a value, where the checker's own sets and maps count as the ordinary ones."""
-    if isinstance(value, frozenset):
-        return frozenset
-    return Map if isinstance(value, Map) else type(value)
-
-
-def _corresponding_parts(kind: type, one: Any, other: Any) -> Iterable[tuple[Any, Any]]:
-    """Pair the parts of two equal values of one type."""
-    if kind is frozenset:
-        mine, theirs = frozenset(one), frozenset(other)
-        own = {*map(id, mine)}
-        fresh = [member for member in theirs if id(member) not in own]
-        members = {member: member for member in mine} if fresh else {}
-        return ((members[member], member) for member in fresh)
-    if kind is Map:
-        return _corresponding_parts(dict, one._entries, other._entries)
-    if kind is dict:
-        entries = {entry[0]: entry for entry in other.items()}
-        return ((entry, entries[entry[0]]) for entry in one.items())
-    if kind is tuple or kind is list:
-        return zip(one, other, strict=True)
-    return ((_contents(one), _contents(other)),)
-
-
-def _contents(value: Any) -> Any:
-    """All that an object holds, in plain containers: what `copy` needs to make it again."""
-    if isinstance(value, Struct):
-        return structs.astuple(value)
-    if isinstance(value, tuple) and not hasattr(value, "__dict__"):
-        return tuple(value)
-    try:
-        arguments, state = (*value.__reduce_ex__(2), None)[1:3]
-    except TypeError:  # it cannot be copied, so only its text can show a difference
-        return repr(value)
-    if type(state) is dict:  # it makes no difference whether a property has been computed yet
-        cached = (n for n in state if isinstance(getattr(type(value), n, None), cached_property))
-        state = {name: state[name] for name in state.keys() - {*cached}}
-    return arguments, state or None

@@ -44,9 +44,10 @@ from typing import (
 )
 
 from quorate import kernel
+from quorate._util.comparison import first_difference
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
-from quorate.workbench.equal_values import SortedSet, first_difference, with_sets_as
+from quorate.workbench.equal_values import SortedSet, with_sets_as
 
 __all__ = [
     "Fairness", "Map", "Property", "PropertyKind", "Spec", "States", "action", "always",
@@ -702,7 +703,12 @@ class Spec:
         alike = isinstance(other, type(self)) or isinstance(self, type(other))
         # Refinement, walks and the validation of logs keep only one of all equal states. So states
         # are unequal if their values differ in any way, even if these values are equal.
-        return alike and first_difference(variables_of(self), variables_of(other)) is None
+        mine, theirs = variables_of(self), variables_of(other)
+        return (
+            alike
+            and mine.keys() == theirs.keys()
+            and not any(first_difference(mine[name], theirs[name]) for name in mine)
+        )
 
     def __hash__(self) -> int:
         return hash(tuple(variables_of(self).values()))

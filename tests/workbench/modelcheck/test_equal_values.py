@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
+from quorate._util.comparison import first_difference
 from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
@@ -29,7 +30,6 @@ from quorate.kernel import (
 )
 from quorate.protocols import build_world, names, worlds_of
 from quorate.workbench import check, check_spec
-from quorate.workbench.equal_values import first_difference
 from quorate.workbench.modelcheck import world_model
 from quorate.workbench.modelcheck.specs import budget
 from quorate.workbench.spec import Spec, action, refines

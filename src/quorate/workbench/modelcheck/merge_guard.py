@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator
 from functools import cache, partial
 from typing import Any, ClassVar, TypeVar
 
+from quorate._util.comparison import first_difference
 from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
@@ -27,7 +28,7 @@ from quorate.kernel import (
     unwrapped,
 )
 from quorate.kernel.ordering import field_names
-from quorate.workbench.equal_values import SortedSet, first_difference, with_sets_as
+from quorate.workbench.equal_values import SortedSet, with_sets_as
 
 T = TypeVar("T")
 Step = tuple[Actor, tuple[Effect, ...]]
@@ -109,7 +110,7 @@ class MergeGuard:
                 if part := first_difference(getattr(first, field), getattr(value, field)):
                     place, found = f"{place}.{field}", part
                     break
-            one, other = (f"{part!r} ({type(part).__name__})" for part in found)
+            one, other = (f"{part!r} ({type(part).__name__})" for part in found[:2])
             raise UsageError(
                 f"equal values must not differ, but {place} holds {one} in one run and {other} in "
                 "another: use only one type, and let __eq__ compare all fields"

@@ -11,13 +11,13 @@ from collections.abc import Set as AbstractSet
 from functools import partial
 from typing import Any, TypeVar
 
+from quorate._util.comparison import first_difference
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
 from quorate.kernel.ordering import in_order, sort_key
 from quorate.workbench.equal_values import (
     ATOMS,
     SortedSet,
-    first_difference,
     map_parts,
     with_sets_as,
 )
@@ -85,7 +85,7 @@ def _are_identical(one: Any, other: Any) -> bool:
     """Whether two equal values are the same in all their parts. True and 1 are not."""
     found = first_difference(one, other)
     if found is not None:
-        _require_distinct_types(*found)
+        _require_distinct_types(found.one, found.other)
     return found is None
 
 
