@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import collections
+import dataclasses
 import traceback
 from dataclasses import dataclass
 from typing import Any, Generic, NewType, TypeVar
@@ -39,6 +41,7 @@ from quorate.kernel import (
     messages_of,
     plan_of,
 )
+from quorate.kernel.values import refuse_mutable
 
 
 class Add(Message, frozen=True):
@@ -295,7 +298,17 @@ class Holder(msgspec.Struct, frozen=True):
 
 @dataclass(frozen=True)
 class Plain:
+    values: list[int]
+
+
+@dataclass
+class Thawed:
     value: int
+
+
+@dataclass(frozen=True)
+class Uncompared:
+    value: int = dataclasses.field(compare=False)
 
 
 @pytest.mark.parametrize(
@@ -309,7 +322,8 @@ class Plain:
         int | set[int],
         Map[int, list[int]],
         Open,
-        Plain,
+        Thawed,
+        Uncompared,
         Any,
         object,
         NewType("Entries", list),
@@ -513,3 +527,9 @@ def test_two_choices_in_one_step_need_different_keys() -> None:
     assert len(Gambler("n", ("red", "blue")).step(Start())[1]) == 2
     with pytest.raises(UsageError, match=r"\bn\b.*'red'"):
         Gambler("n", ("red", "red")).step(Start())
+
+
+@pytest.mark.parametrize("kind", [Plain, collections.namedtuple("Untyped", "values")])  # noqa: PYI024
+def test_a_frozen_record_must_have_immutable_fields(kind: type) -> None:
+    with pytest.raises(UsageError, match=rf"^{kind.__name__}\.values must have an immutable type"):
+        refuse_mutable(Actor, "field", kind)

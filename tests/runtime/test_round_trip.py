@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Callable
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, NamedTuple, TypeVar
 
 import msgspec
 import pytest
@@ -27,6 +29,20 @@ class Command(msgspec.Struct, frozen=True):
 
 class Put(Command, frozen=True):
     value: int
+
+
+class Entry(NamedTuple):
+    term: int
+    command: str
+
+
+@dataclass(frozen=True)
+class Vote:
+    entry: Entry
+
+
+class Level(enum.IntEnum):
+    LOW = 1
 
 
 class Wrapped(Message, Generic[T], frozen=True):
@@ -95,6 +111,10 @@ def executors(actor: Actor, folder: Path) -> list[Callable[[], object]]:
         (tuple[int, ...], (1,), frozenset({1}), "frozenset"),
         (int, 1 << 60, 1 << 70, "64"),
         (int, 1, 1.5, "1.5"),
+        (tuple[int, str], (1, "x"), Entry(1, "x"), "write Entry in the annotation"),
+        (Vote, Vote(Entry(1, "x")), Vote((1, "x")), "would come back as Entry"),
+        (int, 1, Level.LOW, "write Level"),
+        (float, 1, 2**53 + 1, "9007199254740993"),
     ],
 )
 def test_each_executor_names_the_field_that_would_change(
@@ -124,7 +144,7 @@ def test_a_generic_message_is_decoded_as_its_receiver_declares() -> None:
 
 
 @pytest.mark.parametrize("name", names())
-def test_the_values_of_the_catalogue_come_back_equal(
+def test_the_values_of_the_catalogue_come_back_the_same(
     name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(round_trips, "has_user_roles", lambda world: True)

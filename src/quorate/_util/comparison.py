@@ -56,8 +56,8 @@ def first_difference(one: Any, other: Any, allows_float: bool = False) -> Differ
     # The checker's own sets and maps count as the ordinary ones. Some only claim their class.
     if isinstance(one, frozenset) and isinstance(other, frozenset):
         return _in_members(frozenset(one), frozenset(other), allows_float)
-    entries = getattr(one.__class__, "_unordered_entries", None)
-    if entries and entries is getattr(other.__class__, "_unordered_entries", None):
+    entries: Any = getattr(one.__class__, "_unordered_entries", None)
+    if entries and entries == getattr(other.__class__, "_unordered_entries", None):
         return _in_unordered(entries(one), entries(other), allows_float)
     if kind is not type(other):
         is_allowed = allows_float and kind is int and type(other) is float and one == other

@@ -13,6 +13,7 @@ from typing import Any
 import msgspec
 
 from quorate.kernel.maps import Map
+from quorate.kernel.records import field_names, with_fields
 from quorate.kernel.values import Ballot
 
 
@@ -34,10 +35,11 @@ def with_rounds(value: Any, fields: frozenset[str], change: Callable[[int], int]
         )
     if kind is tuple or kind is frozenset:
         return kind([with_rounds(item, fields, change) for item in value])
-    if isinstance(value, tuple):
-        return kind(*(with_rounds(item, fields, change) for item in value))
     if kind is Map:
         return Map(with_rounds(tuple(value.items()), fields, change))
+    if names := field_names(value):
+        parts = {name: with_rounds(getattr(value, name), fields, change) for name in names}
+        return with_fields(value, parts)
     return value
 
 

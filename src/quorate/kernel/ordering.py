@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import dataclasses
 import enum
 from collections.abc import Collection
 from operator import lt
 from typing import Any
 
-import msgspec
+from quorate.kernel.records import field_names
 
 _TOTALLY_ORDERED = (str, int, bytes)
 
@@ -51,12 +50,3 @@ def sort_key(value: Any) -> tuple[Any, ...]:
     if hasattr(value, "items"):  # a Map
         return ("7 map", *map(sort_key, value.items()))
     return ("8 other", name, repr(value))
-
-
-def field_names(value: Any) -> tuple[str, ...]:
-    """The names of the fields of a Struct or a dataclass instance; () for any other value."""
-    if isinstance(value, msgspec.Struct):
-        return value.__struct_fields__
-    if dataclasses.is_dataclass(value) and not isinstance(value, type):
-        return tuple(field.name for field in dataclasses.fields(value) if field.init)
-    return ()

@@ -15,6 +15,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
+from quorate.kernel.records import fields_of, is_frozen_record
 
 NodeId = str
 """The name of a process, of a client, or of an instance that one of them runs."""
@@ -112,15 +113,16 @@ def refuse_mutable(owner: type, field: str, hint: Any, extra: tuple[type, ...] =
     if isinstance(kind, type):
         if issubclass(kind, (enum.Enum, *extra)):
             return
-        if issubclass(kind, msgspec.Struct) and kind.__struct_config__.frozen:
-            for name, inner in typing.get_type_hints(kind, include_extras=True).items():
-                if name in kind.__struct_fields__ and inner is not hint:
+        if is_frozen_record(kind):
+            hints = typing.get_type_hints(kind, include_extras=True)
+            for name in fields_of(kind):
+                if (inner := hints.get(name, Any)) is not hint:
                     refuse_mutable(kind, name, inner, (*extra, kind))
             for arg in args:
                 refuse_mutable(owner, field, arg, (*extra, kind))
             return
     raise UsageError(
         f"{owner.__name__}.{field} must have an immutable type, got {hint!r}: use numbers, str, "
-        "bytes, enums, frozen msgspec.Structs, or a tuple, frozenset or Map of those, such as "
-        "tuple[int, ...] or frozenset[str]"
+        "bytes, enums, named tuples, frozen msgspec.Structs, frozen dataclasses that initialize "
+        "and compare all fields, or a tuple, frozenset or Map of those, such as tuple[int, ...]"
     )

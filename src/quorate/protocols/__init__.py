@@ -32,6 +32,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Actor, Message, Property, World, WorldMaker, plan_of
 from quorate.kernel.cost import Pricing
 from quorate.kernel.parameters import typed
+from quorate.kernel.records import is_frozen_record
 
 __all__ = [
     "Protocol", "all_protocols", "allowed_file", "build_world", "chapters", "class_at",
@@ -291,7 +292,7 @@ def _not_allowed(source: str) -> UsageError:
 
 
 def class_at(place: str, imports: Sequence[str] = ()) -> type:
-    """The struct or enum that a recording names as `package.module:Name` or `FILE.py:Name`.
+    """The record or enum that a recording names as `package.module:Name` or `FILE.py:Name`.
 
     Only the catalogue is imported, and the files and modules in `imports`. Raises UsageError if
     the class is neither there nor in a module that has been imported already.
@@ -303,7 +304,9 @@ def class_at(place: str, imports: Sequence[str] = ()) -> type:
             found = vars(found)[part]  # unlike getattr, this runs no code
     except (ImportError, KeyError, TypeError) as error:
         raise UsageError(f"cannot import {place}: {error}") from error
-    if isinstance(found, type) and issubclass(found, msgspec.Struct | enum.Enum):
+    if isinstance(found, type) and (
+        issubclass(found, msgspec.Struct | enum.Enum) or is_frozen_record(found)
+    ):
         # Our other structs, such as the tasks of the simulator, have methods that import files.
         is_ours = found.__module__.startswith("quorate.") and ":" not in found.__module__
         if not is_ours or found.__module__.startswith(_RECORDED_PACKAGES):

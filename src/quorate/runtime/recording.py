@@ -24,6 +24,7 @@ from quorate._util.files import open_file
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Effect, Event, Header, Map, Record, digest, encode_hook, roles_of
 from quorate.kernel.jsonl import lines
+from quorate.kernel.records import field_names, is_frozen_record
 from quorate.runtime.state_codec import encode_image
 
 _log = logging.getLogger(__name__)
@@ -111,15 +112,15 @@ def to_plain(value: Any) -> Any:
         return value
     if isinstance(value, bytes):
         return {"bytes": base64.b64encode(value).decode()}
+    if isinstance(value, msgspec.Struct) or is_frozen_record(type(value)):
+        fields = {name: to_plain(getattr(value, name)) for name in field_names(value)}
+        return {import_path(type(value)): fields}
     if isinstance(value, tuple):
         return {"tuple": [to_plain(item) for item in value]}
     if isinstance(value, frozenset):
         return {"frozenset": sorted((to_plain(item) for item in value), key=json.dumps)}
     if isinstance(value, Map):
         return {"Map": [to_plain(entry) for entry in value.sorted()]}
-    if isinstance(value, msgspec.Struct):
-        fields = {name: to_plain(getattr(value, name)) for name in value.__struct_fields__}
-        return {import_path(type(value)): fields}
     raise UsageError(f"cannot record a value of type {type(value).__name__}: {value!r}")
 
 

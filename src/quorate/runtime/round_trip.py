@@ -1,12 +1,16 @@
-"""Verifies that messages and durable values come back equal from the codecs (ADR 88).
+"""Verifies that messages and durable values come back the same from the codecs (ADR 88).
 
 A value is encoded as it is, but decoded by its annotation. If `Put` is a subclass of `Command`, a
 field of type `Command` stores `Put("x", 7)` and recovers `Command("x")`. The checker passes objects
 around, so its verdict would be about another protocol than the one that real nodes run.
+
+Equality is not enough. A named tuple in a field of type `tuple[int, str]` comes back as an equal
+tuple, and a handler that reads `entry.term` then fails only on a real node.
 """
 
 from __future__ import annotations
 
+import enum
 import typing
 from collections.abc import Callable, Iterable
 from functools import cache, partial
@@ -14,12 +18,12 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.comparison import first_difference
 from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     By,
     Effect,
-    Map,
     Message,
     NodeId,
     Persist,
@@ -30,7 +34,7 @@ from quorate.kernel import (
     plan_of,
     roles_of,
 )
-from quorate.kernel.ordering import field_names
+from quorate.kernel.records import field_names
 from quorate.runtime.state_codec import recovered_value
 
 SHOWN_MAX = 120
@@ -97,7 +101,7 @@ def _received(hint: Any, value: Any) -> Any:
 
 def _check_sent(message: Any, hint: Any) -> None:
     try:
-        if _transmitter(hint)(message) == message:
+        if not first_difference(message, _received(hint, message), allows_float=True):
             return
     except _CODEC_ERRORS:
         pass  # the field that is to blame raises it again below
@@ -106,7 +110,7 @@ def _check_sent(message: Any, hint: Any) -> None:
         value, declared = getattr(message, field), hints[field]
         if not (isinstance(declared, typing.TypeVar) or getattr(declared, "__parameters__", None)):
             _check(type(message), field, "the network", value, partial(_received, declared))
-        elif isinstance(value, msgspec.Struct):  # only the receiver knows the type argument
+        elif field_names(value):  # only the receiver knows the type argument
             _check_sent(value, type(value))
 
 
@@ -121,27 +125,14 @@ def _check(owner: type, field: str, medium: str, value: Any, codec: Callable[[An
         problem = f"{_shown(value)} would not come back at all ({error})"
         remedy = _remedy(value, error)
     else:
-        if decoded == value:
+        if not (difference := first_difference(value, decoded, allows_float=True)):
             return
-        value, decoded = _differing_part(value, decoded)
+        value, decoded = difference.one, difference.other
         problem = f"{_shown(value)} would come back as {_shown(decoded)}"
         remedy = _remedy(value, None)
     raise UsageError(
-        f"{owner.__name__}.{field} must come back equal from {medium}, but {problem}: {remedy}"
+        f"{owner.__name__}.{field} must come back the same from {medium}, but {problem}: {remedy}"
     )
-
-
-def _differing_part(value: Any, decoded: Any) -> tuple[Any, Any]:
-    """The innermost parts in which two values differ."""
-    pairs: Iterable[tuple[Any, Any]] = ()
-    if isinstance(value, Map) and isinstance(decoded, Map):
-        pairs = zip(value.items(), decoded.items(), strict=False)
-    elif isinstance(value, tuple) and isinstance(decoded, tuple):
-        pairs = zip(value, decoded, strict=False)
-    elif isinstance(value, msgspec.Struct) and type(value) is type(decoded):
-        pairs = zip(msgspec.structs.astuple(value), msgspec.structs.astuple(decoded), strict=True)
-    differing = (_differing_part(one, other) for one, other in pairs if one != other)
-    return next(differing, (value, decoded))
 
 
 def _remedy(value: Any, error: Exception | None) -> str:
@@ -149,6 +140,8 @@ def _remedy(value: Any, error: Exception | None) -> str:
         return "keep integers within 64 bits, or use bytes"
     if isinstance(value, list | set | dict):
         return "values must be immutable, so use tuple, frozenset or Map"
+    if error is None and (isinstance(value, enum.Enum) or hasattr(value, "_fields")):
+        return f"write {type(value).__name__} in the annotation"
     return (
         "let the annotation name the exact type of each value; for several classes, write a union "
         "such as Put | Delete, and declare each with tag=True"

@@ -26,6 +26,7 @@ import msgspec
 
 from quorate.errors import BadMessage
 from quorate.kernel import Authenticated, Map, Message, NodeId, Signed, encode_hook, hints_of
+from quorate.kernel.records import field_names, fields_of, with_fields
 from quorate.runtime.keys import Keys
 from quorate.runtime.rejections import Rejection
 
@@ -136,12 +137,12 @@ def rewritten(value: Any, change: Rewrite) -> Any:
     """`value` with `change` applied to each proof at any depth, but not inside other proofs."""
     if isinstance(value, Signed | Authenticated):
         return change(value)
-    if isinstance(value, msgspec.Struct):
-        fields = _carriers(type(value))
+    if field_names(value):
+        fields = _carriers(value.__class__)
         if not fields:
             return value
         new = {name: rewritten(getattr(value, name), change) for name in fields}
-        return msgspec.structs.replace(value, **new)
+        return with_fields(value, new)
     if isinstance(value, tuple | frozenset):
         return type(value)([rewritten(item, change) for item in value])
     if isinstance(value, Map):
@@ -156,11 +157,11 @@ def carries_proofs(kinds: Iterable[type]) -> tuple[type, ...]:
 
 @functools.cache
 def _carriers(kind: type) -> tuple[str, ...]:
-    """The fields of a Struct class that may contain a proof at any depth."""
+    """The fields of a class of records that may contain a proof at any depth."""
     hints = hints_of(kind)
     plain: Any = typing.get_origin(kind) or kind
     within = frozenset({plain})
-    return tuple(name for name in plain.__struct_fields__ if _may_carry(hints[name], within))
+    return tuple(name for name in fields_of(plain) if _may_carry(hints[name], within))
 
 
 def _may_carry(hint: Any, within: frozenset[type]) -> bool:
@@ -172,7 +173,7 @@ def _may_carry(hint: Any, within: frozenset[type]) -> bool:
     kind = origin or hint
     if kind is Signed or kind is Authenticated:
         return True
-    if not (isinstance(kind, type) and issubclass(kind, msgspec.Struct)) or kind in within:
+    if not (isinstance(kind, type) and fields_of(kind)) or kind in within:
         return False
     hints = hints_of(hint)
-    return any(_may_carry(hints[name], within | {kind}) for name in kind.__struct_fields__)
+    return any(_may_carry(hints[name], within | {kind}) for name in fields_of(kind))

@@ -10,15 +10,13 @@ the others.
 
 from __future__ import annotations
 
-import dataclasses
 from collections.abc import Callable, Iterable, Iterator
 from operator import is_
 from typing import Any, Self
 
-from msgspec import Struct, structs
-
 from quorate.kernel.maps import Map
-from quorate.kernel.ordering import field_names, in_order
+from quorate.kernel.ordering import in_order
+from quorate.kernel.records import field_names, with_fields
 
 ATOMS = frozenset({str, int, bool, float, bytes, type(None)})
 
@@ -92,7 +90,7 @@ def with_sets_as(kind: Callable[[Iterable[Any]], Any], value: Any) -> Any:
         return value if all(map(is_, items, value)) else getattr(own, "_make", tuple)(items)
     before = {name: getattr(value, name) for name in field_names(value)}
     after = {name: with_sets_as(kind, item) for name, item in before.items()}
-    return value if all(map(is_, after.values(), before.values())) else _replaced(value, after)
+    return value if all(map(is_, after.values(), before.values())) else with_fields(value, after)
 
 
 _raw = frozenset.__iter__
@@ -110,9 +108,4 @@ def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:
     if isinstance(value, Map):
         return Map((change(key), change(item)) for key, item in value.items())
     fields = {name: change(getattr(value, name)) for name in field_names(value)}
-    return _replaced(value, fields) if fields else value
-
-
-def _replaced(record: Any, fields: dict[str, Any]) -> Any:
-    replace: Any = structs.replace if isinstance(record, Struct) else dataclasses.replace
-    return replace(record, **fields)
+    return with_fields(value, fields) if fields else value

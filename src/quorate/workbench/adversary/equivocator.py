@@ -5,9 +5,8 @@ from __future__ import annotations
 import enum
 from typing import Any
 
-import msgspec
-
 from quorate.kernel import Authenticated, By, Effect, Event, NodeId, Send, Signed, unwrapped
+from quorate.kernel.records import field_names, with_fields
 from quorate.workbench.adversary.strategy import Strategy, next_member
 
 
@@ -46,13 +45,10 @@ class Equivocator(Strategy, gc=False):
                 return value + "'"
             case bytes() if value:
                 return value + b"'"
+            case _ if names := field_names(value):
+                fields = {name: self._changed(me, getattr(value, name)) for name in names}
+                return with_fields(value, fields)
             case tuple() | frozenset():
                 return type(value)(self._changed(me, item) for item in value)
-            case msgspec.Struct():
-                fields = {
-                    name: self._changed(me, getattr(value, name))
-                    for name in value.__struct_fields__
-                }
-                return msgspec.structs.replace(value, **fields)
             case _:
                 return value

@@ -11,6 +11,7 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Authenticated, Effect, Event, Message, Signed
+from quorate.kernel.records import field_names, with_fields
 from quorate.workbench.adversary.strategy import Envelope, Strategy, envelope_of, next_member
 
 Change = Callable[[Any], Any]
@@ -107,15 +108,15 @@ def _parts(value: Any, mine: tuple[str, ...]) -> tuple[Any, ...] | None:
         return value
     if isinstance(value, Signed | Authenticated):
         return (value.content,) if value.author in mine else None
-    if isinstance(value, msgspec.Struct):
-        return tuple(getattr(value, name) for name in value.__struct_fields__)
+    if names := field_names(value):
+        return tuple(getattr(value, name) for name in names)
     return None
 
 
 def _is_place(value: Any) -> bool:
     """Return whether a value can be replaced by another of its type: a number, a string, bytes, or
     a tuple of items of one type."""
-    if isinstance(value, tuple):
+    if type(value) is tuple:
         return len(value) > 0 and len(set(map(type, value))) == 1
     return isinstance(value, bool | int | str | bytes | enum.Enum)
 
@@ -148,11 +149,10 @@ def _replaced(value: Any, mine: tuple[str, ...], left: list[int], change: Change
 
 def _rebuilt(value: Any, change: Change) -> Any:
     """The value with `change` applied to each part; of a signature or MAC, to its content only."""
-    if isinstance(value, tuple | frozenset):
-        return type(value)(change(part) for part in value)
     if isinstance(value, Signed | Authenticated):
         return msgspec.structs.replace(value, content=change(value.content))
-    if isinstance(value, msgspec.Struct):
-        fields = {name: change(getattr(value, name)) for name in value.__struct_fields__}
-        return msgspec.structs.replace(value, **fields)
+    if names := field_names(value):
+        return with_fields(value, {name: change(getattr(value, name)) for name in names})
+    if isinstance(value, tuple | frozenset):
+        return type(value)(change(part) for part in value)
     return value

@@ -13,8 +13,6 @@ import types
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, ClassVar, Self
 
-import msgspec
-
 from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
@@ -35,6 +33,7 @@ from quorate.kernel import (
     roles_of,
     unwrapped,
 )
+from quorate.kernel.records import field_names
 
 Proof = Signed[Any] | Authenticated[Any]
 
@@ -258,8 +257,8 @@ def proofs_in(value: object) -> Iterator[Proof]:
     """All signatures and MACs within a value, at any depth."""
     if isinstance(value, Signed | Authenticated):
         yield value
-    if isinstance(value, msgspec.Struct):
-        for name in value.__struct_fields__:
+    if names := field_names(value):
+        for name in names:
             yield from proofs_in(getattr(value, name))
     elif isinstance(value, tuple | frozenset):
         for item in value:

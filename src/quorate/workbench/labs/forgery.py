@@ -10,9 +10,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any
 
-import msgspec
-
 from quorate.kernel import Authenticated, Message, NodeId, Signed
+from quorate.kernel.records import field_names, with_fields
 
 FieldPath = tuple[str | int, ...]
 """The names of fields and the positions in tuples that lead from a message to one of its parts."""
@@ -47,8 +46,8 @@ class Forger:
 def _parts(value: Any, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:
     """Return the parts of a value at any depth. What is signed can only be replaced as a whole."""
     children: Iterable[tuple[str | int, Any]] = ()
-    if isinstance(value, msgspec.Struct) and not isinstance(value, Signed | Authenticated):
-        children = msgspec.structs.asdict(value).items()
+    if field_names(value) and not isinstance(value, Signed | Authenticated):
+        children = [(name, getattr(value, name)) for name in field_names(value)]
     elif type(value) is tuple:
         children = enumerate(value)
     for key, child in children:
@@ -62,4 +61,4 @@ def _replaced(value: Any, path: FieldPath, new: Any) -> Any:
     key, rest = path[0], path[1:]
     if isinstance(key, int):
         return (*value[:key], _replaced(value[key], rest, new), *value[key + 1 :])
-    return msgspec.structs.replace(value, **{key: _replaced(getattr(value, key), rest, new)})
+    return with_fields(value, {key: _replaced(getattr(value, key), rest, new)})

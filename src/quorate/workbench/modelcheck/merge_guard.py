@@ -27,7 +27,7 @@ from quorate.kernel import (
     core,
     unwrapped,
 )
-from quorate.kernel.ordering import field_names
+from quorate.kernel.records import field_names
 from quorate.workbench.equal_values import SortedSet, with_sets_as
 
 T = TypeVar("T")

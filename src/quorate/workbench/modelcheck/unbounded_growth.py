@@ -13,9 +13,8 @@ from functools import partial
 from itertools import chain, pairwise
 from typing import Any
 
-import msgspec
-
 from quorate.kernel import Map, roles_of
+from quorate.kernel.records import field_names
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import ProcessState, ProcessStates
 from quorate.workbench.modelcheck.world_model import Model
@@ -147,8 +146,8 @@ def _sizes(value: Any) -> tuple[int, ...]:
                 longest = max(longest, len(item))
                 if isinstance(item, str) and not item.isalpha():
                     named = max(named, *map(int, _NUMBER.findall(item)), 0)
-            elif isinstance(item, msgspec.Struct):
-                inner += (getattr(item, field) for field in item.__struct_fields__)
+            elif names := field_names(item):
+                inner += (getattr(item, field) for field in names)
             elif isinstance(item, tuple | frozenset | Map):
                 longest = max(longest, len(item))
                 inner += item.items() if isinstance(item, Map) else item

@@ -12,6 +12,7 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Actor, Authenticated, Effect, Event, Message, NodeId, Signed, roles_of
+from quorate.kernel.records import field_names, with_fields
 from quorate.workbench.adversary import Strategy
 
 FORGERIES_MAX = 8
@@ -83,14 +84,14 @@ def _rewritten(
     value: Any, field: str, keys: Collection[NodeId], change: Callable[[str, Any], Any]
 ) -> Any:
     """`value` with `change` applied to each simple value in it, and to the name of its field."""
-    if isinstance(value, tuple):
+    if type(value) is tuple:
         return tuple(_rewritten(item, field, keys, change) for item in value)
     if isinstance(value, Signed | Authenticated):
         if value.author not in keys:
             return value
         return msgspec.structs.replace(value, content=_rewritten(value.content, "", keys, change))
-    if isinstance(value, msgspec.Struct):
-        fields = msgspec.structs.asdict(value).items()
-        parts = {name: _rewritten(part, name, keys, change) for name, part in fields}
-        return msgspec.structs.replace(value, **parts)
+    if isinstance(value, msgspec.Struct) or field_names(value):
+        names = field_names(value)
+        parts = {name: _rewritten(getattr(value, name), name, keys, change) for name in names}
+        return with_fields(value, parts)
     return change(field, value)

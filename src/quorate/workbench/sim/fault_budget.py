@@ -10,9 +10,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-import msgspec
-
 from quorate.kernel import NodeId, QuorumSystem, World, roles_of
+from quorate.kernel.records import field_names
 from quorate.workbench.adversary import Traitor
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.sim.faults import Faults
@@ -78,8 +77,8 @@ def _systems(value: object) -> Iterator[QuorumSystem]:
     """Every quorum system in an actor's fields, at any depth."""
     if isinstance(value, QuorumSystem):
         yield value
-    elif isinstance(value, msgspec.Struct):
-        for name in value.__struct_fields__:
+    elif names := field_names(value):
+        for name in names:
             yield from _systems(getattr(value, name))
     elif isinstance(value, tuple):
         for item in value:

@@ -13,7 +13,7 @@ import numpy as np
 
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
-from quorate.kernel.ordering import field_names
+from quorate.kernel.records import field_names
 from quorate.workbench.equal_values import ATOMS, map_parts
 from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows
 from quorate.workbench.modelcheck.specs.successors import Actions

@@ -18,6 +18,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Map, NodeId, Process, Timer, World, plan_of, roles_of
+from quorate.kernel.records import field_names, with_fields
 from quorate.workbench.modelcheck.local_state import LocalState
 
 
@@ -78,8 +79,8 @@ class Renaming:
         if isinstance(value, Process):
             roles = sorted(map(self, value.actors), key=self._place)
             return msgspec.structs.replace(value, me=self(value.me), actors=tuple(roles))
-        if isinstance(value, msgspec.Struct):
-            return self._struct(value)
+        if field_names(value):
+            return self._record(value)
         declared = declared or self._lists.anywhere
         if kind is tuple:
             return self._tuple(value, declared)
@@ -142,14 +143,14 @@ class Renaming:
             )
         return renamed
 
-    def _struct(self, value: msgspec.Struct) -> msgspec.Struct:
+    def _record(self, value: Any) -> Any:
         changed = {}
-        for field in value.__struct_fields__:
+        for field in field_names(value):
             old = getattr(value, field)
             new = self._field(type(value), field, old)
             if new is not old and new != old:
                 changed[field] = new
-        return msgspec.structs.replace(value, **changed) if changed else value
+        return with_fields(value, changed) if changed else value
 
     def _field(self, kind: type, field: str, value: Any) -> Any:
         return self(value, self._lists.within(kind, field))
@@ -194,8 +195,8 @@ def _collect(
     if isinstance(value, Process):
         for role in value.actors:
             _collect(role, found, here)
-    elif isinstance(value, msgspec.Struct):
-        for field in value.__struct_fields__:
+    elif field_names(value):
+        for field in field_names(value):
             _collect(getattr(value, field), found, found.setdefault((type(value), field), set()))
     else:
         if type(value) is tuple:
@@ -216,6 +217,4 @@ def _parts(value: Any) -> Iterable[Any]:
         return value
     if isinstance(value, Map):
         return [part for entry in value.items() for part in entry]
-    if isinstance(value, msgspec.Struct):
-        return [getattr(value, field) for field in value.__struct_fields__]
-    return ()
+    return [getattr(value, field) for field in field_names(value)]
