@@ -207,10 +207,11 @@ def nightly_groups(session: Session) -> None:
 @part
 def nightly_objects(session: Session) -> None:
     """After changing replicated objects. ARGS: seconds, for the live run alone."""
-    record(session, "objects-live", "-m", "campaigns.objects.live", *sized(session, "90"), *SEED)
+    record(session, "objects-live", "-m", "campaigns.objects.live", *sized(session, "30"), *SEED)
     if not session.posargs:
         record(session, "objects-seeds", "-m", "campaigns.objects.seeded", "0", "1000")
         record(session, "objects-scale", "-m", "campaigns.objects.scale")
+        record(session, "objects-deployment", "-m", "campaigns.objects.deployment", "60", *SEED)
 
 
 @part
@@ -438,30 +439,32 @@ def bench_workers(session: Session) -> None:
     record(session, "workers", "-m", "benchmarks.workers", *session.posargs)
 
 
-@part
-def bench_groups(session: Session) -> None:
-    """After changing the path of a message to a group."""
+def install_peer(session: Session, name: str, requirement: str) -> None:
+    """Install a library that a benchmark compares with into benchmarks/peers/NAME."""
+    target = f"benchmarks/peers/{name}"
+    python(session, "-m", "pip", "install", "-qU", "--target", target, requirement)
+
+
+def install_redis(session: Session) -> None:
+    """Install the server and the client of Redis."""
     folder = ROOT / "build/redis-server"
     if not (shutil.which("redis-server") or folder.exists()):
         script(session, "conda-forge", "create", str(folder), "redis-server")
-    target = "benchmarks/peers/redis"
-    python(session, "-m", "pip", "install", "-qU", "--target", target, "redis[hiredis]")
+    install_peer(session, "redis", "redis[hiredis]")
+
+
+@part
+def bench_groups(session: Session) -> None:
+    """After changing the path of a message to a group."""
+    install_redis(session)
     record(session, "groups", "-m", "benchmarks.groups", *session.posargs)
 
 
 @part
 def bench_objects(session: Session) -> None:
     """After changing the path of a call of a replicated object."""
-    python(
-        session,
-        "-m",
-        "pip",
-        "install",
-        "-qU",
-        "--target",
-        "benchmarks/peers/pysyncobj",
-        "pysyncobj",
-    )
+    install_redis(session)
+    install_peer(session, "pysyncobj", "pysyncobj")
     record(session, "objects", "-m", "benchmarks.objects", *session.posargs)
 
 

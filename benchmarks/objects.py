@@ -1,217 +1,304 @@
-"""Calls of a replicated object in three processes, on a Paxos cluster and with PySyncObj.
+"""Measures replicated objects and state machines, and compares them with their alternatives.
 
-The systems take turns, so that a disturbance of the machine affects all of them.
+All systems are measured under one load before the next load begins, so that a slow drift of the
+machine affects them alike. Each measurement checks that every call has counted exactly once.
 
-To run it: `make bench PART=objects`. ARGS: rounds, seconds for each figure, and names of systems.
+To run it: `make bench PART=objects`. ARGS=--help lists the options.
 """
 
 from __future__ import annotations
 
+import argparse
 import asyncio
 import contextlib
+import gc
 import itertools
 import json
 import multiprocessing
 import os
+import random
 import statistics
 import sys
 import tempfile
 import time
-from collections import defaultdict
-from collections.abc import Awaitable, Callable
-from concurrent.futures import ThreadPoolExecutor
+import timeit
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager
 from functools import partial
 from importlib.metadata import version
+from multiprocessing.connection import wait
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
-import psutil
-
+from benchmarks import counters, lock_services
+from benchmarks.counters import TIMEOUT_S, Counters, Place
 from benchmarks.machine import describe_machine
-from quorate import AsyncClient, Client, LocalCluster
-from support.servers.ports import free_port
-from support.service.recipes.bank import Bank
+from quorate import LocalCluster
+from support.prerequisites import path_with
 
-sys.path.append(str(Path(__file__).with_name("peers") / "pysyncobj"))
-
-PROCESSES = 3
-TIMEOUT_S = 60
-LOADS = list(itertools.product(("blocking", "asyncio"), (1, 64)))
-PEERS: dict[str, dict[str, Any]] = {
-    "PySyncObj": {},
+PARTS = "layers", "servers", "pysyncobj", "reads", "idle"
+STORES = "Paxos", "PostgreSQL"
+LAYERS = {
+    "state machine": counters.state_machine,
+    "MutableMapping": partial(counters.replicated, counters.InMapping),
+    "dict": partial(counters.replicated, counters.InDict),
+}
+TUNINGS: dict[str, dict[str, Any]] = {
     "PySyncObj without batches": {"appendEntriesUseBatch": False},
     "PySyncObj with ticks of 1 ms": {"autoTickPeriod": 0.001, "appendEntriesPeriod": 0.001},
 }
+FEW_ITEMS, MANY_ITEMS = 100, 50_000
+TASKS = 64
+IDLE_PROCESSES = 3
+PACED_CALLS_PER_S = 100
+
+Row = dict[str, Any]
+Barrier = Callable[[], object]
 
 
-class Callers:
-    """The load of one process. Each measurement begins and ends together in all processes."""
+class System(NamedTuple):
+    """A way to keep counters. `store` is empty unless the system is a layer of Quorate."""
 
-    def __init__(self, seconds: float, context: Any) -> None:
-        self.barrier = context.Barrier(PROCESSES + 1, timeout=TIMEOUT_S)
-        self.counts = context.SimpleQueue()
-        self._seconds = seconds
-
-    def in_threads(self, call: Callable[[], object], callers: int) -> None:
-        """Repeat a blocking call."""
-
-        def repeat(_: int) -> int:
-            count = 0
-            while time.monotonic() < end_s:
-                call()
-                count += 1
-            return count
-
-        with ThreadPoolExecutor(callers) as pool:
-            list(pool.map(lambda _: call(), range(callers)))
-            end_s = self._begin()
-            self._end(sum(pool.map(repeat, range(callers))))
-
-    async def in_tasks(self, call: Callable[[], Awaitable[object]], callers: int) -> None:
-        """Repeat an asynchronous call."""
-
-        async def repeat() -> int:
-            count = 0
-            while time.monotonic() < end_s:
-                await call()
-                count += 1
-            return count
-
-        await call()
-        end_s = self._begin()
-        self._end(sum(await asyncio.gather(*(repeat() for _ in range(callers)))))
-
-    def _begin(self) -> float:
-        self.barrier.wait()
-        return time.monotonic() + self._seconds
-
-    def _end(self, count: int) -> None:
-        self.counts.put(count)
-        self.barrier.wait()
+    name: str
+    store: str
+    connect: Callable[[Place], AbstractContextManager[Counters]]
+    address: str
 
 
-def use_quorate(where: str, _index: int, load: Callers) -> None:
-    """One process with a copy of Quorate's."""
+class Load(NamedTuple):
+    """The callers. With FEW_ITEMS, all use the same item. Otherwise, each call picks one."""
 
-    async def in_tasks(callers: int) -> None:
-        async with (
-            AsyncClient(where, timeout=TIMEOUT_S) as client,
-            client.replicated("bank", Bank) as bank,
-        ):
-            await load.in_tasks(partial(bank.call, Bank.deposit, "ada", 1), callers)
+    processes: int
+    callers: int
+    items: int
+    is_blocking: bool
 
-    for style, callers in LOADS:
-        if style == "asyncio":
-            asyncio.run(in_tasks(callers))
-            continue
-        with Client(where, timeout=TIMEOUT_S) as client, client.replicated("bank", Bank) as bank:
-            load.in_threads(partial(bank.call, Bank.deposit, "ada", 1), callers)
+    def next_key(self) -> str:
+        """Choose the item of a call."""
+        return "0" if self.items == FEW_ITEMS else str(random.randrange(self.items))
 
 
-def use_peer(system: str, directory: str, addresses: list[str], index: int, load: Callers) -> None:
-    """One process that is a replica of PySyncObj. With asyncio, its callback resolves a future."""
-    from pysyncobj import SyncObj, SyncObjConf, replicated
+class Report(NamedTuple):
+    """What one process has seen: the calls and the duration of each round, and all results."""
 
-    class PeerBank(SyncObj):
-        def __init__(self) -> None:
-            settings = SyncObjConf(
-                journalFile=f"{directory}/{index}", connectionRetryTime=0.2, **PEERS[system]
-            )
-            super().__init__(addresses[index], addresses[:index] + addresses[index + 1 :], settings)
-            self.bank = Bank()
-
-        @replicated
-        def deposit(self, account: str, amount: int) -> int:
-            return self.bank.deposit(account, amount)
-
-    async def deposit() -> None:
-        loop = asyncio.get_running_loop()
-        done = loop.create_future()
-        bank.deposit(
-            "ada", 1, callback=lambda _, error: loop.call_soon_threadsafe(done.set_result, error)
-        )
-        if error := await done:
-            raise RuntimeError(f"a call of {system} has failed with the reason {error}")
-
-    bank = PeerBank()
-    bank.waitReady()
-    for style, callers in LOADS:
-        if style == "asyncio":
-            asyncio.run(load.in_tasks(deposit, callers))
-        else:
-            load.in_threads(partial(bank.deposit, "ada", 1, sync=True), callers)
+    rounds: list[tuple[int, float]]
+    results: list[tuple[str, int]]
+    increase: int
 
 
-def _process(use: Callable[[int, Callers], None], index: int, load: Callers) -> None:
-    try:
-        use(index, load)
-        time.sleep(TIMEOUT_S)  # until the processor time has been read
-    except BaseException:
-        load.barrier.abort()
-        raise
-
-
-def _cpu_s(processes: list[psutil.Process]) -> float:
-    return sum(sum(process.cpu_times()[:2]) for process in processes)
-
-
-def measure(system: str, seconds: float) -> list[tuple[float, float]]:
-    """Start a system. Returns its calls a second, and its processor time a call, for each load."""
+def in_processes(system: System, load: Load, work: Callable[..., Any]) -> list[Any]:
+    """Call `work(counters, place, barrier)` in each process, once all have loaded the counters."""
     context = multiprocessing.get_context("fork")
-    load = Callers(seconds, context)
-    figures = []
+    barrier = context.Barrier(load.processes, timeout=2 * TIMEOUT_S).wait
+
+    def run(index: int, pipe: Any) -> None:
+        loop = None if load.is_blocking else counters.start_loop()
+        place = Place(system.address, f"{system.name} of {load.items}", index, loop)
+        with system.connect(place) as connection:
+            if index == 0:
+                connection.fill(load.items)
+            barrier()
+            result = work(connection, place, barrier)
+            barrier()  # a replica of PySyncObj must stay until the others have finished
+        pipe.send(result)
+
+    results = {}
     with contextlib.ExitStack() as stack:
-        directory = stack.enter_context(tempfile.TemporaryDirectory(prefix=".bench-", dir="."))
-        if system in PEERS:
-            addresses = [f"127.0.0.1:{free_port(1)}" for _ in range(PROCESSES)]
-            use = partial(use_peer, system, directory, addresses)
-        else:
-            cluster = stack.enter_context(LocalCluster(directory, port=0))
-            use = partial(use_quorate, cluster.connection_string)
-        for index in range(PROCESSES):
-            process = context.Process(target=_process, args=(use, index, load))
+        pipes = []
+        for index in range(load.processes):
+            receiver, sender = context.Pipe(duplex=False)
+            process = context.Process(target=run, args=(index, sender))
             process.start()
+            sender.close()
             stack.callback(process.join)
             stack.callback(process.kill)
-        processes = psutil.Process().children()
-        for _ in LOADS:
-            load.barrier.wait()
-            began_s, cpu_s = time.monotonic(), _cpu_s(processes)
-            load.barrier.wait()
-            took_s, cpu_s = time.monotonic() - began_s, _cpu_s(processes) - cpu_s
-            calls = sum(load.counts.get() for _ in range(PROCESSES))
-            figures.append((calls / took_s, cpu_s / calls))
-    return figures
+            pipes.append(stack.enter_context(receiver))
+        while waiting := [pipe for pipe in pipes if pipe not in results]:
+            ready = wait(waiting, 5 * TIMEOUT_S) or sys.exit(f"{system.name} does not respond")
+            results |= {pipe: pipe.recv() for pipe in ready}  # EOFError if a process has failed
+    return [results[pipe] for pipe in pipes]
 
 
-def main(rounds: str = "3", seconds: str = "1.5", *systems: str) -> None:
-    """Print the medians of all rounds as JSON."""
-    load_before = os.getloadavg()[0]
-    runs = defaultdict(list)
-    for _, system in itertools.product(range(int(rounds)), systems or ("Quorate", *PEERS)):
-        print(system, file=sys.stderr)
-        for load, figures in zip(LOADS, measure(system, float(seconds)), strict=True):
-            runs[system, *load].append(figures)
-    rows = [
-        {
-            "system": system,
-            "style": style,
-            "callers": callers,
-            "calls_per_s": round(statistics.median(rate for rate, _ in figures)),
-            "cpu_us": round(1e6 * statistics.median(cpu_s for _, cpu_s in figures)),
-            "rounds": [round(rate) for rate, _ in figures],
+class Benchmark:
+    """The servers and the measurements of one run. Each part returns its rows."""
+
+    def __init__(self, stack: contextlib.ExitStack, rounds: int, seconds: float) -> None:
+        self._stack = stack
+        self._rounds = rounds
+        self._seconds = seconds
+        folder = stack.enter_context(tempfile.TemporaryDirectory(prefix=".bench-", dir="."))
+        self._directory = Path(folder).absolute()
+        cluster = stack.enter_context(LocalCluster(self._directory / "cluster", port=0))
+        database = stack.enter_context(lock_services.postgresql(self._directory))
+        self._addresses = {"Paxos": cluster.connection_string, "PostgreSQL": database.places[0]}
+        self._measured: dict[tuple[str, str, Load], Row] = {}
+
+    def layers(self) -> Iterator[Row]:
+        """Compare the two layers and the two kinds of field, with callers that are tasks."""
+        shapes = (1, 1), (3, 1), (12, 1), (3, TASKS)
+        for items, shape in itertools.product((MANY_ITEMS, FEW_ITEMS), shapes):
+            # Further callers of a large dict would only wait for each other, for many seconds.
+            has_dict = items == FEW_ITEMS or shape == (1, 1)
+            for system in self._quorate(has_dict=has_dict):
+                yield self._rate(system, Load(*shape, items, is_blocking=False))
+
+    def servers(self) -> Iterator[Row]:
+        """Compare both layers with a row of PostgreSQL and with Redis, for blocking callers."""
+        os.environ["PATH"] = path_with("redis-server")
+        port = lock_services.free_port()
+        command = ["redis-server", "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
+        command += ["--dir", str(self._directory), "--appendonly", "yes", "--appendfsync", "always"]
+        self._stack.enter_context(lock_services.server(command, str(port), port))
+        systems = [
+            *self._quorate(),
+            System("PostgreSQL row", "", counters.rows, self._addresses["PostgreSQL"]),
+            System("Redis with fsync", "", counters.redis, str(port)),
+        ]
+        for items, processes, system in itertools.product(
+            (MANY_ITEMS, FEW_ITEMS), (1, 3, 12), systems
+        ):
+            yield self._rate(system, Load(processes, 1, items, is_blocking=True))
+
+    def pysyncobj(self) -> Iterator[Row]:
+        """Compare both layers with PySyncObj, whose three replicas are the calling processes."""
+        for callers in (1, TASKS):
+            load = Load(3, callers, FEW_ITEMS, is_blocking=callers == 1)
+            for system in self._quorate():
+                yield self._rate(system, load)
+            for name, settings in TUNINGS.items():
+                replicas = [f"127.0.0.1:{lock_services.free_port()}" for _ in range(3)]
+                connect = partial(counters.pysyncobj, settings, self._directory)
+                yield self._rate(System(name, "", connect, ",".join(replicas)), load)
+
+    def reads(self) -> Iterator[Row]:
+        """Time a blocking `read_local` of one item among many."""
+
+        def work(connection: Counters, *_: object) -> float:
+            read = partial(connection.read_local, "0")
+            number = max(100, round(5000 * self._seconds))
+            read()
+            times = timeit.repeat(read, gc.enable, number=number, repeat=self._rounds)
+            return statistics.median(times) / number
+
+        for system in self._quorate():
+            (read_s,) = in_processes(system, Load(1, 1, MANY_ITEMS, is_blocking=True), work)
+            yield {"system": system.name, "store": system.store, "read_us": round(1e6 * read_s, 1)}
+
+    def idle(self) -> Iterator[Row]:
+        """Compare the CPU time of processes that only have a copy with that of one that calls."""
+        calls = max(10, round(PACED_CALLS_PER_S * self._rounds * self._seconds))
+
+        def work(connection: Counters, place: Place, barrier: Barrier) -> tuple[float, float]:
+            connection.add("0")
+            barrier()
+            began_at, cpu_s = time.monotonic(), time.process_time()
+            for number in range(1, calls + 1) if place.index == 0 else ():
+                connection.add("0")
+                time.sleep(max(0, began_at + number / PACED_CALLS_PER_S - time.monotonic()))
+            barrier()
+            connection.total()  # a copy must not look cheap because it has fallen behind
+            return (time.process_time() - cpu_s) / calls, time.monotonic() - began_at
+
+        for system in self._quorate():
+            load = Load(1 + IDLE_PROCESSES, 1, FEW_ITEMS, is_blocking=True)
+            (caller_s, took_s), *others = in_processes(system, load, work)
+            yield {
+                "system": system.name,
+                "store": system.store,
+                "calls_per_s": round(calls / took_s),
+                "caller_us": round(1e6 * caller_s),
+                "idle_us": round(1e6 * statistics.median(cpu_s for cpu_s, _ in others)),
+            }
+
+    def _quorate(self, *, has_dict: bool = False) -> list[System]:
+        return [
+            System(layer, store, connect, self._addresses[store])
+            for store in STORES
+            for layer, connect in LAYERS.items()
+            if has_dict or layer != "dict"
+        ]
+
+    def _rate(self, system: System, load: Load) -> Row:
+        """Measure the calls per second, unless another part has. Exits if Quorate miscounts."""
+        key = system.name, system.store, load
+        if key in self._measured:
+            return self._measured[key]
+        reports: list[Report] = in_processes(system, load, partial(self._call, load))
+        results = [result for report in reports for result in report.results]
+        increases = {report.increase for report in reports}
+        counted_once = increases == {len(results)} == {len(set(results))}
+        if system.store and not counted_once:
+            sys.exit(f"{system.name} on {system.store} has lost or doubled a call under {load}")
+        rates = [
+            sum(calls for calls, _ in each) / max(seconds for _, seconds in each)
+            for each in zip(*(report.rounds for report in reports), strict=True)
+        ]
+        calls = [sum(count for count, _ in report.rounds) for report in reports]
+        self._measured[key] = {
+            "system": system.name,
+            "store": system.store,
+            **load._asdict(),
+            "calls_per_s": round(statistics.median(rates), 1),
+            "rounds": [round(rate) for rate in rates],
+            "fairness": round(min(calls) / max(calls), 2),
+            "counted_once": counted_once,
         }
-        for (system, style, callers), figures in runs.items()
-    ]
-    setting = {
+        return self._measured[key]
+
+    def _call(self, load: Load, connection: Counters, place: Place, barrier: Barrier) -> Report:
+        """Make the calls of one process."""
+        results: list[tuple[str, int]] = []
+
+        def block(end_at: float) -> None:
+            while True:
+                key = load.next_key()
+                results.append((key, connection.add(key)))
+                if time.monotonic() >= end_at:
+                    return
+
+        async def task(end_at: float) -> None:
+            while True:
+                key = load.next_key()
+                results.append((key, await connection.add(key)))
+                if time.monotonic() >= end_at:
+                    return
+
+        async def tasks(end_at: float) -> None:
+            await asyncio.gather(*(task(end_at) for _ in range(load.callers)))
+
+        before, rounds = connection.total(), []
+        for seconds in (0, *[self._seconds] * self._rounds):  # the first round only warms up
+            barrier()
+            began_at, count = time.monotonic(), len(results)
+            place.finish((block if load.is_blocking else tasks)(began_at + seconds))
+            rounds.append((len(results) - count, time.monotonic() - began_at))
+        barrier()
+        return Report(rounds[1:], results, connection.total() - before)
+
+
+def main() -> None:
+    """Print the rows of the chosen parts as JSON."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--parts", nargs="+", choices=PARTS, default=PARTS)
+    parser.add_argument("--rounds", type=int, default=3, help="rounds for each figure")
+    parser.add_argument("--seconds", type=float, default=0.7, help="the duration of a round")
+    options, began_at = parser.parse_args(), time.monotonic()
+    output = {
         "machine": describe_machine(),
-        "load_before": round(load_before, 1),
-        "peer": version("pysyncobj"),
-        "rounds": int(rounds),
-        "seconds": float(seconds),
+        "load_before": round(os.getloadavg()[0], 1),
+        "rounds": options.rounds,
+        "seconds": options.seconds,
+        "peer": version("pysyncobj") if "pysyncobj" in options.parts else None,
     }
-    print(json.dumps(setting | {"rows": rows}, indent=1))
+    with contextlib.ExitStack() as stack:
+        benchmark = Benchmark(stack, options.rounds, options.seconds)
+        for part in options.parts:
+            output[part] = []
+            for row in getattr(benchmark, part)():
+                print(f"{time.monotonic() - began_at:3.0f} s", part, *row.values(), file=sys.stderr)
+                output[part].append(row)
+    print(json.dumps(output | {"total_s": round(time.monotonic() - began_at)}, indent=1))
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    main()

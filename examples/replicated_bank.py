@@ -9,6 +9,7 @@ import json
 import random
 import sys
 import threading
+from collections.abc import MutableMapping
 from dataclasses import asdict, dataclass, field
 
 import quorate
@@ -22,7 +23,9 @@ class Overdrawn(Exception):
 
 @dataclass
 class Bank:
-    balances: dict[str, int] = field(default_factory=lambda: dict.fromkeys(ACCOUNTS, 1000))
+    balances: MutableMapping[str, int] = field(
+        default_factory=lambda: dict.fromkeys(ACCOUNTS, 1000)
+    )
     transfers: int = 0
 
     @quorate.command

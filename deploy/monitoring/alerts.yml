@@ -95,7 +95,7 @@ groups:
           severity: warning
         annotations:
           summary: "The store of {{ $labels.job }} has nearly reached its quota"
-          description: "Delete keys, or raise the quota with `quorate limits --quota`."
+          description: "Raise the quota with `quorate limits --quota`, or remove data that is not needed."
 
       - alert: QuorateStoreFull
         expr: max by (job) (quorate_condition{condition="store_full"}) == 1
@@ -104,7 +104,7 @@ groups:
           severity: critical
         annotations:
           summary: "The store of {{ $labels.job }} is full, and rejects new values"
-          description: "Delete keys, or raise the quota with `quorate limits --quota`."
+          description: "Raise the quota with `quorate limits --quota`, or remove data that is not needed."
 
       - alert: QuorateLowMemory
         expr: quorate_condition{condition="low_memory"} == 1
@@ -168,6 +168,33 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }}, or one of its CAs, expires soon"
           description: "Run `quorate cert renew`, or `quorate rotate ca` if the CA expires."
+
+      - alert: QuorateObjectDamaged
+        expr: max by (job, object) (quorate_object_condition{condition="object_damaged"}) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The object {{ $labels.object }} of {{ $labels.job }} cannot be loaded"
+          description: "`quorate doctor` names the damage, and says how to restore the object from a backup."
+
+      - alert: QuorateObjectNotCompacted
+        expr: max by (job, object) (quorate_object_condition{condition="object_not_compacted"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The log of the object {{ $labels.object }} of {{ $labels.job }} is not being compacted"
+          description: "Read the logs of the programs that write to it, and check that the store has room."
+
+      - alert: QuorateObjectNearLimit
+        expr: max by (job, object) (quorate_object_condition{condition="object_near_limit"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The object {{ $labels.object }} is nearing the quota of {{ $labels.job }}"
+          description: "Raise the quota with `quorate limits --quota`, or make the state smaller."
 
       - alert: QuorateTransactionInDoubt
         expr: max by (job) (quorate_condition{condition="transaction_in_doubt"}) == 1

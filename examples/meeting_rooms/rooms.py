@@ -2,6 +2,7 @@
 
 import argparse
 import contextlib
+from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 
 import quorate
@@ -9,7 +10,7 @@ import quorate
 
 @dataclass
 class Room:
-    booked: dict[int, str] = field(default_factory=dict)
+    booked: MutableMapping[int, str] = field(default_factory=dict)
 
     @quorate.command
     def book(self, who: str, hours: list[int]) -> int | None:

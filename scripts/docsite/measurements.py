@@ -778,23 +778,93 @@ def _groups() -> Parts:
     }
 
 
+def _object_rates(rows: list[dict[str, Any]], load: Callable[..., str]) -> dict[str, Any]:
+    """Group the rates by the label of their system, and then by the label of their load."""
+    rates: dict[str, dict[str, float]] = defaultdict(dict)
+    for row in rows:
+        rates[_object_system(row)][load(row)] = row["calls_per_s"]
+    return rates
+
+
+def _object_system(row: dict[str, Any]) -> str:
+    return f"{row['system']} on {row['store']}" if row["store"] else str(row["system"])
+
+
+def _object_items(row: dict[str, Any]) -> str:
+    return "the same item" if row["items"] == 100 else f"any of {row['items']:,}"
+
+
+def _object_comparison(
+    rows: list[dict[str, Any]], load: Callable[..., str], peers: dict[str, list[str]]
+) -> str:
+    """Make a table of rates, followed by Quorate's ratios to the best of each group of peers."""
+    rates = _object_rates(rows, load)
+    loads = list(dict.fromkeys(map(load, rows)))
+    lines: list[tuple[object, ...]] = [
+        (system, *(round(rate[each]) for each in loads)) for system, rate in rates.items()
+    ]
+    ours = dict.fromkeys(_object_system(row) for row in rows if row["store"])
+    for (label, systems), system in product(peers.items(), ours):
+        ratios = (rates[system][it] / max(rates[peer][it] for peer in systems) for it in loads)
+        lines.append((f"**{system} ÷ {label}**", *(f"**{ratio:.2f}**" for ratio in ratios)))
+    return table(("calls per second", *loads), lines)
+
+
+def _object_speed(speed: dict[str, Any]) -> Parts:
+    layers: dict[tuple[str, str, str], dict[str, str]] = defaultdict(dict)
+    for row in sorted(speed["layers"], key=lambda row: row["store"]):
+        load = row["store"], f"{row['processes']} × {row['callers']}", _object_items(row)
+        fairness = f" ({row['fairness']:.2f})" if row["processes"] > 1 else ""
+        layers[load][row["system"]] = f"{row['calls_per_s']:,.0f}{fairness}"
+    kinds = list(dict.fromkeys(row["system"] for row in speed["layers"]))
+    read_us = {_object_system(row): row["read_us"] for row in speed["reads"]}
+    # Two parts may share a measurement.
+    parts = speed["layers"] + speed["servers"] + speed["pysyncobj"]
+    measurements = {json.dumps(row): row["counted_once"] for row in parts}
+    return {
+        "speed": speed,
+        "measurements": len(measurements),
+        "counted_once": sum(measurements.values()),
+        "layers": table(
+            ("store", "processes × callers", "items", *kinds),
+            [(*load, *(cells.get(kind, "–") for kind in kinds)) for load, cells in layers.items()],
+        ),
+        "servers": _object_comparison(
+            speed["servers"],
+            lambda row: f"{row['processes']} × {_object_items(row)}",
+            {"the row": ["PostgreSQL row"], "Redis": ["Redis with fsync"]},
+        ),
+        "pysyncobj": _object_comparison(
+            speed["pysyncobj"],
+            lambda row: (
+                "1 blocking caller each" if row["is_blocking"] else f"{row['callers']} tasks each"
+            ),
+            {"PySyncObj": [row["system"] for row in speed["pysyncobj"] if not row["store"]]},
+        ),
+        "copies": table(
+            ("", "local read, µs", "calls per second", "caller, µs", "idle, µs", "idle ÷ caller"),
+            [
+                (
+                    _object_system(row),
+                    read_us[_object_system(row)],
+                    *(row[figure] for figure in ("calls_per_s", "caller_us", "idle_us")),
+                    f"{row['idle_us'] / row['caller_us']:.0%}",
+                )
+                for row in speed["idle"]
+            ],
+        ),
+    }
+
+
 def _objects() -> Parts:
     speed, seeds, live, scale = (
         load_result(f"objects{part}") for part in ("", "-seeds", "-live", "-scale")
     )
-    systems = defaultdict(list)
-    for row in speed["rows"]:
-        systems[row["system"]].append(row)
-    loads = [f"{row['style']}, {row['callers']}" for row in systems["Quorate"]]
-
-    def rows_of(figure: str) -> list[list[Any]]:
-        return [[name, *(row[figure] for row in rows)] for name, rows in systems.items()]
-
-    rates = rows_of("calls_per_s")
-    _, *columns = zip(*rates, strict=True)
-    ratios = [f"**{ours / max(peers):.2f}**" for ours, *peers in columns]
     events = {
         "call": "calls that returned",
+        "tentative call": "tentative calls whose final result arrived",
+        "overdrawn": "of both, transfers that raised an exception",
+        "transactions that ran again": "transactions that were rejected and ran again",
         "read": "reads",
         "read_local": "local reads",
         "rejected": "operations that raised `Unavailable`",
@@ -803,26 +873,41 @@ def _objects() -> Parts:
         "snapshots taken over": "unfinished snapshots replaced",
         "jumps to a snapshot": "copies that caught up from a snapshot",
     }
-    runs = seeds["done"], live["result"]["multi_paxos"], live["result"]["pbft"]
-    return {
-        "speed": speed,
+    stores = {
+        "folder": "folder",
+        "multi_paxos": "Paxos",
+        "pbft": "PBFT",
+        "postgres": "PostgreSQL",
+        "etcd": "etcd",
+    }
+    runs = seeds["done"], *(live["result"][store] for store in stores)
+    large = scale["large_state"]
+    return _object_speed(speed) | {
         "seeds": seeds,
         "live": live,
-        "live_counts": Counter(runs[1]) + Counter(runs[2]),
+        "live_counts": sum(map(Counter, runs[1:]), Counter[str]()),
         "scale": scale,
         "offline": load_result("offline-seeds") | load_result("offline-live"),
-        "large": scale["large_state"],
-        "rates": table(
-            ("calls a second", *loads), [*rates, ("**Quorate ÷ the best of these**", *ratios)]
-        ),
-        "costs": table(("µs of processor time a call", *loads), rows_of("cpu_us")),
+        "large": large,
         "events": table(
-            ("", "seeds", "live, Paxos", "live, PBFT"),
+            ("", "seeds", *(f"live, {name}" for name in stores.values())),
             [(label, *(run.get(event, 0) for run in runs)) for event, label in events.items()],
         ),
         "sizes": table(
             ("calls", "largest sample of the store, kB", "program, MB", "largest replica, MB"),
             [tuple(sample.values()) for sample in scale["many_calls"]],
+        ),
+        "pauses": table(
+            ("", "median during the snapshot, ms", "slowest, ms", "slowest without a snapshot, ms"),
+            [
+                (
+                    name,
+                    during["median_ms"],
+                    during["max_ms"],
+                    large["without_snapshot"][name]["max_ms"],
+                )
+                for name, during in large["during_snapshot"].items()
+            ],
         ),
     }
 

@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import InvalidArgument as InvalidArgument
     from quorate.service.api.errors import LeaseExpired as LeaseExpired
     from quorate.service.api.errors import LockLost as LockLost
+    from quorate.service.api.errors import ObjectDeleted as ObjectDeleted
     from quorate.service.api.errors import OutcomeUnknown as OutcomeUnknown
     from quorate.service.api.errors import Overloaded as Overloaded
     from quorate.service.api.errors import PermissionDenied as PermissionDenied
@@ -63,7 +64,11 @@ if TYPE_CHECKING:
     from quorate.service.client.async_group import AsyncGroup as AsyncGroup
     from quorate.service.client.async_jobs import AsyncJobs as AsyncJobs
     from quorate.service.client.async_lease import AsyncLease as AsyncLease
+    from quorate.service.client.async_object_changes import AsyncObjectChanges as AsyncObjectChanges
     from quorate.service.client.async_replicated import AsyncReplicated as AsyncReplicated
+    from quorate.service.client.async_state_machine import (
+        AsyncReplicatedMachine as AsyncReplicatedMachine,
+    )
     from quorate.service.client.async_users import AsyncUsers as AsyncUsers
     from quorate.service.client.async_users import NewToken as NewToken
     from quorate.service.client.blocking.client import Client as Client
@@ -71,7 +76,9 @@ if TYPE_CHECKING:
     from quorate.service.client.blocking.jobs import Jobs as Jobs
     from quorate.service.client.blocking.lease import Lease as Lease
     from quorate.service.client.blocking.lock import Lock as Lock
+    from quorate.service.client.blocking.object_changes import ObjectChanges as ObjectChanges
     from quorate.service.client.blocking.replicated import Replicated as Replicated
+    from quorate.service.client.blocking.state_machine import ReplicatedMachine as ReplicatedMachine
     from quorate.service.client.blocking.transaction import Transaction as Transaction
     from quorate.service.client.blocking.users import Users as Users
     from quorate.service.client.blocking.watch import ChangeStream as ChangeStream
@@ -101,9 +108,9 @@ if TYPE_CHECKING:
     from quorate.service.recipes.multicast.events import GroupMessage as GroupMessage
     from quorate.service.recipes.multicast.events import GroupView as GroupView
     from quorate.service.recipes.replicated.commands import command as command
-    from quorate.service.recipes.replicated.commands import command_random as command_random
-    from quorate.service.recipes.replicated.commands import command_time as command_time
+    from quorate.service.recipes.replicated.object_change import ObjectChange as ObjectChange
     from quorate.service.recipes.replicated.tentative_call import TentativeCall as TentativeCall
+    from quorate.service.recipes.state_machine.interface import StateMachine as StateMachine
     from quorate.service.recipes.transaction import AsyncTransaction as AsyncTransaction
     from quorate.service.sql.fence import create_fence as create_fence
     from quorate.service.sql.fence import fence as fence
@@ -113,7 +120,13 @@ _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
     "quorate.service.client.async_replicated": ("AsyncReplicated",),
     "quorate.service.client.blocking.replicated": ("Replicated",),
-    "quorate.service.recipes.replicated.commands": ("command", "command_random", "command_time"),
+    "quorate.service.recipes.replicated.commands": ("command",),
+    "quorate.service.client.async_object_changes": ("AsyncObjectChanges",),
+    "quorate.service.client.blocking.object_changes": ("ObjectChanges",),
+    "quorate.service.recipes.replicated.object_change": ("ObjectChange",),
+    "quorate.service.client.async_state_machine": ("AsyncReplicatedMachine",),
+    "quorate.service.client.blocking.state_machine": ("ReplicatedMachine",),
+    "quorate.service.recipes.state_machine.interface": ("StateMachine",),
     "quorate.service.recipes.replicated.tentative_call": ("TentativeCall",),
     "quorate.service.client.async_group": ("AsyncGroup",),
     "quorate.service.client.blocking.group": ("Group",),
@@ -161,6 +174,7 @@ _EXPORTS = {
         "InvalidArgument",
         "LeaseExpired",
         "LockLost",
+        "ObjectDeleted",
         "OutcomeUnknown",
         "Overloaded",
         "PermissionDenied",

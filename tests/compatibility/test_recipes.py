@@ -13,6 +13,7 @@ import quorate
 from quorate.sql import FileDirectory
 from support.compatibility.recipes import BRANCH, TEA, UNREACHABLE, Article, Shop, group_keys
 from support.compatibility.versions import VERSIONS, recorded
+from support.service.recipes.bank import Counter
 from support.waiting import HANG_S
 
 pytestmark = pytest.mark.parametrize("version", VERSIONS)
@@ -34,7 +35,7 @@ def test_an_object_and_its_offline_directory_go_on(
     version: str, client: quorate.Client, tmp_path: Path
 ) -> None:
     expected = recorded(version, "recipes.json")
-    assert sum("/log/entries/" in key for key in expected["keys"]) == 3
+    assert any("/shop/log/entries/" in key for key in expected["keys"])
     for name, script in expected["directory"].items():
         with contextlib.closing(sqlite3.connect(tmp_path / name)) as database:
             database.executescript(script)
@@ -52,6 +53,11 @@ def test_an_object_and_its_offline_directory_go_on(
         assert (first.result(), pending.result(), pending.is_committed) == (1, 3, True)
         with pytest.raises(LookupError, match="salt"):
             failed.result()
+
+
+def test_a_state_machine_goes_on(client: quorate.Client) -> None:
+    with client.state_machine("visits", Counter()) as visits:
+        assert visits.submit(b"1") == b"8"
 
 
 def test_a_decision_stands_and_members_write_the_same_keys(

@@ -19,16 +19,19 @@ from msgspec.structs import replace
 from quorate import AsyncClient, StoreFull
 from quorate.service.admin.doctor.cluster import diagnose_each_replica
 from quorate.service.admin.doctor.jobs import diagnose_statuses
+from quorate.service.admin.doctor.objects import examine_objects
 from quorate.service.api.messages import Put, ReplicaRole, Report, ScrubStatus, SetUser
 from quorate.service.api.users import User
-from quorate.service.conditions import REPLICA_CONDITIONS, STATUS_CONDITIONS
+from quorate.service.conditions import OBJECT_CONDITIONS, REPLICA_CONDITIONS, STATUS_CONDITIONS
 from quorate.service.config.files import Tls
 from quorate.service.config.trust import Trust, to_pem
+from quorate.service.recipes.state_machine.snapshotter import Snapshotter
 from quorate.service.server.metrics import ReplicaCollector
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus
 from support.meta.source import ROOT
 from support.prerequisites import program
 from support.service.monitored import monitored_replica
+from support.service.recipes.bank import Bank
 from support.service.store.machines import run
 
 HEALTHY = {"role": "leader", "disk_free": 1 << 40, "clients_max": 60_000}
@@ -87,6 +90,10 @@ def test_each_condition_reaches_the_doctor_the_metrics_and_an_alert(tmp_path: Pa
                 )
 
     asyncio.run(scrape())
+    check_rules(tmp_path, tests)
+
+
+def check_rules(tmp_path: Path, tests: list[dict[str, Any]]) -> None:
     file = tmp_path / "test.yml"
     rules = [str(ROOT / "deploy/monitoring/alerts.yml")]
     file.write_text(json.dumps({"rule_files": rules, "tests": tests}))
@@ -94,6 +101,43 @@ def test_each_condition_reaches_the_doctor_the_metrics_and_an_alert(tmp_path: Pa
         [program("promtool"), "test", "rules", file], capture_output=True, text=True
     )
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("condition", [it.name for it in OBJECT_CONDITIONS])
+def test_the_doctor_the_metrics_and_an_alert_name_an_object(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, condition: str
+) -> None:
+    async def scrape() -> dict[str, float]:
+        async with (
+            monitored_replica(tmp_path / "c") as replica,
+            AsyncClient(replica.connection_string, timeout=60) as client,
+        ):
+            if condition == "object_not_compacted":
+                monkeypatch.setattr(Snapshotter, "_is_due", lambda _: False)
+            for name, accounts in (("healthy", 1), ("savings", 6)):
+                async with client.replicated(name, Bank) as bank:
+                    for account in range(accounts):
+                        await bank.call(Bank.deposit, str(account) * 200_000, 1)
+            if condition == "object_damaged":
+                await client.delete("quorate/objects/savings/snapshots/manifest")
+            if condition == "object_near_limit":
+                await client.set_limits(quota_bytes=2800 << 10)
+            (finding,) = await examine_objects(replica.connection_string, "", 60)
+            assert (finding.code, "'savings'" in finding.problem) == (condition, True)
+            return await replica.metrics()
+
+    metrics = asyncio.run(scrape())
+    assert metrics[f'quorate_condition{{condition="{condition}"}}'] == 1
+    (series,) = [key for key in metrics if "savings" in key or "healthy" in key]
+    firing = {
+        "expr": 'count by (object) (ALERTS{alertstate="firing"})',
+        "eval_time": "10m",
+        "exp_samples": [{"labels": '{object="savings"}', "value": 1}],
+    }
+    inputs = [{"series": series, "values": "1x10"}]
+    check_rules(
+        tmp_path, [{"interval": "1m", "input_series": inputs, "promql_expr_test": [firing]}]
+    )
 
 
 def test_a_store_that_rejects_writes_is_reported(tmp_path: Path) -> None:
@@ -165,3 +209,15 @@ def test_the_expiry_is_that_of_the_whole_chain(tmp_path: Path, soonest: str) -> 
     (tmp_path / "ca").write_bytes(to_pem(issue(*each) for each in bundle))
     expiry = Trust(Tls(cert=str(tmp_path / "cert"), ca=str(tmp_path / "ca"))).expiry()
     assert (expiry - now).days == (365 if soonest in ("unrelated", "former root") else 2)
+
+
+def test_a_snapshot_in_the_reserve_of_a_full_store_is_no_lack_of_memory(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with monitored_replica(tmp_path) as replica:
+            sizes = {"capacity_bytes": 100 << 20, "quota_bytes": 100 << 20}
+            full = replace(replica.server.report(), **HEALTHY | SMALL | sizes)
+            for used_mib, is_low in ((170, False), (171, True)):
+                findings = diagnose_each_replica([replace(full, used_bytes=used_mib << 20)])
+                assert ("low_memory" in [finding.code for finding in findings]) == is_low
+
+    asyncio.run(body())

@@ -26,7 +26,7 @@ import quorate
 import quorate.sql
 from lint_docstrings import public_objects
 from support.servers.server import Server
-from support.service.recipes.bank import Bank
+from support.service.recipes.bank import Bank, Counter
 
 OBJECTS = {
     name: thing for name, thing in public_objects().items() if ">>>" in (thing.__doc__ or "")
@@ -78,7 +78,8 @@ def test_an_example_prints_what_it_shows(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     monkeypatch.delenv("QUORATE", raising=False)
-    test = doctest.DocTestParser().get_doctest(OBJECTS[name].__doc__, {"Bank": Bank}, name, None, 0)
+    classes = {"Bank": Bank, "Counter": Counter}
+    test = doctest.DocTestParser().get_doctest(OBJECTS[name].__doc__, classes, name, None, 0)
     source = "".join(example.source for example in test.examples)
     is_of_a_client = getattr(OBJECTS[name], "__module__", "").startswith(
         tuple(

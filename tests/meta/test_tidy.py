@@ -112,7 +112,7 @@ def test_a_class_name_occurs_once_in_the_service() -> None:
             for node in ast.walk(tree(path)):
                 if isinstance(node, ast.ClassDef):
                     places[node.name].append(label(path))
-    assert places
+    assert len(places.pop("StateMachine")) == 2  # the store's, and the interface for users
     assert {name: paths for name, paths in places.items() if len(paths) > 1} == {}
 
 

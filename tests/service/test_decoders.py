@@ -27,7 +27,7 @@ from hypothesis import example, given, settings
 
 from quorate import IncompatibleVersion, InvalidArgument
 from quorate._util.decoding import DECODE_ERRORS, decode_json
-from quorate.errors import BadMessage, StorageError, UsageError
+from quorate.errors import BadMessage, InvalidType, StorageError, UsageError
 from quorate.protocols.byzantine.pbft.messages import Read, group_of
 from quorate.protocols.paxos import multi_paxos
 from quorate.runtime import wal_segment
@@ -39,6 +39,7 @@ from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import replicas_on, with_keys
 from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.api import messages, store_format, values
+from quorate.service.api.codec import Codec
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.watch_messages import Push
@@ -46,14 +47,19 @@ from quorate.service.api.users import Role, User
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import Members, Tls, load_config
 from quorate.service.etcd import grpc, schema
-from quorate.service.recipes.codec import Codec, describe, tokens_in
 from quorate.service.recipes.jobs.roster import Version
 from quorate.service.recipes.jobs.state import Definition, JobState
 from quorate.service.recipes.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.service.recipes.locks.lock_queue import Holder, holder_in
 from quorate.service.recipes.multicast import inbox as multicast_inbox
-from quorate.service.recipes.replicated import log as object_log
+from quorate.service.recipes.replicated import transactions
 from quorate.service.recipes.replicated.definition import definition_of
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.migrations import Migrations
+from quorate.service.recipes.replicated.runner import Runner
+from quorate.service.recipes.replicated.tentative import TentativeLog
+from quorate.service.recipes.replicated.workspace import Workspace
+from quorate.service.recipes.state_machine import log as object_log
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.execution import Executor, _decode_requests
 from quorate.service.replication.pbft.reads import FastReads
@@ -98,6 +104,7 @@ class Decoder(NamedTuple):
 
 DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
+    "service/recipes/replicated/control.py": "`test_control` shows a field that is not JSON",
     "runtime/round_trip.py": "it decodes what it has just encoded",
     "service/replication/pbft/state_tree.py": "decodes only pieces that match a certified digest",
     "service/replication/pbft/archive.py": "decodes only records whose checksums hold",
@@ -508,9 +515,7 @@ def record_of_a_job_or_lock(data: bytes, _: Path) -> None:
             decode_json(data, kind)
 
 
-@fuzzed(
-    "service/recipes/multicast/inbox.py", lambda _: [msgspec.msgpack.encode([[1], [["list", 0]]])]
-)
+@fuzzed("service/recipes/multicast/inbox.py", lambda _: [b"[1,[]]"])
 def messages_of_a_group(data: bytes, _: Path) -> None:
     inbox = multicast_inbox.Inbox(Codec(int, "message"), SimpleNamespace(joined=[None]))
     inbox._decode(multicast_inbox.MessageBatch(SimpleNamespace(id=1, info=""), 1, data))
@@ -520,23 +525,77 @@ STATE = Codec(list[Bank | set[int] | Decimal], "state")
 
 
 @fuzzed(
-    "service/recipes/codec.py",
+    "service/api/codec/schema.py",
     lambda _: [STATE.encode([Bank({"a": 1}), {2}, Decimal(3)])],
     BadMessage,
 )
 def state_of_an_object(data: bytes, _: Path) -> None:
     STATE.decode(data)
-    describe(tokens_in(data), {})
+
+
+def deposit_request() -> bytes:
+    workspace = Workspace(Document())
+    Runner("bank", definition_of(Bank), ()).call(workspace, Bank.deposit, ("ada", 5), {})
+    transaction = transactions.ObjectTransaction(1, workspace.reads, workspace.writes()[0])
+    return msgspec.msgpack.encode(transactions.Request(1, transaction))
+
+
+def snapshot_of_a_bank() -> bytes:
+    document = Document()
+    document.apply(deposit_request())
+    return b"".join(document.snapshot())
+
+
+@fuzzed("service/recipes/state_machine/log.py", lambda _: [deposit_request()], BadMessage)
+def request_to_an_object(data: bytes, _: Path) -> None:
+    Document().apply(data)
 
 
 @fuzzed(
-    "service/recipes/replicated/log.py",
-    lambda _: [definition_of(Bank).commands["deposit"].encode(("ada", 5), {})],
+    "service/recipes/state_machine/log.py",
+    lambda _: [msgspec.msgpack.encode(object_log.ObjectEntry(1.5, 0, [b"command"]))],
+    BadMessage,
+)
+def entry_of_an_object(data: bytes, _: Path) -> None:
+    object_log.decode_entry(object_log.StoredEntry(0, "id", data), object_log.LogPosition.first())
+
+
+@fuzzed(
+    "service/recipes/replicated/transactions.py",
+    lambda _: [snapshot_of_a_bank()],
     BadMessage,
     IncompatibleVersion,
 )
-def call_of_an_object(data: bytes, _: Path) -> None:
-    definition_of(Bank).prepare(object_log.decode(data, object_log.Call))
+def snapshot_of_an_object(data: bytes, _: Path) -> None:
+    document = Document()
+    document.restore(data)
+    workspace = Workspace(document)
+    Runner("bank", definition_of(Bank), ()).call(workspace, Bank.deposit, ("ada", 5), {})
+    workspace.writes()
+
+
+@fuzzed(
+    "service/recipes/replicated/definition.py",
+    lambda _: [b'{"account":"ada","amount":5}'],
+    InvalidType,
+)
+def arguments_of_a_tentative_call(data: bytes, _: Path) -> None:
+    definition_of(Bank).commands["deposit"].decode_arguments(data)
+
+
+@fuzzed(
+    "service/recipes/replicated/migrations.py", lambda _: [b'[{"a":1}]'], BadMessage, UsageError
+)
+def field_in_a_migration(data: bytes, _: Path) -> None:
+    workspace = Workspace(Document())
+    workspace.set_field("old", data)
+    Migrations("bank", definition_of(Bank), [lambda fields: fields]).run(workspace)
+
+
+@fuzzed("service/recipes/replicated/tentative.py", lambda _: [b'[1,"attempt"]'], BadMessage)
+def record_of_a_directory(data: bytes, path: Path) -> None:
+    owner = SimpleNamespace(_journal=SimpleNamespace(id="laptop", directory=path))
+    TentativeLog._progress(owner, SimpleNamespace(item=lambda *_: data))
 
 
 @fuzzed("service/api/values.py", lambda _: [b'{"a":[1]}'], msgspec.ValidationError)

@@ -21,6 +21,7 @@ from quorate.service.api.messages import VALUE_BYTES_MAX
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import Auth, Members, Replica, load_members
 from quorate.service.server.main import serve
+from quorate.service.store.quotas import compaction_reserve
 from quorate.service.store.state_machine import RESERVE_BYTES
 from quorate.testing import World, simulate, start_service
 from support.meta.source import ROOT
@@ -42,7 +43,7 @@ async def open_site(connection: str, full: str, peer: str, directory: Path) -> A
 
 async def fill(endpoints: str) -> None:
     async with AsyncClient(endpoints, timeout=HANG_S) as client:
-        for number in range(RESERVE_BYTES // VALUE_BYTES_MAX + 1):
+        for number in range((compaction_reserve(1000) + RESERVE_BYTES) // VALUE_BYTES_MAX + 1):
             await client.put(f"ballast/{number}", bytes(VALUE_BYTES_MAX))
         await client.set_limits(quota_bytes=1000)
 

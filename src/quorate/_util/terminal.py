@@ -8,6 +8,7 @@ from __future__ import annotations
 import codecs
 import json
 import os
+import re
 import shutil
 import sys
 import textwrap
@@ -171,9 +172,10 @@ def print_json(data: Any) -> None:
     is_utf8 = codecs.lookup(getattr(sys.stdout, "encoding", None) or "utf-8").name == "utf-8"
     try:
         text = msgspec.json.format(msgspec.json.encode(data)).decode()
-        text.encode("utf-8" if is_utf8 else "ascii")
     except UnicodeEncodeError:
         text = json.dumps(msgspec.to_builtins(data, str_keys=True), indent=2)
+    if not is_utf8:
+        text = re.sub(r"[^\x00-\x7f]+", lambda match: json.dumps(match[0])[1:-1], text)
     print(escaped_json(text))
 
 

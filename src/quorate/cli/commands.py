@@ -40,18 +40,29 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "objects": Command(
             f"{SERVICE}.objects:objects_command",
-            "List, show and delete replicated objects.",
+            "List, export, import and delete replicated objects.",
             ["quorate objects", "quorate objects show bank"],
         ),
         "objects show": Command(
             f"{SERVICE}.objects:show_command",
-            "Show an object's commands, latest calls or state.",
+            "Show an object's size and its current state.",
             ["quorate objects show bank", "quorate objects show bank --state"],
         ),
-        "objects skip": Command(
-            f"{SERVICE}.objects:skip_command",
-            "Get past a call that hangs or kills processes.",
-            ["quorate objects skip bank 5f0c2a91d3b7e644.0"],
+        "objects export": Command(
+            f"{SERVICE}.objects:export_command",
+            "Write an object to a JSON file, also from a backup.",
+            [
+                "quorate objects export bank bank.json",
+                "quorate objects export bank bank.json --backup nightly.backup",
+            ],
+        ),
+        "objects import": Command(
+            f"{SERVICE}.objects:import_command",
+            "Restore or correct an object from an exported file.",
+            [
+                "quorate objects import bank bank.json",
+                "quorate objects import bank bank.json --force",
+            ],
         ),
         "objects delete": Command(
             f"{SERVICE}.objects:delete_command",

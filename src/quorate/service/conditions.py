@@ -13,7 +13,10 @@ from typing import Generic, NamedTuple, TypeVar
 
 from quorate._util.sizes import format_size
 from quorate.service.api.messages import STORE_BYTES_MAX, Report
+from quorate.service.recipes.state_machine.inspection import ObjectSummary
+from quorate.service.recipes.state_machine.snapshotter import allowed_log_bytes
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status
+from quorate.service.store.quotas import compaction_reserve
 
 CERTIFICATE_DAYS_MIN = 30
 CLIENTS_MIN = 900
@@ -22,14 +25,30 @@ DISK_RESERVE_BYTES = 256 << 20
 """The free space that a disk should have besides the room for two snapshots."""
 QUOTA_SHARE_MAX = 0.8
 OVERSHOOT_BYTES = 20 << 20
-"""How far a full store can exceed its quota: by the reserve for locks, and by one command."""
+"""How far a full store can exceed its quota and the reserve for compaction: by the reserve for
+locks, and by one command."""
 IN_DOUBT_MAX_S = 60
 OUTBOX_DELAY_MAX_S = 300
+LOG_FACTOR_MAX = 4
+"""An object is not being compacted if its log is this many times the size at which that is due."""
+OBJECT_SHARE_MAX = QUOTA_SHARE_MAX / 2
+"""The share of the quota that one object may use. Each snapshot briefly doubles that."""
+LARGE_OBJECT_SHARE = 0.1
+"""If the store is nearly full, each object that uses this share of the quota is named."""
 
 CERTIFICATE_ADVICE = "run `quorate cert renew`, and copy each new file to its host"
-QUOTA_ADVICE = "delete keys, or raise the quota with `quorate limits --quota`"
+QUOTA_ADVICE = "raise the quota with `quorate limits --quota`, or remove data that is not needed"
 
-Subject = TypeVar("Subject", Report, Status)
+
+class ObjectUsage(NamedTuple):
+    """An object, and the size and the quota of its store, which are 0 if they are unknown."""
+
+    summary: ObjectSummary
+    used_bytes: int
+    quota_bytes: int
+
+
+Subject = TypeVar("Subject", Report, Status, ObjectUsage)
 
 
 class HealthCondition(NamedTuple, Generic[Subject]):
@@ -81,7 +100,8 @@ def _store_usage(report: Report) -> str:
 
 def _low_memory(report: Report) -> Iterator[str]:
     # PBFT ignores the f smallest limits, and a limit may have been lowered below the data.
-    needed_bytes = max(report.quota_bytes, report.used_bytes - OVERSHOOT_BYTES)
+    overshoot_bytes = compaction_reserve(report.quota_bytes) + OVERSHOOT_BYTES
+    needed_bytes = max(report.quota_bytes, report.used_bytes - overshoot_bytes)
     if 0 < report.capacity_bytes < needed_bytes and not _is_default_on_large_machine(report):
         yield f"{_memory(report)}, but the store may use {format_size(needed_bytes)}"
 
@@ -143,6 +163,37 @@ def _age_s(status: Status) -> float:
     return 0.0 if status.oldest is None else time.time() - status.oldest
 
 
+def _object_damaged(usage: ObjectUsage) -> Iterator[str]:
+    if usage.summary.damage:
+        yield f"object {usage.summary.name!r} cannot be loaded, because {usage.summary.damage}"
+
+
+def _object_not_compacted(usage: ObjectUsage) -> Iterator[str]:
+    summary = usage.summary
+    log_bytes_max = LOG_FACTOR_MAX * allowed_log_bytes(summary.snapshot_bytes, is_busy=True)
+    if summary.log_bytes > log_bytes_max and not summary.damage:
+        yield (
+            f"object {summary.name!r} is not being compacted: its log has "
+            f"{format_size(summary.log_bytes)}, and its snapshot "
+            f"{format_size(summary.snapshot_bytes)}"
+        )
+
+
+def _object_near_limit(usage: ObjectUsage) -> Iterator[str]:
+    summary, used_bytes, quota_bytes = usage
+    if not quota_bytes:
+        return
+    is_large = summary.size_bytes - summary.unfinished_bytes >= OBJECT_SHARE_MAX * quota_bytes
+    is_store_nearly_full = used_bytes >= QUOTA_SHARE_MAX * quota_bytes
+    if is_large or (
+        is_store_nearly_full and summary.size_bytes >= LARGE_OBJECT_SHARE * quota_bytes
+    ):
+        yield (
+            f"object {summary.name!r} uses {format_size(summary.size_bytes)} of the store's quota "
+            f"of {format_size(quota_bytes)}"
+        )
+
+
 REPLICA_CONDITIONS: tuple[HealthCondition[Report], ...] = (
     HealthCondition(
         "damaged_file",
@@ -160,8 +211,8 @@ REPLICA_CONDITIONS: tuple[HealthCondition[Report], ...] = (
     HealthCondition(
         "low_memory",
         _low_memory,
-        "give it more memory and restart it, before the system kills it; or delete keys, and run "
-        "`quorate limits --quota`",
+        "give it more memory and restart it, before the system kills it; or reduce the data, and "
+        "run `quorate limits --quota`",
     ),
     HealthCondition(
         "quota_lowered",
@@ -173,7 +224,7 @@ REPLICA_CONDITIONS: tuple[HealthCondition[Report], ...] = (
     HealthCondition(
         "user_at_quota",
         _users_at_quota,
-        "see `quorate user usage`; delete its keys, or run `quorate role quota`",
+        "see `quorate user usage`; raise its quota with `quorate role quota`, or remove keys",
     ),
     HealthCondition(
         "low_disk_space",
@@ -205,6 +256,30 @@ STATUS_CONDITIONS: tuple[HealthCondition[Status], ...] = (
     ),
 )
 """The conditions that show in the records that recovery and outbox relays publish."""
+
+OBJECT_CONDITIONS: tuple[HealthCondition[ObjectUsage], ...] = (
+    HealthCondition(
+        "object_damaged",
+        _object_damaged,
+        "if a newer version of Quorate has written it, upgrade. Otherwise restore it with "
+        "`quorate objects export NAME FILE --backup BACKUP` and "
+        "`quorate objects import NAME FILE --force`",
+    ),
+    HealthCondition(
+        "object_not_compacted",
+        _object_not_compacted,
+        "the next process that writes to it should store a snapshot. If this persists, find the "
+        "cause in the logs or in client.health() of those processes, and check with "
+        "`quorate limits` that the store has room",
+    ),
+    HealthCondition(
+        "object_near_limit",
+        _object_near_limit,
+        "raise the quota with `quorate limits --quota`, or make the state smaller. "
+        "`quorate objects show NAME` shows what takes the space",
+    ),
+)
+"""The conditions that show in the keys of a replicated object or a state machine."""
 
 
 def evaluate(report: Report, statuses: Sequence[Status]) -> dict[str, bool]:

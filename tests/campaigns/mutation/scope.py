@@ -52,8 +52,8 @@ PARTS = {
     "pbft": Part(("replication/pbft",), ("replication/pbft", "replication/test_memory_limit.py")),
     "recipes": Part(("recipes",), ("recipes/test_*.py", "recipes/locks", "recipes/multicast")),
     "objects": Part(
-        ("recipes/replicated", "recipes/codec.py", "recipes/consensus.py"),
-        ("recipes/replicated", "recipes/test_codec.py", "recipes/test_consensus.py"),
+        ("recipes/replicated", "recipes/state_machine", "api/codec", "recipes/consensus.py"),
+        ("recipes/replicated", "recipes/state_machine", "api/codec", "recipes/test_consensus.py"),
     ),
     "jobs": Part(("recipes/jobs",), ("recipes/jobs",)),
     "postgres": Part(

@@ -1,4 +1,4 @@
-"""A replicated object on simulated hosts, while programs and replicas fail, and a replica lies.
+"""Both layers on simulated hosts, while programs of two releases and replicas fail, or one lies.
 
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.objects.seeded FROM TO`.
 """
@@ -9,19 +9,29 @@ import asyncio
 import gc
 import itertools
 import json
+import random
 import sys
 from collections.abc import Sequence
-from typing import Any
+from functools import partial
+from typing import Any, NamedTuple
 from unittest import mock
 
-from campaigns.objects.workload import HISTORY_CHANGES, Program, Record, check, small_scale
+from campaigns.objects.oracle import Record, Subject, check
+from campaigns.objects.workload import HISTORY_CHANGES, Program, small_scale
 from campaigns.seeded_faults import summary
 from quorate import AsyncClient
-from quorate.service.recipes.replicated import log
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.transactions import (
+    FieldRead,
+    ObjectTransaction,
+    write_footprint,
+)
+from quorate.service.recipes.state_machine import log
+from quorate.service.recipes.state_machine.follower import ObjectFollower
 from quorate.service.server.etcd import kv_commands
 from quorate.testing import FaultKind, World, run_seed, start_service
 from support.service.liars import adversaries, forgery, reads, watches
-from support.service.patches import Patch, patched
+from support.service.patches import Patch, nothing, patched
 from support.service.simulated_pbft import NAMES, SimulatedCluster
 from support.service.workload.setting import Violated
 from support.waiting import HANG_S
@@ -35,7 +45,7 @@ STORES = (
     "pbft",
     "one replica",
 )
-"""Seeds take these in turn. Through etcd's API, no session recognizes a retry."""
+"""Seeds take these and the subjects in turn. Through etcd's API, a retry has no session."""
 LIARS = adversaries.LIARS | watches.LIARS | reads.LIARS
 PROGRAMS = ("app1", "app2")
 KINDS = (
@@ -48,25 +58,78 @@ KINDS = (
     FaultKind.DELAY,
     FaultKind.SLOW_DISK,
 )
+DISK_KINDS = (FaultKind.POWER_LOSS, FaultKind.SLOW_DISK)
 BUSY_S = 3.0
 THINK_S = 0.35
 LASTS_S = (0.1, 0.7, 2.0)
 TIMEOUTS_S = (1.0, 3.0)
 LATENCY_S = 0.03
-CONTROL_SHARE = 20
-"""The control runs one seed for this many."""
+THREAD_S = 0.05
+CONTROL_SHARE = 10
+"""Each control runs one seed for this many."""
 
-WITHOUT_DEDUPLICATION: Patch = (
-    log,
-    "_absent",
-    lambda absent: lambda key: absent(key + b"-never" if b"/entries/" in key else key),
-)
+VALUE_BYTES = (200, 4000)
+"""With the smaller limit, most transactions and snapshots have several parts."""
 
 
-async def scenario(world: World, store: str = "") -> int:
+def _checking_only_what_is_written(may_commit: Any) -> Any:
+    def patched_check(document: Document, writer: int, transaction: ObjectTransaction) -> bool:
+        reads = dict(transaction.reads)
+        for name, keys in write_footprint(transaction.writes).items():
+            if keys is not None and reads[name].stamp is None:
+                reads[name] = FieldRead(items={key: reads[name].items[key] for key in keys})
+        return may_commit(document, writer, ObjectTransaction(0, reads, transaction.writes))
+
+    return patched_check
+
+
+def _taking_time(in_thread: Any) -> Any:
+    """Let other tasks run while a state is encoded or decoded, as they do beside a real thread."""
+
+    async def slow(follower: ObjectFollower, work: Any) -> Any:
+        with follower.waiters.paused():
+            await asyncio.sleep(random.uniform(0, 2 * THREAD_S))
+        return await in_thread(follower, work)
+
+    return slow
+
+
+class Control(NamedTuple):
+    """A guard that is removed, and a run in which nothing else stands in for that guard."""
+
+    patch: Patch
+    store: str
+    subject: Subject
+
+    def fails(self, seed: int) -> bool:
+        """Check whether the oracle rejects this seed without the guard."""
+        with patched(self.patch):
+            run = run_seed(partial(scenario, store=self.store, subject=self.subject), seed)
+        return isinstance(run.error, Violated)
+
+
+CONTROLS = {
+    "conflicts": Control((Document, "first_conflict", nothing), "one replica", Subject.BANK),
+    "write skew": Control(
+        (Document, "_may_commit", _checking_only_what_is_written), "one replica", Subject.BANK
+    ),
+    "retries": Control(
+        (
+            log,
+            "_absent",
+            lambda absent: lambda key: absent(key + b"-never" if b"/entries/" in key else key),
+        ),
+        "etcd's API",
+        Subject.MACHINE,
+    ),
+}
+
+
+async def scenario(world: World, store: str = "", subject: Subject | None = None) -> int:
     """Run the programs under faults, and judge their history. Returns how many calls returned."""
     store = store or STORES[world.seed % len(STORES)]
-    world.counts[store] = 1
+    subject = subject or list(Subject)[world.seed % len(Subject)]
+    world.counts.update([store, subject.value])
     records: list[Record] = []
     now = itertools.count().__next__
 
@@ -74,7 +137,8 @@ async def scenario(world: World, store: str = "") -> int:
         world.counts["runs with a lie"] = 1
 
     with (
-        small_scale(100, lambda event: world.counts.update([event])),
+        small_scale(world.draw.choice(VALUE_BYTES), lambda event: world.counts.update([event])),
+        patched((ObjectFollower, "_in_thread", _taking_time)),
         mock.patch.object(forgery, "note_lie", note_lie),
         # A replica stands in for etcd here, which reserves no keys.
         mock.patch.multiple(kv_commands, _RESERVED_START=b"~a", _RESERVED_END=b"~b"),
@@ -86,21 +150,31 @@ async def scenario(world: World, store: str = "") -> int:
         # Without latency, a fault would hardly ever strike between a request and its response.
         for name, replica in itertools.product(PROGRAMS, replicas):
             world.link(name, replica).delay(0, 2 * LATENCY_S)
-        world.random_faults([*PROGRAMS, *replicas], BUSY_S, KINDS, 0.5, LASTS_S)
+        # The directory of tentative calls is on the real disk, which has no simulated faults.
+        spared = DISK_KINDS if subject is Subject.TENTATIVE_BANK else ()
+        kinds = [kind for kind in KINDS if kind not in spared]
+        world.random_faults([*PROGRAMS, *replicas], BUSY_S, kinds, 0.5, LASTS_S)
         world.random_faults(replicas, BUSY_S, KINDS[:3], 2.0, LASTS_S[:2])
-        program = Program(now, records.append, THINK_S, lambda: world.now > end_s)
         url = where
         if store == "etcd's API":
             url = "etcd://n1:7301"
             world.random_faults(["app1", "n1"], BUSY_S, [FaultKind.CONNECTION_RESET], 0.5, [0.1])
-        await asyncio.gather(
-            *(
-                world.host(name).run(program.run, url, world.draw.choice(TIMEOUTS_S))
-                for name in PROGRAMS
+        runs = []
+        for name in PROGRAMS:
+            host = world.host(name)
+            program = Program(
+                subject,
+                is_new=name == PROGRAMS[-1],
+                directory=lambda host=host: host.directory / "calls",
+                now=now,
+                record=records.append,
+                think_s=THINK_S,
+                should_stop=lambda: world.now > end_s,
             )
-        )
+            runs.append(host.run(program.run, url, world.draw.choice(TIMEOUTS_S)))
+        await asyncio.gather(*runs)
         async with AsyncClient(where, timeout=HANG_S) as client:
-            world.counts.update(await check(client, records, now()))
+            world.counts.update(await check(client, subject, records, now()))
     return world.counts["call"]
 
 
@@ -116,24 +190,20 @@ def _start(world: World, store: str) -> tuple[Any, Sequence[str]]:
     return start_service(world, names, etcd=store == "etcd's API"), names
 
 
-async def without_sessions(world: World) -> int:
-    """The scenario in which only the object's own deduplication prevents doubled calls."""
-    return await scenario(world, "etcd's API")
-
-
 def campaign(first: int, end: int) -> dict[str, Any]:
-    """Run these seeds and the control. Failures are also printed to standard error."""
+    """Run these seeds and the controls. Failures are also printed to standard error."""
     gc.freeze()  # each run ends with a collection
     results = summary(run_seed(scenario, seed) for seed in range(first, end))
     seeds = range(first, end, CONTROL_SHARE)
-    with patched(WITHOUT_DEDUPLICATION):
-        failed = [
-            seed for seed in seeds if isinstance(run_seed(without_sessions, seed).error, Violated)
-        ]
-    return results | {"control": {"seeds": len(seeds), "failed": failed}}
+    controls = {
+        name: {"seeds": len(seeds), "failed": list(filter(control.fails, seeds))}
+        for name, control in CONTROLS.items()
+    }
+    return results | {"controls": controls}
 
 
 if __name__ == "__main__":
     results = campaign(*map(int, sys.argv[1:3]))
     print(json.dumps(results, indent=1))
-    sys.exit(bool(results["failures"] or not results["control"]["failed"]))
+    is_blind = not all(control["failed"] for control in results["controls"].values())
+    sys.exit(bool(results["failures"]) or is_blind)

@@ -1,10 +1,13 @@
 """Three programs make calls while their cluster is down, and are killed while they reconnect.
 
+They alternate between two releases, so each commits calls that the other release has saved.
+
 Usage: python -m campaigns.offline.live CALLS
 """
 
 from __future__ import annotations
 
+import itertools
 import json
 import subprocess
 import sys
@@ -20,6 +23,7 @@ from quorate.service.recipes.replicated import tentative
 
 PROGRAMS = ("a", "b", "c")
 TIMEOUT_S = 120
+MARK = "!"
 
 
 @dataclass
@@ -32,16 +36,30 @@ class Register:
         return len(self.calls) - 1
 
 
-def work(where: str, directory: str, calls: int, report_at: int) -> None:
+@dataclass
+class NewRegister(Register):
+    """A release that counts its calls in a further field, and marks them in the list."""
+
+    signed: int = 0
+
+    @quorate.command
+    def add(self, name: str, number: int, mark: str = MARK) -> int:
+        self.signed += 1
+        self.calls.append(f"{name} {number}{mark}")
+        return len(self.calls) - 1
+
+
+def work(where: str, directory: str, calls: int, report_at: int, release: int) -> None:
     """Make the calls, or else commit them up to `report_at`. Then print, and wait to be killed."""
     tentative.BATCH_CALLS = min(tentative.BATCH_CALLS, calls // 50)
-    register = quorate.Client(where).replicated("register", Register, directory=directory)
+    kind = NewRegister if release else Register
+    register = quorate.Client(where).replicated("register", kind, directory=directory)
     times = []
     if report_at:
         register.wait_committed(report_at, wait=TIMEOUT_S)
     else:
         for number in range(calls):
-            register.call_tentative(Register.add, Path(directory).name, number)
+            register.call_tentative(kind.add, Path(directory).name, number)
             times.append(time.process_time())
     tenth = calls // 10
     spans = [times[tenth] - times[0], times[-1] - times[-1 - tenth]] if times else []
@@ -53,7 +71,7 @@ def campaign(folder: Path, calls: int, kills: int, nodes: int) -> dict[str, Any]
     """Raises AssertionError if a call is lost, doubled or out of order, or has a wrong result."""
 
     def run_and_kill(name: str, report_at: int) -> list[float]:
-        words = [where, str(folder / name), str(calls), str(report_at)]
+        words = [where, str(folder / name), str(calls), str(report_at), str(next(releases[name]))]
         command = [sys.executable, "-m", "campaigns.offline.live", *words]
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
         with subprocess.Popen(command, cwd=Path(__file__).parents[2], **pipes) as process:
@@ -72,6 +90,7 @@ def campaign(folder: Path, calls: int, kills: int, nodes: int) -> dict[str, Any]
                 results[name] = [call.result() for call in register.tentative_calls()]
         return results
 
+    releases = {name: itertools.cycle((at % 2, 1 - at % 2)) for at, name in enumerate(PROGRAMS)}
     order: list[str] = []
     committed_at_kills = []
     with (
@@ -89,6 +108,10 @@ def campaign(folder: Path, calls: int, kills: int, nodes: int) -> dict[str, Any]
                 register = client.replicated("register", Register)
                 committed_at_kills.append(register.read(lambda state: len(state.calls)))
         results = open_each()
+        with cluster.client(timeout=TIMEOUT_S) as client:
+            signed = client.replicated("register", NewRegister).read(lambda state: state.signed)
+    assert 0 < signed == sum(call.endswith(MARK) for call in order) < len(order)
+    order[:] = [call.removesuffix(MARK) for call in order]
     assert len(order) == len(PROGRAMS) * calls
     for name, positions in results.items():
         assert positions == sorted(positions)
@@ -103,7 +126,7 @@ def campaign(folder: Path, calls: int, kills: int, nodes: int) -> dict[str, Any]
 
 if __name__ == "__main__":
     if len(sys.argv) > 2:
-        work(sys.argv[1], sys.argv[2], int(sys.argv[3]), int(sys.argv[4]))
+        work(sys.argv[1], sys.argv[2], *map(int, sys.argv[3:]))
     else:
         with tempfile.TemporaryDirectory() as temporary:
             print(

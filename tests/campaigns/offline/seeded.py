@@ -1,5 +1,7 @@
 """Tentative calls on simulated hosts that crash and lose the store, judged by Bayou's properties.
 
+Each start of a program chooses one of two releases, so another release may commit a saved call.
+
 Usage: python -m campaigns.offline.seeded SEEDS
 """
 
@@ -18,15 +20,17 @@ from types import SimpleNamespace
 from unittest import mock
 
 import quorate
+from campaigns.objects.workload import small_scale
 from quorate.properties.convergence import Dot, Held, converged
 from quorate.properties.sessions import Read, Sessions, Wrote
-from quorate.service.recipes.replicated import log, tentative
+from quorate.service.recipes.replicated import tentative
 from quorate.service.store import history
 from quorate.testing import World, run_seed, start_service
 
 PROGRAMS = ("a", "b", "c")
 FAULTS_S = 5.0
 OUTCOMES = "final results"
+NEWER_DATA = "data of the newer release"
 
 
 @dataclass
@@ -40,6 +44,23 @@ class Writes:
 
     def dots(self) -> tuple[Dot, ...]:
         return tuple(self.order)
+
+
+@dataclass
+class NewWrites(Writes):
+    """A release with a further field, in which it notes the positions of its own writes."""
+
+    signed: list[int] = field(default_factory=list)
+
+    @quorate.command
+    def add(self, dot: tuple[int, str], step: int = 1) -> int:
+        self.signed.append(len(self.order))
+        return -super().add(dot) - step  # a negative result tells which release has run the call
+
+
+def position_in(result: int) -> int:
+    """Return the position of a write, given the result of either release."""
+    return max(result, -result - 1)
 
 
 class Judge:
@@ -68,18 +89,19 @@ class Judge:
 
 async def program(world: World, name: str, judge: Judge, finished: set[str]) -> None:
     async with quorate.AsyncClient(timeout=1) as client:
-        writes = client.replicated("writes", Writes, directory=world.host(name).directory / "calls")
+        kind = random.choice((Writes, NewWrites))
+        writes = client.replicated("writes", kind, directory=world.host(name).directory / "calls")
         while world.now < FAULTS_S + 1:
             with contextlib.suppress(quorate.Unavailable, quorate.OutcomeUnknown):
                 judge.read(name, await writes.read_tentative(Writes.dots))
                 dot = next(judge.stamps), name
-                await writes.call_tentative(Writes.add, dot)
+                await writes.call_tentative(kind.add, dot)
                 judge.wrote(name, dot)
                 world.counts["tentative calls"] += 1
                 if random.random() < 0.2:
                     # Another name, because a call whose outcome is unknown may be applied late.
                     dot = next(judge.stamps), f"{name} online"
-                    await writes.call(Writes.add, dot)
+                    await writes.call(kind.add, dot)
                     judge.wrote(name, dot)
             await asyncio.sleep(random.uniform(0, 1.5))
 
@@ -90,9 +112,13 @@ async def program(world: World, name: str, judge: Judge, finished: set[str]) -> 
                 finished.add(name)
                 if is_last_read:
                     judge.read(name, order, is_final=True)
+                    signed = await client.replicated("writes", NewWrites).read(lambda it: it.signed)
                     for call in await writes.tentative_calls():
-                        if order[call.result() :][:1] != (tuple(call.arguments[0]),):
+                        position = position_in(call.result())
+                        if order[position:][:1] != (tuple(call.arguments["dot"]),):
                             judge.broken.add(OUTCOMES)
+                        elif (position in signed) != (call.result() < 0):
+                            judge.broken.add(NEWER_DATA)
                     return
             await asyncio.sleep(0.5)
         judge.broken.add(converged.name)
@@ -103,7 +129,7 @@ async def scenario(world: World) -> set[str]:
     judge, finished = Judge(), set[str]()
     with (
         mock.patch.object(history, "HISTORY_MAX", world.draw.choice((8, 10_000))),
-        mock.patch.object(log, "SEGMENT_ENTRIES", 4),
+        small_scale(world.draw.choice((200, 4000)), lambda event: world.counts.update([event])),
         mock.patch.object(tentative, "BATCH_CALLS", 2),
     ):
         start_service(world, ["n1"])

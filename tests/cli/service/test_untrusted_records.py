@@ -16,7 +16,7 @@ from quorate import AsyncClient, LocalCluster
 from quorate.service.api.messages import Put
 from quorate.service.client.async_client import core_of
 from quorate.service.dashboard.views import VIEWS
-from quorate.service.recipes.replicated.log import Manifest, Segment
+from quorate.service.recipes.state_machine.log import LogPosition, Manifest, ObjectKind
 from support.cli.runner import Quorate
 
 TEXT = "\x1b[2J\x9b\x07\r\u202e[/bold]"
@@ -75,9 +75,10 @@ def hostile_puts() -> Iterator[Put]:
     for number, value in enumerate([*map(encoded, variants(IN_DOUBT)), *GARBAGE]):
         yield Put(b"quorate/status/%%1B%d/in-doubt" % number, value)
     yield Put(b"quorate/status/payroll/in-doubt", encoded(IN_DOUBT))
-    manifest = Manifest("", Segment(0, ""), -1, 1 << 63, b"", -1, b"", {}, TEXT, {TEXT: TEXT})
+    manifest = Manifest("", ObjectKind.OBJECT, TEXT, LogPosition.first(), 1 << 62)
     for name in (b"", b"%1B%5B2J", b"\xff" * 3000, b"a-payroll"):
         yield Put(b"quorate/objects/%s/log/manifest" % name, msgspec.msgpack.encode(manifest))
+        yield Put(b"quorate/objects/%s/log/head" % name, b"")
     yield Put(b"quorate/objects/a", b"")
     for number, value in enumerate(GARBAGE):
         yield Put(b"quorate/objects/%d/log/manifest" % number, value)

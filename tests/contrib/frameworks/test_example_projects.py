@@ -16,6 +16,7 @@ from urllib.error import HTTPError
 
 import pytest
 
+from campaigns.objects import deployment
 from support.frameworks.processes import Project, request
 from support.meta.source import BLOCK, ROOT
 from support.paths import SUPPORT
@@ -141,17 +142,23 @@ def test_the_tutorial_shows_the_files_of_the_seats_example() -> None:
         assert (SEATS / name).read_text() in tutorial
 
 
+def test_the_guide_shows_and_therefore_runs_the_busy_counter() -> None:
+    _, code = (ROOT / "examples/busy_counter.py").read_text().split('"""\n\n', 1)
+    assert code in (ROOT / "docs/guides/state-machines.md").read_text()
+
+
 @pytest.mark.slow
 def test_three_workers_sell_no_seat_twice_and_their_death_loses_none(project: Project) -> None:
     def reserve(guest: int) -> list[str]:
-        seats = f"A{guest % 4 + 1},A{guest % 4 + 2}"
+        order = json.dumps({"guest": str(guest), "row": 1, "count": 2})
         try:
-            return json.loads(request(port, "PUT", f"/guests/{guest}?seats={seats}"))
+            ticket = request(port, "POST", "/orders", order, {"Idempotency-Key": str(guest)})
         except HTTPError as error:
             error.close()
             if error.code not in (409, 503):
                 raise
             return [] if error.code == 409 else reserve(guest)
+        return json.loads(ticket)["seats"]
 
     shutil.copytree(SEATS, project.folder, dirs_exist_ok=True)
     port = free_port(1)
@@ -159,14 +166,21 @@ def test_three_workers_sell_no_seat_twice_and_their_death_loses_none(project: Pr
     wait_until(lambda: server.output.count("startup complete") >= 3)
     wait_for_port(port)
     with ThreadPoolExecutor(12) as pool:
-        sold = [seat for seats in pool.map(reserve, range(24)) for seat in seats]
-    assert len(sold) == len(set(sold)) == 4
+        tickets = list(pool.map(reserve, range(24)))
+    assert sorted(filter(None, tickets)) == [["1A", "1B"], ["1C", "1D"]]
     server.kill()
 
     port = free_port(1)
     server = project.start(f"-m uvicorn web:app --port {port}")
     wait_for_port(port)
-    free = json.loads(request(port, "GET", "/seats"))
-    assert len(free) == 6
-    assert set(free).isdisjoint(sold)
+    assert list(map(reserve, range(24))) == tickets
+    assert json.loads(request(port, "GET", "/rows/1")) == ["1E"]
     server.stop()
+
+
+@pytest.mark.slow
+def test_a_deployment_a_kill_and_a_rollback_lose_and_repeat_no_order(tmp_path: Path) -> None:
+    counts = deployment.run(tmp_path, seconds=0, seed=1, delay_s=0.2)
+    assert 0 < counts["seats sold by the new release"] < counts["seats sold"]
+    assert counts["confirmed orders repeated"]
+    assert counts["feed events 'sold'"]

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import datetime
 import enum
+import math
 import re
 from collections import Counter
+from dataclasses import dataclass
+from decimal import Decimal
 from ipaddress import IPv6Address
 from pathlib import PurePosixPath
 from typing import Any
+from zoneinfo import ZoneInfo
 
 import msgspec
 import pytest
@@ -20,6 +24,11 @@ from quorate.service.api.values import apply_update, decode, encode
 
 class Level(enum.Enum):
     WARNING = "warning"
+
+
+@dataclass
+class Price:
+    amount: Decimal
 
 
 VALUES = st.one_of(
@@ -103,3 +112,27 @@ def test_an_update_does_not_change_the_default_for_the_next_key() -> None:
 def _appended(held: list[int]) -> list[int]:
     held.append(1)
     return held
+
+
+@pytest.mark.parametrize(
+    "part",
+    [Decimal("1.50"), (1, 2), {1}, b"a", math.inf, datetime.date.min, Level.WARNING, Price(1)],
+    ids=repr,
+)
+def test_an_update_rejects_a_part_that_would_come_back_changed(part: Any) -> None:
+    with pytest.raises(TypeError, match=r"value\['tea'\]\[0\] must come back the same.*dataclass"):
+        apply_update(None, lambda _: {"tea": [part]}, {})
+
+
+def test_an_update_keeps_the_types_that_its_default_declares() -> None:
+    price = Price(Decimal("1.50"))
+    assert apply_update(None, lambda _: price, Price(Decimal(0))) == (price, b'{"amount":"1.50"}')
+    assert apply_update(None, lambda _: 1, 0.5) == (1, b"1")
+    with pytest.raises(TypeError, match=r"value\.amount"):
+        apply_update(None, lambda _: Price(1.5), price)
+
+
+def test_an_update_rejects_a_time_that_would_lose_its_zone() -> None:
+    noon = datetime.datetime(2026, 1, 1, 12, tzinfo=ZoneInfo("Europe/Berlin"))
+    with pytest.raises(TypeError, match="Berlin"):
+        apply_update(None, lambda time: time, noon)

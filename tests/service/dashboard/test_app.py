@@ -14,8 +14,11 @@ import pytest
 
 from quorate import Client
 from quorate.errors import UsageError
+from quorate.service.dashboard import views
 from quorate.service.dashboard.server import DashboardServer
 from quorate.service.dashboard.views import KEYS_PER_PAGE, VALUE_BYTES_SHOWN
+from support.service.recipes.bank import Bank
+from support.service.recipes.objects import Site, on_site
 
 JSON = {"Content-Type": "application/json"}
 JOB = b'{"job": "report"}'
@@ -120,3 +123,19 @@ def test_a_port_that_is_taken_is_named(url: str, endpoints: str) -> None:
     assert port is not None
     with pytest.raises(UsageError, match=f"port {port}"):
         DashboardServer(endpoints, port=port)
+
+
+@on_site
+async def test_the_state_of_an_object_is_bounded_and_sent_only_on_request(site: Site) -> None:
+    async def state(**query: str) -> Any:
+        (shown,) = await views.objects(site.client, query)
+        return shown["state"]
+
+    await (await site.open()).call(Bank.deposit, "é" * views.STATE_BYTES_SHOWN, 1)
+    assert await state() is None
+    shown = await state(open="bank")
+    assert "ééé" in shown["text"]
+    assert len(shown["text"].encode()) <= views.STATE_BYTES_SHOWN
+    assert "only the beginning" in shown["note"]
+    site.patch(views, "OBJECT_BYTES_MAX", 1000)
+    assert list(await state(open="bank")) == ["note"]

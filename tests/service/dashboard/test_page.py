@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 import re
 import threading
 from collections.abc import Iterator
@@ -132,14 +133,16 @@ def test_hostile_names_are_shown_as_text(
 ) -> None:
     root.put(f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}")
     with root.replicated(HOSTILE, Bank) as bank:
-        bank.call(Bank.deposit, "ada", 5)
+        bank.call(Bank.deposit, HOSTILE, 5)
     with root.lock(HOSTILE, ttl=HANG_S), dashboard(browser, cluster.connection_string) as page:
         page.get_by_role("button", name="hostile/").click()
         expect(page.locator("#keys td code")).to_have_text(
             [f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}"]
         )
         expect(page.locator(".lock", has_text=HOSTILE).locator(".badge")).to_have_text(["holding"])
-        expect(page.locator("[data-object] td")).to_contain_text([HOSTILE, "1 call", "deposit"])
+        expect(page.locator("[data-object] small")).to_have_text("Bank")
+        page.locator("[data-object]").get_by_role("button", name=HOSTILE).click()
+        expect(page.locator("#objects .state")).to_contain_text(f"{json.dumps(HOSTILE)}: 5")
         assert page.locator("main img, main script").count() == 0
         with pytest.raises(Error, match="TrustedHTML"):  # even a mistake could not parse markup
             page.evaluate("document.body.innerHTML = '<b>'")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from quorate import HealthReason, PermissionDenied, Unavailable
+from quorate import HealthReason, IncompatibleVersion, PermissionDenied, Unavailable
 from quorate.service.health.registry import (
     RECURRENCE_S,
     REMINDER_S,
@@ -30,6 +30,16 @@ async def test_a_problem_is_logged_once_a_minute_and_its_end_once(world: World) 
         job.recover()
     assert (logged, recovered) == ([problem] * 3, [problem])
     assert registry.snapshot()
+
+
+@simulate(seeds=1)
+async def test_an_incompatible_version_is_reported_with_its_own_advice(world: World) -> None:
+    registry = HealthRegistry()
+    copy = registry.indicator("object 'a'")
+    with logged_problems():
+        copy.report_error(IncompatibleVersion("it was migrated", "pass migrations"), "cannot call")
+    (problem,) = registry.snapshot().problems
+    assert (problem.cause, problem.remedy) == ("cannot call: it was migrated", "pass migrations")
 
 
 @simulate(seeds=1)

@@ -29,6 +29,9 @@ async def test_a_decision_of_another_class_is_an_error(site: Site) -> None:
     assert await site.client.propose("bank", Bank({"ada": 1})) == Bank({"ada": 1})
     with pytest.raises(quorate.InvalidType, match="Bank"):
         await site.client.propose("bank", 1)
+    await site.client.propose("empty", {})
+    with pytest.raises(quorate.InvalidType, match="must be Bank, got a built-in type"):
+        await site.client.propose("empty", Bank())
 
 
 @on_site

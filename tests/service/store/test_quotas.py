@@ -14,7 +14,7 @@ from quorate.service.api.users import Role, User
 from quorate.service.replication.pbft import state_tree
 from quorate.service.store import sessions, state_machine
 from quorate.service.store.log_entry import Entry, EntryKind
-from quorate.service.store.quotas import LOCK_RESERVE_BYTES
+from quorate.service.store.quotas import LOCK_RESERVE_BYTES, compaction_reserve
 from quorate.service.store.sessions import IDLE_MS, SESSION_RESERVE_BYTES
 from quorate.service.store.state_machine import StateMachine
 from support.service.store.machines import advance, encoded, reloaded
@@ -145,6 +145,7 @@ def test_all_that_a_user_can_leave_behind_is_bounded(hoard: str, user: str) -> N
     assert last is (Code.QUOTA_EXCEEDED if user else Code.OVERLOADED)
     held = machine.sessions.memory_bytes + machine.leases.memory_bytes - before
     reserve = LOCK_RESERVE_BYTES if user else state_machine.RESERVE_BYTES
+    reserve += compaction_reserve(QUOTA)
     assert held < SESSION_RESERVE_BYTES + 6 * QUOTA + (reserve if hoard == "leases" else 0)
     assert machine.used_bytes > 2 * QUOTA  # the store's quota sees it, too
     assert not user or store.run("bob", m.Put(b"b", b"")).succeeded
@@ -271,3 +272,53 @@ def test_usage_equals_a_recount_and_survives_snapshots_and_checkpoints(
     for _, _, record in state_tree.difference(state_tree.EMPTY, tree.tree):
         assert record is not None
         assert state_tree.read_record(record.piece(), record.digest).value == record.value
+
+
+def limited_store(user: str) -> tuple[Store, Code]:
+    """Return a store in which the user's quota or the store's is used up, and its error code."""
+    store = Store()
+    if user == "root":
+        store.run("root", m.SetLimits(quota_bytes=QUOTA))
+    store.run(user, m.Put(b"ballast", LARGE))
+    return store, Code.STORE_FULL if user == "root" else Code.QUOTA_EXCEEDED
+
+
+@pytest.mark.parametrize("user", ["root", "alice"])
+@pytest.mark.parametrize(
+    ("key", "value", "is_accepted"),
+    [
+        (b"quorate/objects/a/snapshots/01/02", b"x", True),
+        (b"quorate/objects/a/snapshots/manifest", b"x", True),
+        (b"quorate/objects/a/log/manifest", b"x", True),
+        (b"quorate/objects/a/log/head", b"x", True),
+        (b"quorate/objects/a/writer", b"x", True),
+        (b"quorate/objects/a/log/entries/01/ab-", b"x", True),
+        (b"quorate/objects/a/log/entries/01/ab", b"", True),
+        (b"quorate/objects/a/log/entries/01/ab", b"x", False),
+        (b"quorate/objects/a/id", b"", False),
+        (b"quorate/objects/snapshots/id", b"x", False),
+        (b"quorate/proposals/a/writer", b"x", False),
+        (b"a/writer", b"x", False),
+    ],
+)
+def test_beyond_a_quota_an_object_may_write_only_what_frees_space(
+    user: str, key: bytes, value: bytes, is_accepted: bool
+) -> None:
+    store, code = limited_store(user)
+    result = store.run(user, m.Put(key, value))
+    assert result.succeeded if is_accepted else result is code
+
+
+@pytest.mark.parametrize("user", ["root", "alice"])
+def test_compaction_has_a_limit_and_leaves_the_reserve_of_the_locks(user: str) -> None:
+    store, code = limited_store(user)
+    parts = [
+        store.run(user, m.Put(b"quorate/objects/a/snapshots/%d" % n, LARGE)) for n in range(12)
+    ]
+    assert parts.index(code) == compaction_reserve(QUOTA) // QUOTA + 1
+    assert store.run(user, m.Put(b"quorate/jobs/a", b"")).succeeded
+    assert not isinstance(store.run(user, m.Grant(1000)), Code)
+
+
+def test_the_reserve_for_compaction_is_half_the_quota_within_bounds() -> None:
+    assert [compaction_reserve(mib << 20) >> 20 for mib in (0, 10, 4096)] == [1, 5, 64]

@@ -28,6 +28,7 @@ from quorate.service.api.messages import (
 )
 from quorate.service.store import keyspace, sessions, transaction, work_limit
 from quorate.service.store.log_entry import Entry, Stamp
+from quorate.service.store.quotas import compaction_reserve
 from quorate.service.store.state_machine import RESERVE_BYTES
 from support.service.store.machines import ME, advance, encoded, opened, reloaded, write
 
@@ -306,4 +307,5 @@ def test_leases_and_keys_of_the_service_exceed_the_quota_only_by_a_reserve() -> 
     writer(messages.SetLimits(quota_bytes=0))
     results = writer(*(Put(b"quorate/%d" % n, BIG) for n in range(20)), Grant(1000))
     assert results[-2:] == [Code.STORE_FULL] * 2
-    assert RESERVE_BYTES < writer.store.used_bytes < RESERVE_BYTES + 2 * len(BIG)
+    reserve = compaction_reserve(0) + RESERVE_BYTES
+    assert reserve < writer.store.used_bytes < reserve + 2 * len(BIG)

@@ -34,6 +34,7 @@ from quorate.service.recipes.jobs.roster import Version
 from quorate.service.recipes.jobs.state import DueRun, JobState
 from quorate.service.recipes.jobs.status import RunRecord
 from quorate.service.recipes.locks.lock_queue import Holder
+from quorate.service.recipes.replicated.transactions import fingerprint
 from quorate.service.server.auth import Principal
 from quorate.service.server.etcd.lock_queue import EtcdHolder
 from quorate.service.server.replica import initial_state, replicator_class
@@ -45,7 +46,6 @@ from quorate.service.store.log_entry import Entry
 from quorate.service.store.state_machine import Header, SnapshotChunk
 from quorate.service.transports.postgres import notifications, store_copy
 from quorate.service.transports.postgres.entries import DatabaseEntry
-from support.compatibility.recipes import digest_of_a_shop
 from support.compatibility.samples import RECEIVER, SENDER, Sampler
 from support.compatibility.versions import meaning
 
@@ -231,7 +231,7 @@ def derived_values() -> dict[str, Any]:
         "id of an idempotency key": key_id("order 7"),
         "key of a status": status_key(OutboxStatus("an outbox")),
         "keys of an etcd client": [etcd_client.key, etcd_client.plain_key],
-        "digest of an object": digest_of_a_shop(),
+        "fingerprints of items": [fingerprint(item) for item in (None, b"1", b"1" * 16)],
         "key of a retired store": messages.RETIRED_KEY,
         "channels of a key in PostgreSQL": sorted(notifications.channels_of_keys([b"a/b/c"])),
         "interval of purges in PostgreSQL": store_copy.PURGE_SLOTS,

@@ -1,7 +1,4 @@
-"""What replicated objects, proposals, groups and `FileDirectory` store, and a class for them.
-
-Do not edit the commands of `Shop`: the recordings name their versions.
-"""
+"""What objects, state machines, proposals, groups and `FileDirectory` store."""
 
 from __future__ import annotations
 
@@ -9,6 +6,7 @@ import contextlib
 import enum
 import sqlite3
 from collections import Counter, OrderedDict, deque
+from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
@@ -20,13 +18,10 @@ from zoneinfo import ZoneInfo
 
 import quorate
 from quorate.service.api import messages
-from quorate.service.recipes.replicated import snapshotter
-from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.journal import DATABASE_FILE
-from quorate.service.recipes.replicated.log import Segment
-from quorate.service.recipes.replicated.machine import ObjectMachine
+from quorate.service.recipes.state_machine import snapshotter
 from quorate.sql import FileDirectory
-from support.waiting import HANG_S
+from support.service.recipes.bank import Counter as Visits
 
 UNREACHABLE = "127.0.0.1:1"
 BRANCH = "a-branch"
@@ -51,6 +46,11 @@ class Article:
     details: Any = None
 
 
+@dataclass
+class Coupon:
+    name: str
+
+
 TEA = Article(
     "tea",
     Size.LARGE,
@@ -67,9 +67,10 @@ TEA = Article(
 
 @dataclass
 class Shop:
-    articles: dict[str, Article] = field(default_factory=lambda: {"tea": TEA})
-    sales: list[tuple[str, int, float, float]] = field(default_factory=list)
+    articles: MutableMapping[str, Article] = field(default_factory=lambda: {"tea": TEA})
+    sales: list[tuple[str, int]] = field(default_factory=list)
     owner: str = "ada"
+    offer: Article | Coupon = field(default_factory=lambda: Coupon("spring"))
 
     @quorate.command
     def stock(self, article: Article) -> None:
@@ -79,8 +80,7 @@ class Shop:
     def sell(self, name: str, *, price: int = 5) -> int:
         if name not in self.articles:
             raise LookupError(name)
-        sold_at, ticket = quorate.command_time().timestamp(), quorate.command_random().random()
-        self.sales.append((name, self._total(price), sold_at, ticket))
+        self.sales.append((name, self._total(price)))
         return len(self.sales)
 
     def _total(self, price: int) -> int:
@@ -88,27 +88,30 @@ class Shop:
 
     def summary(self) -> str:
         """The state, in a text that is the same with each version of Python."""
-        return repr(([*self.articles], self.articles["tea"] == TEA, self.sales, self.owner))
+        return repr(
+            ([*self.articles], self.articles["tea"] == TEA, self.sales, self.owner, self.offer)
+        )
 
 
-def digest_of_a_shop() -> bytes:
-    """Copies that run different versions of Quorate compare this digest with each other."""
-    definition = definition_of(Shop)
-    shop = Shop({"tea": TEA, "rice": Article("rice")}, [("tea", 7, 1.5, 0.25)])
-    machine = ObjectMachine(definition, definition.codec.encode(shop), {}, 0)
-    return machine.snapshot("an object", Segment(0, "a segment"))[0].state_digest
+def snapshot_before_next_command() -> contextlib.AbstractContextManager[object]:
+    """Let a copy that has not written yet store a snapshot, although none is due."""
+    owner = snapshotter.Snapshotter
+    return mock.patch.object(owner, "store_if_due", owner._store)
 
 
 def record_object(client: quorate.Client, directory: Path) -> dict[str, Any]:
-    """Leave a proposal, a snapshot and calls after it, and a directory with one pending call."""
+    """Leave a proposal, a snapshot and a log in each layer, and a pending tentative call."""
     client.propose("special offer", TEA)
     with client.replicated("shop", Shop, directory=directory) as shop:
         shop.call(Shop.stock, Article("rice"))
         shop.call_tentative(Shop.sell, "rice")
+    with client.state_machine("visits", Visits()) as visits:
+        visits.submit(b"5")
+    with client.state_machine("visits", Visits()) as visits, snapshot_before_next_command():
+        visits.submit(b"2")
     with (
-        mock.patch.object(snapshotter, "DELAY_S", HANG_S),
-        mock.patch.object(snapshotter.Snapshotter, "finish"),
         client.replicated("shop", Shop, directory=directory) as shop,
+        snapshot_before_next_command(),
     ):
         shop.call(Shop.stock, TEA)
         shop.call(Shop.sell, "tea", price=9)

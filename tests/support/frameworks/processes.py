@@ -76,9 +76,13 @@ class Project:
         return next((holder.pid for holder in holders if holder), None)
 
 
-def request(port: int, method: str, path: str, body: str = "") -> str:
+def request(
+    port: int, method: str, path: str, body: str = "", headers: dict[str, str] | None = None
+) -> str:
     """Send JSON or a form to a local server. Raises HTTPError unless the answer is a success."""
-    headers = {"Content-Type": "application/json"} if body.startswith("{") else {}
+    headers = dict(headers or {})
+    if body.startswith("{"):
+        headers["Content-Type"] = "application/json"
     url = f"http://127.0.0.1:{port}{path}"
     message = urllib.request.Request(url, body.encode() or None, headers, method=method)
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))

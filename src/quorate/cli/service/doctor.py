@@ -14,6 +14,7 @@ from quorate.cli.service.outbox import Database
 from quorate.cli.units import time_option
 from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
 from quorate.service.admin.doctor.jobs import examine_jobs
+from quorate.service.admin.doctor.objects import examine_objects
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.sql import two_phase
@@ -33,7 +34,7 @@ def doctor_command(
     url: Url = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
-    timeout: Annotated[float, time_option("How long to wait for the list of jobs.")] = 5.0,
+    timeout: Annotated[float, time_option("How long to wait for jobs and objects.")] = 5.0,
     database: Database = None,
     json: terminal.Json = False,
 ) -> int:
@@ -56,6 +57,9 @@ def doctor_command(
     and transactions in doubt and outbox messages that are late or dead. With --database, also
     reports messages for which no relay exists.
 
+    Loads each replicated object and state machine, and reports those that are damaged, are not
+    being compacted, or are nearing the store's quota. On etcd, only jobs and objects are checked.
+
     Given a database URL, checks only whether that database supports two-phase commit, and lists
     the settings to change. To check a store in that database, pass the URL in QUORATE instead.
     """
@@ -70,10 +74,13 @@ def doctor_command(
     elif examination.is_available:
         where = admin.target.with_access(endpoints, StoreAccess.INSPECT)
         findings += asyncio.run(examine_jobs(where, namespace, timeout, source))
+        findings += asyncio.run(examine_objects(where, namespace, timeout))
     if json:
         terminal.print_json(findings)
     elif findings:
         _print_findings(findings)
+    elif not examination.covers_store:
+        terminal.say("✓ No job or object has a problem. Check the store with its own tools.")
     else:
         reports = {report.node: report for report in examination.reports}
         leader = next((node for node, report in reports.items() if report.leads), "none")

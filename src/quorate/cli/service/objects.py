@@ -1,27 +1,49 @@
-"""`quorate objects` and its subcommands: inspect, repair and delete replicated objects."""
+"""`quorate objects` and its subcommands: inspect, export, import and delete objects."""
 
 from __future__ import annotations
 
-import reprlib
+import functools
 from collections.abc import Callable, Coroutine
+from pathlib import Path
 from typing import Annotated, Any, TypeVar
 
 from msgspec.structs import asdict
 
 from quorate._util import terminal
-from quorate._util.escaping import escaped
+from quorate._util.escaping import escaped, escaped_json
+from quorate._util.files import explain_os_errors, write_file
 from quorate._util.parameters import Argument, Option
+from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.connection import connect
+from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.errors import UsageError
+from quorate.service.admin.object_export import (
+    encode_export,
+    export_from_backup,
+    export_object,
+    read_export,
+)
+from quorate.service.admin.object_import import ImportEffect, import_object
+from quorate.service.api.values import qualified_name
 from quorate.service.client.async_client import core_of
 from quorate.service.client.blocking.client import Client, async_client_of, loop_of
 from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.recipes.replicated import control
-from quorate.service.recipes.replicated.log import ObjectLog
+from quorate.service.recipes.state_machine.inspection import ObjectSummary
+from quorate.service.recipes.state_machine.log import ObjectKind, ObjectLog
+from quorate.service.transports.namespaces import checked_namespace, default_namespace
 
 T = TypeVar("T")
 Name = Annotated[str, Argument(help="The name of the object.")]
+
+STATE_BYTES_SHOWN = 2000
+IMPORT_MESSAGES = {
+    ImportEffect.UNCHANGED: "{name} already has the state in {file}.",
+    ImportEffect.UPDATED: "Updated {name} from {file}.",
+    ImportEffect.CREATED: "Created {name} from {file}.",
+    ImportEffect.REPLACED: "Replaced {name} with {file}. Programs must open it again.",
+}
 
 
 def objects_command(
@@ -30,85 +52,140 @@ def objects_command(
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """List replicated objects, with the calls and the size of their latest snapshots.
+    """List replicated objects and state machines, with the space that they take in the store.
 
-    The subcommands show, skip and delete act on a single object.
+    The total includes the snapshot, the log, and a snapshot that is still unfinished. The
+    subcommands show, export, import and delete act on a single object.
     """
     with connect(endpoints, timeout, namespace) as client:
         objects = loop_of(client).call(control.list_objects(core_of(async_client_of(client))))
     if json:
         terminal.print_json([asdict(summary) for summary in objects])
     elif objects:
-        rows = (
-            (summary.name, summary.class_name, f"{summary.calls:,}", f"{summary.state_bytes:,}")
-            for summary in objects
-        )
-        terminal.table(("object", "class", "calls", "bytes"), rows)
+        terminal.table(("object", "class", "total bytes", "snapshot", "log"), map(_row, objects))
     else:
         terminal.say("No objects. A program creates one with client.replicated(NAME, CLASS).")
 
 
+def _row(summary: ObjectSummary) -> list[str]:
+    class_name = (
+        f"{summary.class_name} (damaged)".lstrip() if summary.damage else summary.class_name
+    )
+    sizes = summary.size_bytes, summary.snapshot_bytes, summary.log_bytes
+    return [summary.name, class_name, *(f"{size:,}" for size in sizes)]
+
+
 def show_command(
     name: Name,
-    state: Annotated[bool, Option(help="Print the state of the latest snapshot as JSON.")] = False,
-    limit: Annotated[int, Option(min=1, help="Calls to show.")] = 20,
+    state: Annotated[bool, Option(help="Print only the whole current state, as JSON.")] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Show an object: the versions of its commands, and the calls since its latest snapshot.
-
-    A call is "applied" once a later entry proves that some process got past it, and "logged" until
-    then. If a call hangs or kills all processes, it is among the first that are only logged. The
-    list always includes the first of those.
-    """
+    """Verify an object, and show its class, its size and the beginning of its current state."""
     with connect(endpoints, timeout, namespace) as client:
         if state:
-            terminal.print_json(_run(client, name, control.snapshot_state))
+            terminal.print_json(_run(client, name, control.current_state))
             return
-        summary, calls = _run(client, name, control.inspect_object)
-    start = max(min(sum(call.is_confirmed for call in calls), len(calls) - limit), 0)
-    shown = calls[start : start + limit]
-    if json:
-        log = [asdict(call) for call in shown]
-        terminal.print_json({"object": asdict(summary), "log_calls": len(calls), "log": log})
-        return
+        summary = _run(client, name, control.summarize)
+        if json:
+            terminal.print_json(asdict(summary))
+            return
+        _print_summary(summary)
+        if summary.kind == ObjectKind.OBJECT and not summary.damage:
+            preview = functools.partial(control.state_preview, bytes_max=STATE_BYTES_SHOWN)
+            text, is_truncated = _run(client, name, preview)
+            print(f"\n{escaped_json(text)}")
+            if is_truncated:
+                terminal.say("This is only the beginning. Pass --state to print the whole state.")
+
+
+def _print_summary(summary: ObjectSummary) -> None:
     facts = {
-        "object": summary.name,
+        "name": summary.name,
+        "kind": summary.kind,
         "class": summary.class_name,
-        "snapshot": f"{summary.state_bytes:,} bytes",
-        "calls": f"{summary.calls:,} in the snapshot, {len(calls):,} in the log",
+        "size": f"{summary.size_bytes:,} bytes",
+        "snapshot": f"{summary.snapshot_bytes:,} bytes",
+        "log": f"{summary.log_bytes:,} bytes",
     }
+    if summary.unfinished_bytes:
+        facts["unfinished snapshot"] = f"{summary.unfinished_bytes:,} bytes"
+    if summary.damage:
+        facts["damage"] = f"{summary.damage}; `quorate doctor` says how to restore the object"
     for label, fact in facts.items():
         terminal.entry(label, escaped(fact), max(map(len, facts)))
-    print()
-    terminal.table(("command", "version"), summary.versions.items())
-    if shown:
-        print()
-        terminal.table(("id", "state", "version", "call"), map(_call_row, shown))
 
 
-def skip_command(
+def export_command(
     name: Name,
-    call: Annotated[str, Argument(help="The id of the call, from `quorate objects show`.")],
-    force: Annotated[bool, Option(help="Skip even a call that is known to be applied.")] = False,
+    file: Annotated[
+        Path | None, Argument(metavar="FILE", help="The file to create. Default: standard output.")
+    ] = None,
+    backup: Annotated[
+        Path | None,
+        Option(metavar="FILE", help="Read a file of `quorate backup` instead of the store."),
+    ] = None,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
+    timeout: Timeout = 5.0,
+) -> None:
+    """Write the current state of an object as JSON, without loss. This needs no code of yours.
+
+    Your fields are under "state". You may edit them, and put the file back with
+    `quorate objects import`. A state machine is written in Base64, and cannot be edited. The file
+    is readable only by its owner.
+    """
+    if file is not None and file.exists():
+        raise UsageError(f"{file} already exists; choose another file name")
+    if backup is None:
+        with connect(endpoints, timeout, namespace, writes=False) as client:
+            export = _run(client, name, export_object)
+    else:
+        namespace = default_namespace() if namespace is None else checked_namespace(namespace)
+        with exit_on_service_error(str(backup)), progress_on_stderr() as on_progress:
+            export = export_from_backup(backup, qualified_name(namespace, name), on_progress)
+    if file is None:
+        terminal.print_json(export)
+        return
+    with explain_os_errors(f"cannot write {file}"):
+        write_file(file, encode_export(export))
+    terminal.say(f"Exported {name} to {file}.")
+
+
+def import_command(
+    name: Name,
+    file: Annotated[Path, Argument(metavar="FILE", help="A file of `quorate objects export`.")],
+    force: Annotated[
+        bool, Option(help="Overwrite the changes since the export, or replace a damaged object.")
+    ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Make all copies leave out a call that hangs or kills each process that applies it.
+    """Give an object the state in an exported file, atomically and while programs run.
 
-    Then restart the processes that hang. A process that has already applied the call loads the
-    object again, and raises WritesLost once.
+    If the object has changed since the export, nothing is imported without --force. If the object
+    does not exist, it is created. The command does not know your class, so it cannot check that
+    edited values have the right types.
+
+    A damaged object or a changed state machine is deleted and then created from the file, and
+    programs must open it again.
     """
+    export = read_export(file)
     with connect(endpoints, timeout, namespace) as client:
-        _run(client, name, lambda log: control.skip_call(log, call, force=force))
+        result = _run(client, name, functools.partial(import_object, export=export, force=force))
     if json:
-        terminal.print_json({"object": name, "skipped": call})
-    else:
-        terminal.say(f"Skipped {call}. Restart the processes that hang in it.")
+        terminal.print_json({"object": name, **asdict(result)})
+        return
+    terminal.say(IMPORT_MESSAGES[result.effect].format(name=name, file=file))
+    if result.has_new_id:
+        terminal.say(
+            "The file comes from another store or name, so the object has a new id. Directories "
+            "with tentative calls of the original do not accept it; give programs empty ones."
+        )
 
 
 def delete_command(
@@ -121,7 +198,10 @@ def delete_command(
 ) -> None:
     """Delete an object and its state. Copies that are open stop serving."""
     if not yes:
-        raise UsageError(f"deleting the object {name!r} cannot be undone; confirm with --yes")
+        raise UsageError(
+            f"deleting the object {name!r} cannot be undone; save it with "
+            "`quorate objects export`, and confirm with --yes"
+        )
     with connect(endpoints, timeout, namespace) as client:
         _run(client, name, control.delete_object)
     if json:
@@ -132,9 +212,3 @@ def delete_command(
 
 def _run(client: Client, name: str, work: Callable[[ObjectLog], Coroutine[Any, Any, T]]) -> T:
     return loop_of(client).call(work(ObjectLog(core_of(async_client_of(client)), name, None)))
-
-
-def _call_row(call: control.LoggedCall) -> tuple[str, ...]:
-    state = "skipped" if call.is_skipped else "applied" if call.is_confirmed else "logged"
-    arguments = ", ".join(map(reprlib.repr, call.arguments))
-    return call.id, state, call.version, f"{call.command}({arguments})"

@@ -16,8 +16,8 @@ from quorate.service.api.values import prefix_end
 from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
-from quorate.service.recipes.lease import key_prefix, name_in
-from quorate.service.recipes.replicated.log import ObjectLog
+from quorate.service.recipes.names import key_prefix, name_in
+from quorate.service.recipes.state_machine.log import ObjectLog
 from quorate.service.transports.etcd import translation
 from quorate.service.transports.etcd.channel import Channel
 from quorate.service.transports.etcd.url import EtcdUrl

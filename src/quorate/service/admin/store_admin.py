@@ -269,6 +269,12 @@ class EtcdAdmin(StoreAdmin[EtcdCluster]):
         self.target.check_client()
         return await status.etcd_status(self.target.url)
 
+    async def examine(self) -> Examination:
+        from quorate.service.admin.doctor.findings import Examination
+
+        self.target.check_client()
+        return Examination([], is_available=True, covers_store=False)
+
     async def raise_format(self, format: int, timeout_s: float) -> bool:
         raise self.target.unsupported("`quorate raise-format`")
 

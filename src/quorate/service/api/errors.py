@@ -18,6 +18,7 @@ ServiceError
         PermissionDenied
         TlsError
         Diverged
+        ObjectDeleted
     ResultTruncated         the write was applied
     OutcomeUnknown          the write may have been applied
     LockLost
@@ -77,7 +78,8 @@ class Code(enum.IntEnum):
         WRITES_LOST: A failover or a restore of the database has lost writes that the client saw.
         QUOTA_EXCEEDED: The user's keys, leases, sessions or watches have reached its quota.
         LAST_ADMINISTRATOR: The command would leave no administrator who can log in.
-        DIVERGED: This copy of a replicated object differs from another.
+        DIVERGED: This copy of a replicated state machine may differ from the others.
+        OBJECT_DELETED: The replicated object or state machine was deleted while it was open.
     """
 
     NOT_LEADER = 1
@@ -114,6 +116,7 @@ class Code(enum.IntEnum):
     QUOTA_EXCEEDED = 40
     LAST_ADMINISTRATOR = 41
     DIVERGED = 42
+    OBJECT_DELETED = 43
 
 
 class ServiceError(QuorateError):
@@ -267,13 +270,23 @@ class TlsError(RequestFailed):
 
 
 class Diverged(RequestFailed):
-    """This copy of a replicated object differs from another, and has stopped serving.
+    """This copy of a replicated state machine may differ from the others, and has stopped serving.
 
-    A command is not deterministic, or a read has changed the state. Correct that, and open the
-    object again: the new copy starts from the snapshot that the other copy has stored.
+    Its `apply` has raised an exception or is not deterministic, or a read has changed the machine.
+    Correct that, and open the machine again: the new copy starts from the stored snapshot.
     """
 
     code = Code.DIVERGED
+
+
+class ObjectDeleted(RequestFailed):
+    """The replicated object or state machine was deleted while this copy was open.
+
+    The copy stays stopped, so that a program does not silently go on with an empty state. To use
+    the name again, close the copy and open a new one.
+    """
+
+    code = Code.OBJECT_DELETED
 
 
 class ResultTruncated(ServiceError):
@@ -383,13 +396,17 @@ _CLASSES: dict[Code, type[ServiceError]] = {
         PermissionDenied,
         TlsError,
         Diverged,
+        ObjectDeleted,
     )
 }
 _MESSAGES = {
-    Code.STORE_FULL: "the store is full; delete keys, or raise the quota with `quorate limits`",
+    Code.STORE_FULL: (
+        "the store is full; raise the quota with `quorate limits --quota`, or remove data that is "
+        "not needed"
+    ),
     Code.QUOTA_EXCEEDED: (
-        "the user has reached its quota; delete keys and close unused leases, watches and clients, "
-        "or ask an administrator to check `quorate user usage` and run `quorate role quota`"
+        "the user has reached its quota; ask an administrator to check `quorate user usage` and "
+        "run `quorate role quota`, or release unused keys, leases, watches and clients"
     ),
     Code.INCOMPATIBLE_VERSION: (
         "the call needs a newer format than the store has; upgrade all replicas, or on PostgreSQL "

@@ -85,6 +85,8 @@ STATUS_PREFIX = b"quorate/status/"
 DECISION_LOG_PREFIX = b"quorate/decisions/"
 """The prefix of the decision log of two-phase commit."""
 OBJECTS_PREFIX = b"quorate/objects/"
+RESERVE_ENTRY_MARK = "-"
+"""Ends the key of an object's entry that frees space: a checkpoint, or a call that shrinks."""
 PROPOSALS_PREFIX = b"quorate/proposals/"
 DATA_PREFIXES = OBJECTS_PREFIX, PROPOSALS_PREFIX
 """The prefixes of reserved keys that hold a program's own data."""
@@ -110,6 +112,20 @@ def is_coordination_key(key: bytes) -> bool:
     return key.startswith(RESERVED_PREFIX) and not (
         key.startswith(DATA_PREFIXES) or is_batch_key(key)
     )
+
+
+def is_compaction_put(key: bytes, value: bytes) -> bool:
+    """Check whether a put is one of those with which a replicated object frees space.
+
+    An object can delete its log only after it has written a snapshot, so a full store accepts these
+    puts. It still rejects the key `id` and ordinary entries, so no object is created or grows.
+    """
+    if not key.startswith(OBJECTS_PREFIX):
+        return False
+    _name, _, path = key.removeprefix(OBJECTS_PREFIX).partition(b"/")
+    if path.startswith(b"log/entries/"):
+        return not value or path.endswith(RESERVE_ENTRY_MARK.encode())
+    return path.startswith(b"snapshots/") or path in (b"log/head", b"log/manifest", b"writer")
 
 
 def batch_suffix(lease: int) -> bytes:

@@ -18,6 +18,7 @@ from typing import Annotated, Any, SupportsIndex, TypeVar, Union, get_args, get_
 
 import msgspec
 
+from quorate._util.comparison import first_difference
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import InvalidType, InvalidValue
 
@@ -121,17 +122,18 @@ def encode(value: Any) -> bytes:
     # JSON would turn {1: "a"} into {"1": "a"}, and the next reader's lookup of 1 would miss.
     if _has_non_text_keys(value):
         raise InvalidType(f"dictionary keys in a value must be str, got {value!r:.99}")
-    return encode_json(value, "value")
+    return _encode_json(value)
 
 
-def encode_json(value: Any, name: str) -> bytes:
-    """Return an argument as JSON."""
+def _encode_json(value: Any) -> bytes:
     try:
         return msgspec.json.encode(value)
     except TypeError as error:
-        raise InvalidType(f"{name} is not JSON serializable: {error}") from None
+        raise InvalidType(
+            f"value is not JSON serializable: {error}; use built-in types or dataclasses"
+        ) from None
     except (ValueError, RecursionError) as error:
-        raise InvalidValue(f"{name} is not JSON serializable: {error}") from None
+        raise InvalidValue(f"value is not JSON serializable: {error}") from None
 
 
 def _has_non_text_keys(value: Any) -> bool:
@@ -146,16 +148,27 @@ def _has_non_text_keys(value: Any) -> bool:
 def apply_update(stored: bytes | None, function: Callable[[T], T], default: T) -> tuple[T, bytes]:
     """Apply `function` to the stored value. Returns the new value, and its stored form.
 
-    Raises InvalidType if the new value could not be decoded as the type of `default`, for example
-    because the function forgot to return it. Once stored, it would make every later update fail.
+    Raises InvalidType if the new value would not come back the same as the type of `default`. Keys
+    hold plain JSON, which other languages can read, and which has no tags for Python's types. Once
+    stored, `Decimal("1.50")` in a dict would be a str, and doubling it would give "1.501.50".
     """
     kind = type(default)
     value = function(decode_or(stored, default))
     why = ""
     try:
-        raw = encode(value)
-        if value is not None and decode(raw, kind) is not None:
-            return value, raw
+        raw = encode(value) if isinstance(value, (str, *BYTES_TYPES)) else _encode_json(value)
+        if value is not None and (decoded := decode(raw, kind)) is not None:
+            difference = first_difference(value, decoded, allows_float=True)
+            if difference is None:
+                return value, raw
+            if difference.path or type(value) is kind:
+                raise InvalidType(
+                    f"value{difference.path} must come back the same from JSON, but "
+                    f"{difference.one!r:.80} would come back as {difference.other!r:.80}; convert "
+                    "it, or use a dataclass as default, with a field of that type"
+                )
+    except InvalidType:
+        raise
     except (TypeError, msgspec.ValidationError) as error:
         why = f": {error}"
     raise InvalidType(

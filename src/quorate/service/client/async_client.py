@@ -10,7 +10,7 @@ import contextlib
 import functools
 import inspect
 import os
-from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable, Sequence
 from datetime import datetime
 from pathlib import Path
 from types import UnionType
@@ -19,7 +19,6 @@ from weakref import WeakSet
 
 import msgspec
 
-from quorate._util.decoding import decode_valid
 from quorate._util.tasks import require_asyncio
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api import messages
@@ -31,8 +30,8 @@ from quorate.service.api.values import (
     Duration,
     as_bytes,
     as_int,
+    as_list,
     as_str,
-    encode_json,
     optional_int,
     optional_seconds,
     require_callable,
@@ -42,6 +41,7 @@ from quorate.service.client.async_group import AsyncGroup, joined_group, message
 from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.async_lease import AsyncLease
 from quorate.service.client.async_replicated import AsyncReplicated
+from quorate.service.client.async_state_machine import AsyncReplicatedMachine, S
 from quorate.service.client.async_users import AsyncUsers
 from quorate.service.client.operations import (
     NUMBER_MAX,
@@ -60,7 +60,7 @@ from quorate.service.config.files import Members
 from quorate.service.config.location import Where
 from quorate.service.health.problems import Health
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.group import group_prefix, members_end
+from quorate.service.recipes.group import decode_infos, encode_info, group_prefix, members_end
 from quorate.service.recipes.jobs.scheduler import Scheduler
 from quorate.service.recipes.jobs.shutdown import GRACE_S, GracefulShutdown
 from quorate.service.recipes.jobs.status import JobKind
@@ -73,6 +73,7 @@ from quorate.service.recipes.locks.lock_queue import (
 )
 from quorate.service.recipes.mirror import Mirror, open_mirror
 from quorate.service.recipes.multicast.events import M
+from quorate.service.recipes.replicated.commands import Migration
 from quorate.service.recipes.transaction import (
     AsyncTransaction,
     Updater,
@@ -718,7 +719,8 @@ class AsyncClient:
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
             OutcomeUnknown: If the write was sent, but no response arrived in time.
-            InvalidType: If the function's result does not have the type of `default`.
+            InvalidType: If the function's result does not have the type of `default`, or would not
+                come back the same, like a `Decimal` or a tuple in a `dict`. Nothing was written.
             msgspec.ValidationError: If the stored value does not have that type.
 
         Example:
@@ -916,18 +918,23 @@ class AsyncClient:
         name: str,
         kind: type[T],
         *,
+        migrations: Sequence[Migration] = (),
         directory: str | os.PathLike[str] | None = None,
         timeout: Duration | None = None,
     ) -> AsyncReplicated[T]:
         """Replicate an instance of your own class among all processes that open it by this name.
 
-        Each process has a copy. The store puts all calls into one order and keeps them, so the
-        object outlives its processes. Open it once in each process. This API is provisional.
+        Each process has a copy. A call runs in its own process, and the store keeps what it has
+        changed as plain data. So the object outlives its processes, and different releases of the
+        class can use it at the same time. Open it once in each process. This API is provisional.
 
         Args:
-            name: The name of the object. If it does not exist, it is created as `kind()`.
-            kind: A dataclass or `msgspec.Struct` whose fields have defaults. The methods that
-                change it are marked with `quorate.command`.
+            name: The name of the object. Until its first call, it has the state `kind()`.
+            kind: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
+                defaults. The methods that change it are marked with `quorate.command`.
+            migrations: Functions that convert the stored data after a field was renamed or given
+                another type, oldest first. Each gets a dict with the JSON data of all fields, and
+                changes it. Each is committed once. Only ever append to this list.
             directory: A local directory for this copy alone, which allows tentative calls. Once it
                 has been opened with the store, it can also be opened without.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
@@ -936,14 +943,14 @@ class AsyncClient:
             The object, which is loaded in an `async with` block or on first use.
 
         Raises:
-            InvalidType: If a field or an argument has a type that cannot be stored.
-            UsageError: If a command reads a clock or random numbers.
+            InvalidType: If a field has no default, or has a type that cannot be stored.
 
         Example:
             >>> import dataclasses, quorate
+            >>> from collections.abc import MutableMapping
             >>> @dataclasses.dataclass
             ... class Bank:
-            ...     balances: dict[str, int] = dataclasses.field(default_factory=dict)
+            ...     balances: MutableMapping[str, int] = dataclasses.field(default_factory=dict)
             ...
             ...     @quorate.command
             ...     def deposit(self, account: str, amount: int) -> int:
@@ -960,7 +967,122 @@ class AsyncClient:
         if not isinstance(directory, str | os.PathLike | None):
             raise InvalidType(f"directory must be a path, got {type(directory).__name__}")
         path = None if directory is None else Path(directory).absolute()
-        return AsyncReplicated(self._core, name, kind, path, optional_seconds(timeout))
+        steps = as_list(migrations, "migrations")
+        for step in steps:
+            require_callable(step, "each migration")
+        return AsyncReplicated(self._core, name, kind, steps, path, optional_seconds(timeout))
+
+    def state_machine(
+        self, name: str, machine: S, *, timeout: Duration | None = None
+    ) -> AsyncReplicatedMachine[S]:
+        """Replicate a deterministic state machine among all processes that open it by this name.
+
+        The store orders the commands, and every process applies all of them. Commands never
+        conflict, which suits state that many processes change at once. In return, every release of
+        `apply` must give old commands the same effect. Most programs should use `replicated`
+        instead. This API is provisional.
+
+        Args:
+            name: The name of the state machine. It shares one namespace with replicated objects.
+            machine: A new instance with the methods of `StateMachine`, in the initial state. From
+                now on, use it only through the result.
+            timeout: Seconds to wait for each command or read. None uses the client's timeout.
+
+        Returns:
+            This process's copy, which is loaded in an `async with` block or on first use.
+
+        Raises:
+            InvalidType: If the machine lacks a method, or its snapshot is not `bytes`.
+
+        Example:
+            >>> class Counter:
+            ...     total = 0
+            ...
+            ...     def apply(self, command: bytes) -> bytes:
+            ...         self.total += int(command)
+            ...         return b"%d" % self.total
+            ...
+            ...     def snapshot(self) -> bytes:
+            ...         return b"%d" % self.total
+            ...
+            ...     def restore(self, snapshot: bytes) -> None:
+            ...         self.total = int(snapshot)
+            >>> async with client.state_machine("visits", Counter()) as visits:
+            ...     print(await visits.submit(b"5"))
+            b'5'
+        """
+        return AsyncReplicatedMachine(self._core, name, machine, optional_seconds(timeout))
+
+    async def object_exists(self, name: str, *, timeout: Duration | None = None) -> bool:
+        """Check whether a replicated object or state machine exists. Its first call creates it.
+
+        Args:
+            name: The name of the object.
+            timeout: Seconds to wait. None uses the client's timeout.
+
+        Returns:
+            Whether the store has the object.
+
+        Raises:
+            RequestFailed: If the store was not reached in time, or denies the permission.
+
+        Example:
+            >>> await client.object_exists("rooms/17")
+            False
+        """
+        from quorate.service.recipes.state_machine.log import ObjectLog
+
+        return await ObjectLog(self._core, name, optional_seconds(timeout)).exists()
+
+    async def list_objects(
+        self, name_prefix: str = "", *, timeout: Duration | None = None
+    ) -> list[str]:
+        """List the replicated objects and state machines that the client's user may read.
+
+        Args:
+            name_prefix: The beginning of their names.
+            timeout: Seconds to wait for each request. None uses the client's timeout.
+
+        Returns:
+            The names, sorted. Objects that are created or deleted during the call may or may not
+            be among them.
+
+        Raises:
+            RequestFailed: If the store was not reached in time.
+
+        Example:
+            >>> balance = await client.replicated("banks/1", Bank).call(Bank.deposit, "ada", 5)
+            >>> await client.list_objects("banks/")
+            ['banks/1']
+        """
+        from quorate.service.recipes.state_machine.listing import existing_names
+
+        name_prefix = as_str(name_prefix, "name_prefix")
+        return await existing_names(self._core, name_prefix, optional_seconds(timeout))
+
+    async def delete_object(self, name: str, *, timeout: Duration | None = None) -> bool:
+        """Delete a replicated object or state machine, and all its data.
+
+        Copies that are open, in any process, raise `ObjectDeleted` from then on.
+
+        Args:
+            name: The name of the object.
+            timeout: Seconds to wait for each request. None uses the client's timeout.
+
+        Returns:
+            Whether the object existed.
+
+        Raises:
+            RequestFailed: If nothing was deleted.
+            OutcomeUnknown: If the object may have been deleted. It is safe to repeat the call.
+
+        Example:
+            >>> await client.delete_object("rooms/17")
+            False
+        """
+        from quorate.service.recipes.state_machine.log import ObjectLog
+
+        return await ObjectLog(self._core, name, optional_seconds(timeout)).delete()
 
     async def propose(self, name: str, value: T, *, timeout: Duration | None = None) -> T:
         """Propose a value, and return the one value that is decided for this name.
@@ -971,7 +1093,8 @@ class AsyncClient:
 
         Args:
             name: What is being decided.
-            value: Built-in data, an enum, or an instance of a dataclass.
+            value: Built-in data, an enum, or an instance of a dataclass, an attrs class or a
+                pydantic model.
             timeout: Seconds to wait for each response. None uses the client's timeout.
 
         Returns:
@@ -1112,7 +1235,7 @@ class AsyncClient:
 
         Args:
             group: The name of the group.
-            info: What `members` returns for this member. It must be encodable as JSON.
+            info: What `members` returns for this member. It must consist of built-in types.
             messages: The type of the group's messages, such as `str` or a union of dataclasses.
                 With None, the process is only listed, and neither sends nor receives. This
                 argument is provisional.
@@ -1124,17 +1247,17 @@ class AsyncClient:
         Raises:
             Unavailable: On entering, if no leader can be reached.
             InvalidValue: If `ttl` is not positive, or the name of the group is too long.
-            InvalidType: If `info` cannot be encoded as JSON, or `messages` cannot be stored.
+            InvalidType: If `info` would not come back the same, or `messages` cannot be stored.
 
         Example:
             >>> async with client.join_group("web", {"url": "http://host1:8000"}):
             ...     print(await client.members("web"))
             [{'url': 'http://host1:8000'}]
         """
-        encode_json(info, "info")  # both fail here, and not only when the block is entered
+        encoded = encode_info(info)  # both fail here, and not only when the block is entered
         group_prefix(group)
         ttl_s = milliseconds_to_live(ttl) / 1000
-        return joined_group(self._core, group, info, ttl_s, message_codec(messages))
+        return joined_group(self._core, group, encoded, ttl_s, message_codec(messages))
 
     async def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.
@@ -1157,7 +1280,7 @@ class AsyncClient:
         prefix = group_prefix(group)
         items = await self.range(start=prefix, end=members_end(prefix), timeout=timeout)
         items.sort(key=lambda item: item.create_revision)
-        return decode_valid(((item.key, item.value) for item in items), Any)
+        return decode_infos(items)
 
     # Singletons and scheduled jobs.
 

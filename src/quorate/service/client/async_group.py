@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Generic, Self
 from quorate._util.tasks import require_asyncio
 from quorate.errors import InvalidType, UsageError
 from quorate.service.api.errors import Unavailable
-from quorate.service.api.values import Duration, encode_json, optional_seconds
+from quorate.service.api.values import Duration, optional_seconds
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.group import membership
 from quorate.service.recipes.multicast.events import (
@@ -21,7 +21,7 @@ from quorate.service.recipes.multicast.events import (
 )
 
 if TYPE_CHECKING:
-    from quorate.service.recipes.codec import Codec
+    from quorate.service.api.codec import Codec
     from quorate.service.recipes.multicast.endpoint import GroupEndpoint
 
 
@@ -139,14 +139,16 @@ def message_codec(kind: object) -> Codec | None:
         return None
     if not (kind and isinstance(kind, Hashable)):
         raise InvalidType(f"messages must be a type or a union such as A | B, got {kind!r:.60}")
-    from quorate.service.recipes.codec import Codec  # most programs never load the codec
+    from quorate.service.api.codec import Codec  # most programs never load the codec
 
-    return Codec(kind, "message")
+    # A reader that does not know a new class of messages must not take it for one with the same
+    # fields. Messages are not kept for long, so it is not necessary to allow for renamed classes.
+    return Codec(kind, "message", names_classes=True)
 
 
 @contextlib.asynccontextmanager
 async def joined_group(
-    core: ClientCore, name: str, info: Any, ttl_s: float, codec: Codec | None
+    core: ClientCore, name: str, info: bytes, ttl_s: float, codec: Codec | None
 ) -> AsyncIterator[AsyncGroup[Any]]:
     """Join a group. Without a codec for messages, this starts no watch."""
     if codec is None:
@@ -156,5 +158,5 @@ async def joined_group(
     from quorate.service.recipes.multicast.endpoint import GroupEndpoint
 
     require_asyncio()
-    async with GroupEndpoint(core, name, encode_json(info, "info"), ttl_s, codec) as endpoint:
+    async with GroupEndpoint(core, name, info, ttl_s, codec) as endpoint:
         yield AsyncGroup(core, name, endpoint)

@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 import functools
-import weakref
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, Self, TypeVar
 
-from quorate._util.fork import PerProcess
 from quorate.errors import UsageError
-from quorate.service.api.errors import Unavailable
-from quorate.service.api.values import Duration, as_int, optional_seconds, require_callable
+from quorate.service.api.values import Duration, as_int, as_str, optional_seconds, require_callable
+from quorate.service.client.async_object_changes import AsyncObjectChanges
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.replicated.commands import MARK
+from quorate.service.recipes.replicated.commands import MARK, Migration
 from quorate.service.recipes.replicated.tentative_call import TentativeCall
 
 if TYPE_CHECKING:
-    from quorate.service.recipes.replicated.local_copy import LocalCopy
+    from quorate.service.recipes.state_machine.machine import CommandOutcome
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -43,26 +41,23 @@ class AsyncReplicated(Generic[T]):
         core: ClientCore,
         name: str,
         kind: type[T],
+        migrations: Sequence[Migration],
         directory: Path | None,
         timeout: float | None,
     ) -> None:
         # A program that only takes a lock should not pay for these imports.
         from quorate.service.recipes.replicated.definition import definition_of
-        from quorate.service.recipes.replicated.local_copy import LocalCopy
-        from quorate.service.recipes.replicated.log import ObjectLog
+        from quorate.service.recipes.replicated.object_copy import ObjectCopy
+        from quorate.service.recipes.state_machine.handle import CopyHandle
+        from quorate.service.recipes.state_machine.log import ObjectLog
 
-        self._log = ObjectLog(core, name, timeout)
+        log = ObjectLog(core, name, timeout)
         self._definition = definition_of(kind)
-        self._new_copy = functools.partial(LocalCopy, self._log, self._definition, directory)
-        self._copies = PerProcess[LocalCopy]()
-        self._is_closed = False
-        self._open_blocks = 0
-        # A program that opens the object for each request, and never closes it, would otherwise
-        # accumulate copies, each of which applies every call.
-        weakref.finalize(self, _close_unused, self._copies).atexit = False
+        new_copy = functools.partial(ObjectCopy, log, self._definition, migrations, directory)
+        self._handle = CopyHandle(log, new_copy)
 
     def __repr__(self) -> str:
-        return f"<replicated {self._definition.kind.__name__} {self._log.name!r}>"
+        return f"<replicated {self._definition.name} {self._handle.log.name!r}>"
 
     if not TYPE_CHECKING:  # a type checker would otherwise accept every attribute
 
@@ -72,62 +67,89 @@ class AsyncReplicated(Generic[T]):
             raise AttributeError(f"a replicated object has no attribute {name!r}{advice}")
 
     async def __aenter__(self) -> Self:
-        self._is_closed = False
-        self._open_blocks += 1
-        try:
-            await self._loaded_copy()
-        except BaseException:
-            await self.__aexit__()
-            raise
+        await self._handle.enter()
         return self
 
     async def __aexit__(self, *_: object) -> None:
-        self._open_blocks -= 1
-        if self._open_blocks <= 0:  # otherwise another task or thread is still in such a block
-            await self.close()
+        await self._handle.exit()
 
     async def close(self) -> None:
-        """Discard this process's copy. The object stays in the store.
-
-        Raises:
-            InvalidType: If a command has left a state that does not fit the annotations.
-        """
-        self._is_closed = True
-        copy = self._copies.get()
-        self._copies.discard()
-        if copy is not None and copy.is_current:
-            await copy.close()
+        """Discard this process's copy. The object stays in the store."""
+        await self._handle.close()
 
     async def call(
         self, command: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
     ) -> R:
-        """Apply a command to all copies, once and in the same order. This is linearizable.
+        """Run a command in this process, and commit its changes atomically. This is linearizable.
 
-        An exception of the command is raised here. Changes that the command has made before are
-        kept in all copies, as on an ordinary object.
+        If the command raises an exception, or leaves a state that does not fit the annotations, the
+        error is raised here and nothing changes. After a conflict with another process, the command
+        runs again, so **it must have no external effects.**
 
         Args:
             command: A method that is marked with `quorate.command`, such as `Bank.deposit`.
-            *args: Its arguments, which must fit its annotations and 256 KiB.
+            *args: Its arguments. Each run of the command gets its own copy of them.
             **kwargs: Its keyword arguments.
 
         Returns:
-            A copy of the command's result. The call is durable by then.
+            The result of the run that has committed. The call is durable by then.
 
         Raises:
-            UsageError: If the method is not a command, or an argument does not fit.
+            UsageError: If the method is not a command, or has left a value that cannot be stored.
             RequestFailed: If the call has no effect, now or later: for example `Unavailable`,
-                `StoreFull`, `IncompatibleVersion`, `Diverged` or `WritesLost`.
-            OutcomeUnknown: If the call was sent, but its result did not arrive in time.
+                `StoreFull`, `IncompatibleVersion` or `WritesLost`.
+            OutcomeUnknown: If the changes were sent, but the response did not arrive in time.
 
         Example:
             >>> bank = client.replicated("bank", Bank)
             >>> await bank.call(Bank.deposit, "ada", amount=5)
             5
         """
-        encoded = self._definition.command_for(command).encode(args, kwargs)
-        copy = await self._loaded_copy()
-        result: R = (await copy.call(encoded)).unwrap()
+        definition = self._definition.command_for(command)
+        result: R = await (await self._handle.loaded()).call(definition, args, kwargs)
+        return result
+
+    async def call_idempotent(
+        self,
+        idempotency_key: str,
+        command: Callable[Concatenate[T, P], R],
+        /,
+        *args: P.args,
+        **kwargs: P.kwargs,
+    ) -> R:
+        """Like `call`, but take effect only once for each key, so that the call can be retried.
+
+        If a call with this key has committed, in any process, the command does not run, and the
+        first result is returned, whatever the arguments are. A key is remembered for at least one
+        hour, and at most two, by the callers' clocks. A call that raises does not use up its key.
+
+        Args:
+            idempotency_key: Identifies the request, such as a UUID that its sender has chosen. At
+                most 255 characters.
+            command: A method that is marked with `quorate.command`. Its result must fit its
+                annotation, because the result is stored with the key.
+            *args: Its arguments.
+            **kwargs: Its keyword arguments.
+
+        Returns:
+            The result of the first call with this key.
+
+        Raises:
+            UsageError: As for `call`, and if the key was used for another command.
+            RequestFailed: If this attempt has no effect. An earlier attempt may have.
+            OutcomeUnknown: If the response did not arrive in time. Retry with the same key.
+
+        Example:
+            >>> bank = client.replicated("bank", Bank)
+            >>> await bank.call_idempotent("payment-17", Bank.deposit, "ada", 5)
+            5
+            >>> await bank.call_idempotent("payment-17", Bank.deposit, "ada", 5)
+            5
+        """
+        key = as_str(idempotency_key, "idempotency_key")
+        definition = self._definition.command_for(command)
+        copy = await self._handle.loaded()
+        result: R = await copy.call_idempotent(key, definition, args, kwargs)
         return result
 
     async def read(
@@ -153,7 +175,7 @@ class AsyncReplicated(Generic[T]):
             0
         """
         _require_reader(function)
-        copy = await self._loaded_copy()
+        copy = await self._handle.loaded()
         await copy.catch_up()
         result: R = await copy.read(function, args, kwargs)
         return result
@@ -184,7 +206,7 @@ class AsyncReplicated(Generic[T]):
             0
         """
         _require_reader(function)
-        copy = await self._loaded_copy()
+        copy = await self._handle.loaded()
         result: R = await copy.read(function, args, kwargs)
         return result
 
@@ -213,10 +235,33 @@ class AsyncReplicated(Generic[T]):
         """
         _require_reader(condition)
         wait_s = optional_seconds(wait, "wait")
-        copy = await self._loaded_copy()
+        copy = await self._handle.loaded()
         await copy.catch_up()
         result: R = await copy.wait_until(condition, wait_s)
         return result
+
+    def changes(self) -> AsyncObjectChanges[T]:
+        """Follow the object: first its current state, and then each committed change in order.
+
+        A reader that falls more than 8 MiB behind skips those changes, and gets the whole state
+        again, with `has_gap` set. The same happens after a migration, and when the copy has had to
+        load a snapshot. The stream raises `RequestFailed` if the store was not reached at first,
+        or if this copy has stopped or was closed.
+
+        Returns:
+            An asynchronous iterator of `ObjectChange`.
+
+        Example:
+            >>> bank = client.replicated("bank", Bank)
+            >>> balance = await bank.call(Bank.deposit, "ada", 5)
+            >>> async with bank.changes() as changes:
+            ...     print((await anext(changes)).state)
+            ...     balance = await bank.call(Bank.deposit, "grace", 7)
+            ...     print((await anext(changes)).items)
+            Bank(balances={'ada': 5})
+            {'balances': {'grace': 7}}
+        """
+        return AsyncObjectChanges(self._handle)
 
     # Tentative calls.
 
@@ -227,11 +272,11 @@ class AsyncReplicated(Generic[T]):
 
         The call is in the object's `directory` when this returns. It is committed once, after the
         earlier ones, even if the command has raised an exception here. The command then runs again
-        on top of what others have done, so its final result may differ.
+        in this process, on top of what others have done, so its final result may differ.
 
         Args:
-            command: A method that is marked with `quorate.command`. Its result must fit its
-                annotation, because the result is stored.
+            command: A method that is marked with `quorate.command`. Its arguments and its result
+                must fit their annotations, because they are saved in the directory.
             *args: Its arguments.
             **kwargs: Its keyword arguments.
 
@@ -239,7 +284,8 @@ class AsyncReplicated(Generic[T]):
             The call, with its number and its tentative result.
 
         Raises:
-            UsageError: If the call is invalid, or the directory is missing, in use or a copy.
+            UsageError: If the call is invalid, or the directory is missing, in use, a copy, or
+                belongs to an object in another store.
             StorageError: If the directory cannot be written.
             RequestFailed: If this copy has never reached the store, or has stopped.
 
@@ -250,8 +296,9 @@ class AsyncReplicated(Generic[T]):
             >>> call.result(), final.result()
             (5, 5)
         """
-        encoded = self._definition.command_for(command).encode(args, kwargs)
-        return await (await self._loaded_copy()).tentative.call(encoded)
+        definition = self._definition.command_for(command)
+        arguments = definition.encode_arguments(args, kwargs)
+        return await (await self._handle.loaded()).tentative.call(definition, arguments)
 
     async def read_tentative(
         self, function: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
@@ -277,7 +324,7 @@ class AsyncReplicated(Generic[T]):
             5
         """
         _require_reader(function)
-        result: R = await (await self._loaded_copy()).tentative.read(function, args, kwargs)
+        result: R = await (await self._handle.loaded()).tentative.read(function, args, kwargs)
         return result
 
     async def wait_committed(
@@ -299,7 +346,7 @@ class AsyncReplicated(Generic[T]):
                 `StoreFull`. The call stays in the directory.
         """
         number, wait_s = as_int(number, "number"), optional_seconds(wait, "wait")
-        return await (await self._loaded_copy()).tentative.wait_committed(number, wait_s)
+        return await (await self._handle.loaded()).tentative.wait_committed(number, wait_s)
 
     async def tentative_calls(self) -> list[TentativeCall[Any]]:
         """List the calls in the object's directory, committed or not, except forgotten ones.
@@ -310,7 +357,7 @@ class AsyncReplicated(Generic[T]):
         Raises:
             UsageError: If the object has no `directory`.
         """
-        return await (await self._loaded_copy()).tentative.calls()
+        return await (await self._handle.loaded()).tentative.calls()
 
     async def forget_calls(self, through: int) -> None:
         """Delete the results of committed calls from the directory. Other calls are kept.
@@ -321,23 +368,19 @@ class AsyncReplicated(Generic[T]):
         Raises:
             UsageError: If the object has no `directory`.
         """
-        await (await self._loaded_copy()).tentative.forget(as_int(through, "through"))
-
-    async def _loaded_copy(self) -> LocalCopy:
-        if self._is_closed:
-            raise Unavailable(f"{self._log} is closed; open it again", retryable=False)
-        copy = self._copies.get()
-        if copy is None or not copy.is_current:
-            copy = self._new_copy()
-            self._copies.set(copy)
-        if not copy.follower.is_loaded:
-            await copy.load()
-        return copy
+        await (await self._handle.loaded()).tentative.forget(as_int(through, "through"))
 
 
-def _close_unused(copies: PerProcess[LocalCopy]) -> None:
-    if (copy := copies.get()) is not None:
-        copy.close_soon()
+def try_read_local(
+    replicated: AsyncReplicated[Any],
+    function: Callable[..., Any],
+    args: tuple[Any, ...],
+    kwargs: dict[str, Any],
+) -> CommandOutcome | None:
+    """Try `read_local` in the calling thread. Returns None if it needs the event loop."""
+    _require_reader(function)
+    copy = replicated._handle.copies.get()
+    return None if copy is None else copy.read_in_any_thread(function, args, kwargs)
 
 
 def _require_reader(function: Callable[..., object]) -> None:

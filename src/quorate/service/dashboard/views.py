@@ -12,18 +12,27 @@ from typing import Any
 from urllib.parse import quote, unquote_to_bytes
 
 from quorate._util.escaping import LAYOUT, escaped_bytes
+from quorate._util.sizes import format_size
+from quorate.errors import UsageError
+from quorate.service.admin.doctor.objects import diagnose_objects, read_usages
+from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end, qualified_name
 from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.recipes.jobs.control import JobControl
 from quorate.service.recipes.locks.lock_queue import QueueEntry
-from quorate.service.recipes.replicated.control import ObjectSummary, list_objects
+from quorate.service.recipes.replicated.control import state_preview
+from quorate.service.recipes.state_machine.inspection import ObjectSummary
+from quorate.service.recipes.state_machine.log import ObjectLog
 from quorate.service.sql.status import Status, read_statuses
 
 RUNS_SHOWN = 20
 KEYS_PER_PAGE = 50
 VALUE_BYTES_SHOWN = 1000
+STATE_BYTES_SHOWN = 20_000
+OBJECT_BYTES_MAX = 8 << 20
+"""The state of a larger object is not shown, because each refresh would download all of it."""
 
 Query = Mapping[str, str]
 View = Callable[[AsyncClient, Query], Awaitable[object]]
@@ -61,9 +70,18 @@ async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
     return [_lock(name, list(entries)) for name, entries in queues]
 
 
-async def objects(client: AsyncClient, query: Query) -> list[ObjectSummary]:
-    """The replicated objects, as of their latest snapshots."""
-    return await list_objects(core_of(client))
+async def objects(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
+    """The replicated objects and state machines, with the state of the one that `open` names."""
+    return [
+        {
+            "summary": usage.summary,
+            "findings": list(diagnose_objects([usage])),
+            "state": await _state(client, usage.summary)
+            if usage.summary.name == query.get("open")
+            else None,
+        }
+        for usage in await read_usages(client, verifies=False)
+    ]
 
 
 async def transactions(client: AsyncClient, query: Query) -> list[Status]:
@@ -106,6 +124,21 @@ JOB_ACTIONS: dict[str, Callable[[AsyncJobs, str], Awaitable[None]]] = {
     "pause-job": AsyncJobs.pause,
     "resume-job": AsyncJobs.resume,
 }
+
+
+async def _state(client: AsyncClient, summary: ObjectSummary) -> dict[str, str]:
+    """Return the beginning of an object's state as `text`, and what is left out as `note`."""
+    advice = "`quorate objects show NAME --state` prints the whole state."
+    if summary.damage:
+        return {}
+    if summary.size_bytes > OBJECT_BYTES_MAX:
+        return {"note": f"The object has more than {format_size(OBJECT_BYTES_MAX)}. {advice}"}
+    try:
+        log = ObjectLog(core_of(client), summary.name, None)
+        text, is_truncated = await state_preview(log, STATE_BYTES_SHOWN)
+    except (UsageError, IncompatibleVersion) as error:
+        return {"note": str(error)}
+    return {"text": text, "note": f"This is only the beginning. {advice}" if is_truncated else ""}
 
 
 def _lock(name: str, entries: list[QueueEntry]) -> dict[str, Any]:

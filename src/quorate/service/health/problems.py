@@ -34,7 +34,8 @@ class HealthReason(enum.StrEnum):
         MISSING_TABLE: One of Quorate's tables has not been created in a database.
         SINGLETON_FAILING: A singleton or an outbox relay raised an exception in this process.
         RECOVERY_FAILING: A coordinator cannot finish or clean up the transactions in a database.
-        OBJECT_STOPPED: The copy of a replicated object has diverged, or cannot follow its log.
+        OBJECT_STOPPED: The copy of a replicated object or state machine cannot be loaded, or has
+            stopped following its log.
         EXCLUDED: The process was excluded from a group, and has not rejoined yet.
         STALLED: An event loop is blocked or has ended, or a database does not respond.
         PROCESS_DIED: A worker process has died. Only `quorate health` reports this.
@@ -52,6 +53,7 @@ class HealthReason(enum.StrEnum):
         RUN_OVERDUE: A run has exceeded its time limit, or is delaying the next run; or the handler
             of an outbox is slow.
         DELIVERY_FAILING: Messages of an outbox are being retried, or are dead.
+        OBJECT_LAGGING: The copy of a replicated object or state machine is seconds behind its log.
     """
 
     STARTING = enum.auto()
@@ -86,6 +88,7 @@ class HealthReason(enum.StrEnum):
     RUN_FAILED = enum.auto()
     RUN_OVERDUE = enum.auto()
     DELIVERY_FAILING = enum.auto()
+    OBJECT_LAGGING = enum.auto()
 
 
 _WARNINGS = frozenset(
@@ -101,6 +104,7 @@ _WARNINGS = frozenset(
         HealthReason.RUN_FAILED,
         HealthReason.RUN_OVERDUE,
         HealthReason.DELIVERY_FAILING,
+        HealthReason.OBJECT_LAGGING,
     }
 )
 

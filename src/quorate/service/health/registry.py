@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from quorate._util import clock
 from quorate._util.fork import PerProcess
-from quorate.service.api.errors import Unavailable
+from quorate.service.api.errors import IncompatibleVersion, Unavailable
 from quorate.service.health.problems import Health, HealthProblem, HealthReason, diagnose
 
 log = logging.getLogger("quorate")
@@ -95,6 +95,13 @@ class HealthRegistry:
     def indicator(self, subject: str) -> HealthIndicator:
         """Return a new indicator for one piece of background work, such as `job 'mailer'`."""
         return HealthIndicator(self, subject)
+
+    def shared_indicator(self, subject: str) -> HealthIndicator:
+        """Return the indicator that has a problem with this subject, or else a new one."""
+        for indicator, problem in self._state.problems.copy().items():
+            if problem.subject == subject:
+                return indicator
+        return self.indicator(subject)
 
     def clear(self) -> None:
         """Forget all problems, and what has been logged about them."""
@@ -205,6 +212,9 @@ class HealthIndicator:
         remedy = self._registry.remedies.get(reason, remedy)
         is_bug = reason is HealthReason.INTERNAL_ERROR
         cause = f"{effect}: {error!r}" if is_bug else f"{effect}: {error}"
+        if isinstance(error, IncompatibleVersion) and error.advice:
+            # What is outdated may be the user's class, so the error knows the remedy best.
+            cause, remedy = f"{effect}: {error.problem}", error.advice
         self.report(reason, cause, remedy, error if is_bug else None)
 
     def start_alarm(self, effect: str, why: Callable[[], str]) -> asyncio.TimerHandle:

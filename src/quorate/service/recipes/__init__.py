@@ -7,9 +7,9 @@ A recipe runs entirely in the client. Recipes use only the keys, transactions, l
 | --- | --- |
 | `core` | the interface to the store, which hides its kind |
 | `lease` | renews a lease in the background, and decides until when the client may rely on it |
-| `replicated` | state-machine replication of a user's class |
+| `state_machine` | state-machine replication: a log of commands, and snapshots |
+| `replicated` | replicated objects: a user's class as plain data, on `state_machine` |
 | `consensus` | `propose`: one decision for each name |
-| `codec` | encodes a program's values by their annotations |
 | `locks` | locks and semaphores |
 | `jobs` | singletons and scheduled jobs |
 | `fencing` | lets a resource reject a former holder of a lock |
@@ -17,6 +17,7 @@ A recipe runs entirely in the client. Recipes use only the keys, transactions, l
 | `multicast` | the views and ordered messages of a group |
 | `mirror` | a typed local cache of a key prefix, kept current by a watch |
 | `transaction` | `atomic` and `update`, by optimistic concurrency control |
+| `names` | converts between a name and the prefix of its keys |
 | `prefix_snapshot` | reads all keys with a prefix at one revision |
 
 Invariants:

@@ -4,17 +4,25 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import functools
+import logging
 import math
-from collections.abc import AsyncIterator
-from typing import Any
-
-import msgspec
+from collections.abc import AsyncIterator, Iterable
+from typing import TYPE_CHECKING, Any
 
 from quorate._util import clock
+from quorate.errors import BadMessage
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError, Unavailable
+from quorate.service.api.items import Item
 from quorate.service.api.messages import BATCHES_FOLDER, GROUPS_PREFIX
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.lease import LeasedKey, key_prefix
+from quorate.service.recipes.lease import LeasedKey
+from quorate.service.recipes.names import key_prefix
+
+if TYPE_CHECKING:
+    from quorate.service.api.codec import Codec
+
+log = logging.getLogger("quorate")
 
 RETRY_S = 1.0
 UNLISTED = "this process has lost its membership, and cannot rejoin"
@@ -30,8 +38,33 @@ def members_end(prefix: bytes) -> bytes:
     return prefix + BATCHES_FOLDER
 
 
+def encode_info(info: Any) -> bytes:
+    """Return the value of a member's key. Raises InvalidType and InvalidValue."""
+    return _info_codec().encode(info)
+
+
+def decode_infos(items: Iterable[Item]) -> list[Any]:
+    """Decode the keys of members. One that is malformed is logged, and does not hide the others."""
+    infos = []
+    for item in items:
+        try:
+            infos.append(_info_codec().decode(item.value))
+        except BadMessage as error:
+            log.warning("ignoring the malformed record at %r: %r", item.key, str(error))
+    return infos
+
+
+@functools.cache
+def _info_codec() -> Codec:
+    from quorate.service.api.codec import Codec  # most programs never load the codec
+
+    return Codec(Any, "info")
+
+
 @contextlib.asynccontextmanager
-async def membership(core: ClientCore, group: str, info: Any, ttl_s: float) -> AsyncIterator[None]:
+async def membership(
+    core: ClientCore, group: str, info: bytes, ttl_s: float
+) -> AsyncIterator[None]:
     """Join a group for an `async with` block, and rejoin whenever the lease expires."""
     async with presence(core, group_prefix(group), info, ttl_s, f"group {group!r}"):
         yield
@@ -59,13 +92,12 @@ class Presence:
 
 @contextlib.asynccontextmanager
 async def presence(
-    core: ClientCore, prefix: bytes, info: Any, ttl_s: float, subject: str
+    core: ClientCore, prefix: bytes, value: bytes, ttl_s: float, subject: str
 ) -> AsyncIterator[Presence]:
     """Maintain a leased key under `prefix`, and create a new one whenever its lease expires.
 
     Failures to do so are reported as health problems of `subject`.
     """
-    value = msgspec.json.encode(info)
     current = Presence(await _join(core, prefix, value, ttl_s, subject))
     health = core.health.indicator(subject)
 

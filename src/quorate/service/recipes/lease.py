@@ -20,12 +20,10 @@ import logging
 from collections.abc import Callable
 from contextvars import Context
 from typing import ClassVar
-from urllib.parse import quote, unquote
 from weakref import WeakValueDictionary
 
 from quorate._util import clock
 from quorate._util.fork import this_process
-from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.errors import (
     ACCESS_ERRORS,
     OutcomeUnknown,
@@ -33,7 +31,7 @@ from quorate.service.api.errors import (
     Unavailable,
     outcome_of,
 )
-from quorate.service.api.messages import KEY_BYTES_MAX, KeepAlive
+from quorate.service.api.messages import KeepAlive
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.health.registry import STALL_S, HealthIndicator
@@ -56,33 +54,6 @@ BATCH_MAX = 500
 """The maximum number of leases that are renewed together. Sending them blocks the event loop."""
 WATCH_AFTER_S = 0.5
 """How long a lock is held before its holder watches its own key. Most holds are shorter."""
-NAME_BYTES_MAX = KEY_BYTES_MAX - 100
-"""The maximum length of a percent-encoded name, which leaves room for the rest of the key."""
-
-
-def key_prefix(kind: bytes, name: str) -> bytes:
-    """The prefix of the keys of a lock, group or job, below the prefix `kind` of all of them.
-
-    Raises UsageError if `name` is invalid.
-    """
-    try:
-        quoted = quote(name, safe="")
-    except (TypeError, UnicodeEncodeError):
-        raise InvalidType(f"name must be a str that is valid Unicode, got {name!r:.60}") from None
-    if len(quoted) > NAME_BYTES_MAX:
-        raise InvalidValue(
-            f"name {name[:20]!r}... is too long: {len(quoted):,} bytes when percent-encoded "
-            f"(limit {NAME_BYTES_MAX:,})"
-        )
-    return b"%s%s/" % (kind, quoted.encode())
-
-
-def name_in(key: bytes) -> str:
-    """The name in a key that begins with a `key_prefix`, such as quorate/jobs/NAME/state.
-
-    A record may hold a name too, but that lacks the namespace of the client that wrote it.
-    """
-    return unquote(key.decode(errors="replace").split("/")[2])
 
 
 class Renewal:

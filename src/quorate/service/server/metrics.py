@@ -1,7 +1,8 @@
 """The metrics of a replica for Prometheus, named like those of etcd where both have them.
 
 The values are read from the replica's own counters at each scrape, so they add no cost to requests.
-Labels come from fixed sets and from member names: no metric reveals a key, a user or a token.
+Labels come from fixed sets and from member names: no metric reveals a key, a user or a token. The
+only exception is the name of an object that needs attention.
 """
 
 from __future__ import annotations
@@ -23,6 +24,7 @@ from quorate._util.histogram import BOUNDS_S, Histogram
 from quorate.service import conditions
 from quorate.service.api.messages import STATUS_PREFIX, EventKind, MemberRole, Report
 from quorate.service.api.values import prefix_end
+from quorate.service.server.object_scan import ObjectScan
 from quorate.service.server.replica import Server
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status, decode_statuses
 
@@ -46,6 +48,7 @@ class ReplicaCollector(Collector):
         self._replicator = server.replicator
         self._statistics = server.replicator.statistics
         self._events = server.replicator.events
+        self._objects = ObjectScan()
 
     def collect(self) -> Iterator[Metric]:
         report = self._server.report()
@@ -57,7 +60,9 @@ class ReplicaCollector(Collector):
         yield from self._network(report)
         statuses = self._statuses()
         yield from self._transactions(statuses)
-        yield _conditions(report, statuses)
+        objects = self._object_problems(report)
+        yield _conditions(report, statuses, objects)
+        yield _object_conditions(objects)
         yield from self._etcd()
 
     def _membership(self, report: Report) -> Iterator[Metric]:
@@ -220,6 +225,17 @@ class ReplicaCollector(Collector):
                 calls.add_metric([method.name.lower(), status.name.lower()], count)
         yield calls
 
+    def _object_problems(self, report: Report) -> dict[str, list[str]]:
+        """Continue the scan of the objects. A replica that is cut off has old ones, so only the
+        leader does this."""
+        if report.leads:
+            self._objects.step(
+                self._replicator.machine.keyspace, report.used_bytes, report.quota_bytes
+            )
+        else:
+            self._objects = ObjectScan()
+        return self._objects.problems()
+
     def _statuses(self) -> list[Status]:
         items = self._replicator.machine.keyspace.items(STATUS_PREFIX, prefix_end(STATUS_PREFIX))
         return decode_statuses((key, value) for key, (value, *_) in items)
@@ -255,13 +271,29 @@ class ReplicaCollector(Collector):
         )
 
 
-def _conditions(report: Report, statuses: Sequence[Status]) -> Metric:
+def _conditions(
+    report: Report, statuses: Sequence[Status], objects: Mapping[str, list[str]]
+) -> Metric:
     family = GaugeMetricFamily(
         PREFIX + "condition", "Whether a condition needs attention.", labels=["condition"]
     )
     # Only the leader judges the records, because a replica that is cut off has old ones.
     for name, holds in conditions.evaluate(report, statuses if report.leads else ()).items():
         family.add_metric([name], holds)
+    for name, affected in objects.items():
+        family.add_metric([name], bool(affected))
+    return family
+
+
+def _object_conditions(objects: Mapping[str, list[str]]) -> Metric:
+    family = GaugeMetricFamily(
+        PREFIX + "object_condition",
+        "Always 1; its labels name an object that needs attention, and the reason.",
+        labels=["condition", "object"],
+    )
+    for condition, names in objects.items():
+        for name in names:
+            family.add_metric([condition, name], 1)
     return family
 
 

@@ -19,7 +19,7 @@ from quorate.errors import BadMessage
 from quorate.service.api.errors import ServiceError
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.lease import key_prefix, name_in
+from quorate.service.recipes.names import key_prefix, name_in
 from quorate.service.recipes.prefix_snapshot import visible_snapshot
 
 log = logging.getLogger("quorate")

@@ -8,6 +8,9 @@ quota. ADR 69 has the reasons.
 
 from __future__ import annotations
 
+import enum
+
+from quorate.service.api.messages import Put, is_compaction_put, is_coordination_key
 from quorate.service.api.users import ADMIN_ROLE
 from quorate.service.store.users import UserTable
 
@@ -16,7 +19,39 @@ DEFAULT_BYTES_MIN = 1 << 20
 DEFAULT_SHARE = 4
 """The default quota of a user is a quarter of the store's, within these bounds."""
 LOCK_RESERVE_BYTES = 1 << 20
-"""How far reserved keys and leases may exceed a user's quota, so that its locks keep working."""
+"""The room of a user's locks and leases, beyond its quota and its reserve for compaction."""
+COMPACTION_RESERVE_BYTES_MIN = 1 << 20
+COMPACTION_RESERVE_BYTES_MAX = 64 << 20
+
+
+class Tier(enum.Enum):
+    """How far a write may exceed a quota. Each tier has more room than the one before it."""
+
+    DATA = enum.auto()
+    COMPACTION = enum.auto()
+    COORDINATION = enum.auto()
+
+
+def tier_of(put: Put) -> Tier:
+    """Return the tier to which a put belongs."""
+    if is_coordination_key(put.key):
+        return Tier.COORDINATION
+    return Tier.COMPACTION if is_compaction_put(put.key, put.value) else Tier.DATA
+
+
+def compaction_reserve(quota_bytes: int) -> int:
+    """Return how far replicated objects may exceed a quota while they free space."""
+    return min(max(quota_bytes // 2, COMPACTION_RESERVE_BYTES_MIN), COMPACTION_RESERVE_BYTES_MAX)
+
+
+def limit_of(tier: Tier, quota_bytes: int, lock_reserve_bytes: int) -> int:
+    """Return the usage above which the writes of a tier are rejected."""
+    if tier is Tier.DATA:
+        return quota_bytes
+    # The reserve for locks lies above the one for compaction. If the two overlapped, a snapshot in
+    # a full store would use up the room of the locks, and every lock and job would stop.
+    limit = quota_bytes + compaction_reserve(quota_bytes)
+    return limit if tier is Tier.COMPACTION else limit + lock_reserve_bytes
 
 
 def default_quota(store_quota_bytes: int) -> int:

@@ -43,6 +43,7 @@ from quorate.service.store.invariants import violation
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import LEASE_BYTES, Leases, StoredLease
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
+from quorate.service.store.quotas import Tier
 from quorate.service.store.sessions import (
     REMOVED_OWNER,
     SESSION_RESERVE_BYTES,
@@ -55,7 +56,7 @@ from quorate.service.store.users import Caller, UserTable
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, WorkLimit
 
 RESERVE_BYTES = 8 << 20
-"""How far reserved keys and leases may exceed the quota, so that locks work in a full store."""
+"""The room of locks and leases in a full store, beyond the reserve for compaction."""
 _UNDO_CHUNK_CHANGES = 2_000
 _SUCCEEDED = WriteResult(succeeded=True)
 _SESSION_COMMANDS = messages.OpenSession, messages.CloseSession, messages.NoOp
@@ -219,17 +220,17 @@ class StateMachine:
         """Whether the data has moved to another store, so that this one must not be used."""
         return self.keyspace.is_retired
 
-    def has_room(self, *, reserved: bool) -> bool:
-        """Whether the store may grow. Keys under the reserved prefix get some extra room."""
-        return self.used_bytes <= self.active_quota_bytes + (RESERVE_BYTES if reserved else 0)
+    def has_room(self, tier: Tier) -> bool:
+        """Check whether the writes of a tier may make the store grow."""
+        return self.used_bytes <= quotas.limit_of(tier, self.active_quota_bytes, RESERVE_BYTES)
 
-    def check_room(self, *, reserved: bool) -> Code | None:
+    def check_room(self, tier: Tier) -> Code | None:
         """Why the user may not make the store grow, or None if that is allowed."""
-        if not self.has_room(reserved=reserved):
+        if not self.has_room(tier):
             return Code.STORE_FULL
         if self._user_quota is None:
             return None
-        limit = self._user_quota + (quotas.LOCK_RESERVE_BYTES if reserved else 0)
+        limit = quotas.limit_of(tier, self._user_quota, quotas.LOCK_RESERVE_BYTES)
         return Code.QUOTA_EXCEEDED if self.used_bytes_of(self.user) > limit else None
 
     def has_room_for_sessions(self) -> bool:
@@ -239,7 +240,7 @@ class StateMachine:
             own_bytes = sessions.memory_bytes
         else:
             own_bytes = sessions.memory_by_owner.get(self.user, 0)
-        return own_bytes <= SESSION_RESERVE_BYTES or self.check_room(reserved=False) is None
+        return own_bytes <= SESSION_RESERVE_BYTES or self.check_room(Tier.DATA) is None
 
     def apply(
         self, entry: Entry, on_change: Callable[[int, str, AuditedChange], None] | None = None
@@ -372,7 +373,7 @@ class StateMachine:
         keyspace = self.keyspace
         sessions = self.sessions
         if REMOVED_OWNER in sessions.memory_by_owner or (
-            sessions.memory_bytes > SESSION_RESERVE_BYTES and self.check_room(reserved=False)
+            sessions.memory_bytes > SESSION_RESERVE_BYTES and self.check_room(Tier.DATA)
         ):
             sessions.evict_idle(self.now_ms)
         results = sessions.execute_once(batch, owner, self.now_ms, self._execute, self)
@@ -599,7 +600,7 @@ class StateMachine:
         return etcd_queues.proclaim(self, command, TxnExecution(self).run)
 
     def _grant(self, grant: messages.Grant) -> Result:
-        if (code := self.check_room(reserved=True)) is not None:
+        if (code := self.check_room(Tier.COORDINATION)) is not None:
             return code
         if grant.id in self.leases:
             return Code.LEASE_EXISTS

@@ -24,6 +24,7 @@ from quorate.service.store.cursor import (
 )
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Leases
+from quorate.service.store.quotas import Tier, tier_of
 from quorate.service.store.work_limit import BYTES_PER_UNIT, CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT
 
 RESULT_ITEM_BYTES = 48
@@ -68,7 +69,7 @@ class Machine(Protocol):
     def note_retired(self) -> None:
         """Note that the key that retires the store is written."""
 
-    def check_room(self, *, reserved: bool) -> Code | None:
+    def check_room(self, tier: Tier) -> Code | None:
         """Why the user may not make the store grow, or None if that is allowed."""
 
     def check_revision(self, revision: int) -> Code | None:
@@ -155,9 +156,9 @@ class TxnExecution:
 
     def _plan_put(self, put: Put) -> None:
         self._spend(1)
-        code = self._machine.check_room(reserved=False)
-        if code is not None and messages.is_coordination_key(put.key):
-            code = self._machine.check_room(reserved=True)
+        code = self._machine.check_room(Tier.DATA)
+        if code is not None:
+            code = self._machine.check_room(tier_of(put))
         if code is not None:
             raise error_for(code)
         if put.lease:

@@ -17,6 +17,7 @@ from unittest import mock
 
 import pytest
 
+import quorate
 from quorate import UsageError
 from quorate._util.fork import ProcessToken
 from quorate.service.admin.local_cluster_configs import prepare
@@ -275,3 +276,16 @@ def test_a_repr_shows_no_credential(kind: type, url: str) -> None:
     shown = repr(kind(url.format(secret)))
     assert "host1" in shown
     assert secret[-20:] not in shown
+
+
+def test_a_command_that_uses_its_client_is_told_not_to(endpoints: str) -> None:
+    @dataclass
+    class Notifier:
+        @quorate.command
+        def notify(self) -> None:
+            client.put("sent", "yes")
+
+    with Client(endpoints, timeout=30) as client:
+        with pytest.raises(UsageError, match="A command or a read function must not use"):
+            client.replicated("notifier", Notifier).call(Notifier.notify)
+        assert client.get("sent") is None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+from dataclasses import make_dataclass
 from typing import Any
 from unittest import mock
 
@@ -209,7 +210,7 @@ async def test_an_unreadable_message_raises_in_its_place(site: Site) -> None:
     await newer.send(1, "text")
     lease = (await site.client.range(prefix=KEYS))[0].lease
     await site.client.put(KEYS + batch_suffix(lease), b"\xc1", lease=lease)
-    with pytest.raises(quorate.InvalidType, match=r"newer.*int"):
+    with pytest.raises(quorate.InvalidType, match=r"newer.*must be str, got 1"):
         await older.receive()
     assert await older.receive(wait=0) == GroupMessage(newer.me, "text")
     with pytest.raises(quorate.InvalidType, match="newer"):
@@ -376,9 +377,30 @@ async def test_other_writes_to_the_keys_of_a_group_are_no_events(site: Site) -> 
     await site.client.put(KEYS + BATCHES_FOLDER, '"no member"', lease=bo.lease)
     await site.client.put(KEYS + b"malformed", "{", lease=bo.lease)
     await site.client.delete(KEYS + b"malformed")
-    await site.client.put(batch_key, b"\x90", lease=bo.lease)  # a batch without messages
+    await site.client.put(batch_key, "[]", lease=bo.lease)  # a batch without messages
     await site.client.delete(batch_key)
     await site.client.delete(bo.key)
-    await site.client.put(batch_key, b"\x91\x91\xa4late", lease=bo.lease)
+    await site.client.put(batch_key, '["late"]', lease=bo.lease)
     await ada.send("end")
     assert await unread(ada) == [["ada"], ["ada", "bo"], ["ada"], "end"]
+
+
+@on_site
+async def test_a_new_class_of_messages_is_not_taken_for_one_with_the_same_fields(
+    site: Site,
+) -> None:
+    deposit, withdrawal = (make_dataclass(name, [("cents", int)]) for name in ("In", "Out"))
+    newer, older = await join(site, "new", withdrawal), await join(site, "old", deposit | str)
+    await older.receive()
+    await newer.send(withdrawal(5))
+    with pytest.raises(quorate.InvalidType, match="got Out"):
+        await older.receive()
+
+
+@on_site
+async def test_the_info_of_a_member_comes_back_the_same_or_is_rejected(site: Site) -> None:
+    info = {"address": ("host", 80), 1: b"key"}
+    async with site.client.join_group("web", info, messages=str) as group:
+        assert [group.me.info] == await site.client.members("web") == [info]
+    with pytest.raises(quorate.InvalidType, match=r"info\['me'\] must be of a built-in type"):
+        site.client.join_group("web", {"me": group.me})

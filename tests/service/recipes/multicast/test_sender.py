@@ -26,18 +26,18 @@ class Member:
         self.task = asyncio.create_task(self.sender.run(self))
 
     async def write(self, number: int, encoded: bytes) -> bool:
-        self.writes.append((number, msgspec.msgpack.decode(encoded)))
+        self.writes.append((number, msgspec.json.decode(encoded)))
         if isinstance(result := next(self._results, True), Exception):
             raise result
         return result
 
     def send(self, body: str, timeout_s: float = 10) -> asyncio.Task[None]:
-        return asyncio.create_task(self.sender.send([msgspec.msgpack.encode(body)], timeout_s))
+        return asyncio.create_task(self.sender.send([msgspec.json.encode(body)], timeout_s))
 
 
 @simulate(seeds=1)
 async def test_sends_follow_each_other_without_delay_also_at_the_largest_size(world: World) -> None:
-    member, largest = Member(), "x" * (BATCH_BYTES_MAX - 5)  # the header takes five bytes
+    member, largest = Member(), "x" * (BATCH_BYTES_MAX - 2)  # the quotes take two bytes
     await member.send(largest)
     await member.send("next")
     assert member.writes == [(1, [largest]), (2, ["next"])]

@@ -1,15 +1,19 @@
 """What operators see of objects that are missing or damaged."""
 
 import pytest
+from msgspec import msgpack
 
-from quorate import UsageError
+from quorate import IncompatibleVersion, UsageError
 from quorate.service.recipes.replicated import control
-from support.service.recipes.objects import Site, on_site
+from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, SetValue
+from quorate.service.recipes.state_machine.log import VALUE_BYTES
+from support.service.recipes.bank import Bank
+from support.service.recipes.objects import Site, copy_of, on_site
 
 
 @on_site
 async def test_a_missing_object_is_an_error(site: Site) -> None:
-    for operation in (control.inspect_object, control.snapshot_state, control.delete_object):
+    for operation in (control.summarize, control.current_state, control.delete_object):
         with pytest.raises(UsageError, match="'bank'"):
             await operation(site.log)
 
@@ -20,7 +24,46 @@ async def test_damaged_and_stray_keys_hide_no_object(site: Site) -> None:
     for key in ("ba", "other/log/manifest"):
         await site.client.put(f"quorate/objects/{key}", "damaged")
     summaries = await control.list_objects(site.log.core)
-    assert [(summary.name, summary.class_name) for summary in summaries] == [
-        ("bank", "Bank"),
-        ("other", "(damaged)"),
-    ]
+    assert [(it.name, bool(it.damage)) for it in summaries] == [("bank", False), ("other", True)]
+
+
+@on_site
+async def test_a_field_that_is_not_json_is_reported_as_damage(site: Site) -> None:
+    transaction = ObjectTransaction(1, {}, {"balances": SetValue(b"[" * 5000)})
+    await copy_of(await site.open()).execute(msgpack.encode(Request(1, transaction)))
+    with pytest.raises(IncompatibleVersion, match="backup"):
+        await control.current_state(site.log)
+
+
+@on_site
+async def test_the_size_includes_the_log_and_an_unfinished_snapshot(site: Site) -> None:
+    await (await site.open()).call(Bank.deposit, "a" * 5000, 1)
+    await site.client.put(site.log.snapshots + b"0000000000000001/00000000", bytes(VALUE_BYTES))
+    summary = await control.summarize(site.log)
+    assert await control.list_objects(site.log.core) == [summary]
+    assert (summary.unfinished_bytes, summary.damage) == (VALUE_BYTES, "")
+    assert summary.log_bytes > 5000
+    assert summary.size_bytes == summary.snapshot_bytes + summary.log_bytes + VALUE_BYTES
+
+
+@on_site
+async def test_each_changed_or_deleted_key_is_reported_as_damage(site: Site) -> None:
+    async def damage(*, verifies: bool) -> str:
+        (summary,) = await control.list_objects(site.log.core, verifies=verifies)
+        assert summary.size_bytes > 0
+        return summary.damage
+
+    await (await site.open()).call(Bank.deposit, "a", 1)
+    (entry,) = await site.log.read_items(site.log.entries)
+    part, copy = await site.log.read_items(site.log.snapshots)
+    for key in (part.key, copy.key, site.log.watched + b"manifest"):
+        (item,) = await site.log.read_items(key)
+        await site.client.delete(key)
+        assert "deleted" in await damage(verifies=False)
+        await site.client.put(key, item.value)
+    await site.client.put(entry.key, b"damaged")
+    assert "cannot be decoded" in await damage(verifies=False)
+    await site.client.put(entry.key, entry.value)
+    assert not await damage(verifies=True)
+    await site.client.put(part.key, bytes(len(part.value)))
+    assert "changed" in await damage(verifies=True)

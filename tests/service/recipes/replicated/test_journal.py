@@ -9,12 +9,16 @@ from typing import Any
 import pytest
 
 from quorate._platform import file_locks
-from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.journal import CallJournal, JournaledCall
-from quorate.service.recipes.replicated.log import Segment, StoredEntry, StoredOutcome, decode
-from quorate.service.recipes.replicated.machine import ObjectMachine
+from quorate.service.recipes.replicated.outcomes import StoredOutcome
+from quorate.service.recipes.state_machine.log import (
+    LogPosition,
+    Manifest,
+    ObjectKind,
+    StoredEntry,
+    decode,
+)
 from support.service.client.helpers import spy
-from support.service.recipes.bank import Bank
 from support.service.recipes.objects import Site, on_site
 
 
@@ -27,28 +31,28 @@ def open_journal(site: Site) -> CallJournal:
 @on_site
 async def test_a_committed_call_is_read_with_its_final_outcome(site: Site) -> None:
     journal = open_journal(site)
-    journal.add_call(JournaledCall(1, "nonce", 0.0, b"call", b"tentative"))
+    journal.add_call(JournaledCall(1, "deposit", b"{}", b"tentative"))
     await journal.flush()
-    journal.commit_next(StoredOutcome(b"final"))
+    journal.add_attempt("rejected", [StoredOutcome(b"other")])
+    journal.add_attempt("accepted", [StoredOutcome(b"final")])
+    journal.commit_attempt("accepted")
+    assert not journal.attempts
     [call] = await journal.committed_calls(1, 1)
     assert decode(call.outcome, StoredOutcome) == StoredOutcome(b"final")
 
 
 @on_site
-async def test_a_new_log_has_its_store_and_skipped_calls_and_no_entry_of_the_old_one(
+async def test_a_new_log_has_its_store_and_no_entry_of_the_old_one(
     site: Site,
 ) -> None:
-    manifest, snapshot = ObjectMachine(definition_of(Bank), None, {}, 0).snapshot(
-        "object", Segment(0, "first")
-    )
+    manifest = Manifest("object", ObjectKind.OBJECT, "Bank", LogPosition.first())
     journal = open_journal(site)
     journal.save_entry(StoredEntry(0, "lost", b""))
-    journal.discard_log()
-    journal.save_snapshot(manifest, snapshot)
-    journal.save_listing(7, {"a.0", "b.1"})
+    journal.bind(7, manifest)
+    journal.save_snapshot(manifest, [b"sta", b"te"])
     await journal.flush()
     journal.close()
-    assert open_journal(site).saved_log() == (7, manifest, snapshot, [], {"a.0", "b.1"})
+    assert open_journal(site).saved_log() == (7, manifest, b"state", [])
 
 
 @on_site

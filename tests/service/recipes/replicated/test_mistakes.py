@@ -11,7 +11,7 @@ import pytest
 import quorate
 from support.servers.process import Process
 from support.service.recipes.bank import Bank
-from support.waiting import HANG_S, wait_until
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 
@@ -59,10 +59,6 @@ def author(tmp_path: Path, endpoints: str) -> Author:
     return Author(tmp_path, endpoints)
 
 
-def test_a_clock_in_a_command(author: Author) -> None:
-    assert "command_time()" in author.last_line(winners="[str(time.time())]")
-
-
 def test_a_forgotten_decorator(author: Author) -> None:
     assert "@quorate.command" in author.last_line(decorator="")
 
@@ -97,20 +93,10 @@ def test_the_advice_on_members_does_not_break_copying(endpoints: str) -> None:
             assert repr(copy.copy(handle)) == "<replicated Bank 'bank'>"
 
 
-def test_iterating_over_a_set(author: Author) -> None:
-    # Each process waits for ever, because either may store the snapshot.
-    wait = "print('open'); raffle.wait_until(lambda _: False)"
-    with author.process(winners="names", body=wait) as reader:
-        wait_until(lambda: "open" in reader.output)
-        with author.process(winners="names", body=f"{DRAW}; {wait}") as writer:
-            error = wait_until(lambda: re.search("Diverged: .*\n", reader.output + writer.output))
-    assert " set" in error[0]
-
-
-def test_an_edited_command(author: Author) -> None:
-    assert author.last_line(winners="[max(names)]") == ""
-    assert author.last_line(body=f"{DRAW}; os._exit(1)") == ""
-    edits = {"winners": "sorted(list(names))", "body": "print(raffle.read(repr))"}
-    advice = re.search(r"IncompatibleVersion.*(@quorate\S+)", author.last_line(**edits))
-    assert advice
-    assert str(list("habcdefgh")) in author.last_line(decorator=advice[1], **edits)
+def test_a_clock_the_order_of_a_set_and_an_edit_are_no_mistakes(author: Author) -> None:
+    show = "print(raffle.read(lambda state: state.winners), flush=True)"
+    told = author.last_line(
+        winners="[*names, str(time.time())]", body=f"{DRAW}; {show}; os._exit(1)"
+    )
+    assert told.count(",") == 8
+    assert author.last_line(body=show) == told

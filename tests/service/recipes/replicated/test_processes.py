@@ -14,12 +14,11 @@ from quorate import Client, LocalCluster, PermissionDenied, WritesLost
 from quorate.cli import run
 from quorate.service.client.async_client import core_of
 from quorate.service.client.blocking.client import async_client_of
-from quorate.service.recipes.replicated import snapshotter
-from quorate.service.recipes.replicated.machine import ObjectMachine
+from quorate.service.recipes.state_machine import snapshotter
 from support.paths import TESTS
 from support.servers.etcd import Etcd
 from support.servers.postgres import Postgres, dump, restore, role_url
-from support.service.recipes.bank import Bank
+from support.service.recipes.bank import Bank, Counter
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -54,11 +53,6 @@ def python(folder: Path, where: str, *words: str) -> str:
     return subprocess.check_output(
         [sys.executable, *words], cwd=folder, env=os.environ | variables, text=True, timeout=HANG_S
     )
-
-
-@pytest.fixture
-def no_idle_snapshots(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(snapshotter, "DELAY_S", 10 * HANG_S)
 
 
 def test_threads_share_a_copy_from_its_first_use(endpoints: str) -> None:
@@ -102,7 +96,7 @@ def test_a_user_needs_permission_for_the_name(
         with Client(where, timeout=HANG_S) as ada:
             with ada.replicated("shop/till", Bank) as bank:
                 assert bank.call(Bank.deposit, "ada", 1) == ada.propose("shop/till", 1) == 1
-            assert root.count(prefix="quorate/objects/shop%2Ftill/log/entries/") == 0
+            assert root.count(prefix="quorate/objects/shop%2Ftill/log/entries/") == 1
             with ada.replicated("audited", Bank) as bank:
                 with pytest.raises(PermissionDenied):
                     bank.call(Bank.deposit, "ada", 1)
@@ -120,32 +114,35 @@ def test_a_lock_is_renewed_while_a_snapshot_is_encoded(
     endpoints: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The encoding lasts until a lease is renewed. `campaigns.objects.scale` has a large state."""
-    encode = ObjectMachine.encode
     has_begun, is_renewed = threading.Event(), threading.Event()
 
-    def encode_slowly(machine: ObjectMachine) -> bytes:
-        has_begun.set()
-        assert is_renewed.wait(HANG_S)
-        return encode(machine)
+    class Large(Counter):
+        def snapshot(self) -> bytes:
+            if self.total:
+                has_begun.set()
+                assert is_renewed.wait(HANG_S)
+            return super().snapshot()
 
-    with Client(endpoints, timeout=HANG_S) as client, client.replicated("slow", Bank) as bank:
-        monkeypatch.setattr(ObjectMachine, "encode", encode_slowly)
-        monkeypatch.setattr(snapshotter, "LOG_BYTES_MIN", 1)
-        bank.call(Bank.deposit, "ada", 1)
+    with (
+        Client(endpoints, timeout=HANG_S) as client,
+        client.state_machine("slow", Large()) as counter,
+    ):
+        for name in ("LOG_BYTES_MIN", "BUSY_LOG_BYTES_MIN"):
+            monkeypatch.setattr(snapshotter, name, 1)
+        counter.submit(b"1")
         assert has_begun.wait(HANG_S)
         core = core_of(async_client_of(client))
         with client.lock("slow", ttl=6):
             granted_at = core.renewed_at
             wait_until(lambda: core.renewed_at > granted_at)
         is_renewed.set()
-        assert bank.call(Bank.deposit, "ada", 1) == 2
+        assert counter.submit(b"1") == b"2"
 
 
-@pytest.mark.usefixtures("no_idle_snapshots")
 def test_an_object_moves_from_etcd_to_a_cluster_to_postgresql_to_a_folder(
     endpoints: str, postgres_server: Postgres, folder: Path, tmp_path: Path
 ) -> None:
-    accounts = ["in the snapshot"]
+    accounts = ["first"]
 
     def check_and_extend_log(where: str) -> None:
         with Client(where, timeout=HANG_S) as client:
@@ -155,7 +152,7 @@ def test_an_object_moves_from_etcd_to_a_cluster_to_postgresql_to_a_folder(
             for _ in range(6):
                 accounts.append(str(len(accounts)))
                 bank.call(Bank.deposit, accounts[-1], 1)
-            assert client.count(prefix="quorate/objects/moved/log/entries/") == len(accounts) - 1
+            assert client.count(prefix="quorate/objects/moved/log/entries/") == len(accounts)
 
     with Etcd() as etcd:
         with Client(etcd.url, timeout=HANG_S) as client, client.replicated("moved", Bank) as bank:
@@ -171,7 +168,6 @@ def test_an_object_moves_from_etcd_to_a_cluster_to_postgresql_to_a_folder(
         check_and_extend_log(target)
 
 
-@pytest.mark.usefixtures("no_idle_snapshots")
 def test_after_lost_writes_copies_and_proposers_say_so_once(postgres_server: Postgres) -> None:
     database = postgres_server.create_role_database()
     with Client(f"{role_url(database)}?failover_grace=3", timeout=HANG_S) as client:

@@ -1,24 +1,28 @@
 """A few seeds of the campaign. `make nightly PART=objects` runs 1,000, and real processes."""
 
+from functools import partial
+
 import pytest
 
-from campaigns.objects.seeded import STORES, WITHOUT_DEDUPLICATION, scenario, without_sessions
+from campaigns.objects.oracle import Subject
+from campaigns.objects.seeded import CONTROLS, STORES, scenario
 from quorate.testing import run_seed
-from support.service.patches import patched
-from support.service.workload.setting import Violated
 
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.parametrize("subject", Subject)
 @pytest.mark.parametrize("store", sorted(set(STORES)))
-def test_the_history_is_linearizable_under_faults(store: str) -> None:
-    run = run_seed(scenario, STORES.index(store))
+def test_the_history_is_linearizable_under_faults(store: str, subject: Subject) -> None:
+    seed = list(Subject).index(subject)
+    run = run_seed(partial(scenario, store=store, subject=subject), seed)
     assert run.error is None
     assert run.result
 
 
-def test_the_checker_finds_a_doubled_call_without_deduplication() -> None:
-    with patched(WITHOUT_DEDUPLICATION):
-        runs = (run_seed(without_sessions, seed) for seed in range(200))
-        failed = next(run for run in runs if isinstance(run.error, Violated))
-    assert run_seed(without_sessions, failed.seed).error is None
+@pytest.mark.parametrize("name", CONTROLS)
+def test_the_oracle_rejects_a_run_without_a_guard(name: str) -> None:
+    control = CONTROLS[name]
+    seed = next(filter(control.fails, range(200)))
+    with_guard = partial(scenario, store=control.store, subject=control.subject)
+    assert run_seed(with_guard, seed).error is None

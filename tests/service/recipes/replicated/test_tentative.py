@@ -6,32 +6,36 @@ import shutil
 import sqlite3
 import subprocess
 import sys
+import threading
+import time
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 from unittest import mock
+from uuid import uuid4
 
 import pytest
 from msgspec.structs import replace
 
 import quorate
-from campaigns.offline import live, seeded
 from quorate import AsyncReplicated, HealthReason, UsageError
 from quorate.errors import StorageError
-from quorate.properties import convergence, sessions
-from quorate.service.recipes.replicated import control, outcomes
-from quorate.service.recipes.replicated.appender import Appender
-from quorate.service.recipes.replicated.follower import ObjectFollower
+from quorate.service.recipes.replicated import outcomes
+from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
-from quorate.service.recipes.replicated.log import ObjectLog, OriginProgress
-from quorate.service.recipes.replicated.machine import ObjectMachine
 from quorate.service.recipes.replicated.tentative import TentativeLog
-from quorate.testing import run_seed, simulate
+from quorate.service.recipes.state_machine.appender import Appender
+from quorate.service.recipes.state_machine.log import ObjectLog
 from support.meta.source import ROOT
 from support.service.client.helpers import spy
-from support.service.patches import Patch, nothing, patched, replaced_by
 from support.service.recipes.bank import Bank
-from support.service.recipes.objects import Site, on_site
+from support.service.recipes.object_faults import (
+    back_up,
+    restore,
+    store_snapshot,
+    without_watch,
+)
+from support.service.recipes.objects import Site, copy_of, on_site
 
 
 class Taken(Exception):
@@ -53,22 +57,24 @@ class Room:
 
     @quorate.command
     def draw(self) -> str:
-        return f"{quorate.command_time()} {quorate.command_random().random()}"
+        return uuid4().hex
 
     def bookings(self) -> dict[int, str]:
         return self.booked
 
 
 class EditedRoom(Room):
+    draw = None
+
     @quorate.command
     def book(self, who: str, *hours: int) -> int:
-        return 0
+        return super().book(who.upper(), *hours)
 
 
 class FaultyRoom(Room):
     @quorate.command
-    def locate(self) -> Path:
-        return Path()
+    def locate(self) -> threading.Thread:
+        return threading.Thread()
 
     @quorate.command
     def exhaust_memory(self) -> None:
@@ -77,10 +83,12 @@ class FaultyRoom(Room):
 
 
 async def open_room(
-    site: Site, name: str = "a", *, online: bool, kind: type = Room
+    site: Site, name: str = "a", *, online: bool, kind: type = Room, **options: Any
 ) -> AsyncReplicated:
     client = site.new_client(**({} if online else {"endpoints": "n1:1"}))
-    room = client.replicated("bank", kind, directory=site.world.host("app").directory / name)
+    room = client.replicated(
+        "bank", kind, directory=site.world.host("app").directory / name, **options
+    )
     return await room.__aenter__()
 
 
@@ -130,11 +138,15 @@ async def test_offline_calls_are_merged_and_their_outcomes_outlive_restarts(site
     room = await open_room(site, online=False)
     assert await room.read_tentative(Room.bookings) == {9: "grace", 10: "ada"}
     first, second, third = await room.tentative_calls()
-    assert (first.is_committed, first.arguments, first.result()) == (True, ["ada", [9, 10]], 10)
+    assert (first.is_committed, first.arguments, first.result()) == (
+        True,
+        {"who": "ada", "hours": [9, 10]},
+        10,
+    )
     with pytest.raises(Taken, match="are taken") as caught:
         second.result()
     assert caught.value.hours == [9, 10]
-    assert third.result() == drawn.result()
+    assert third.result() != drawn.result()  # the command has run again
     await room.forget_calls(2)
     assert await room.tentative_calls() == [third]
     for number in (2, 4):
@@ -156,24 +168,11 @@ async def test_what_was_read_or_called_survives_a_kill(site: Site) -> None:
             assert hour in await getattr(room, step)(Room.bookings)
         else:
             await getattr(room, step)(Room.book, "ada", hour)
-        assert not room._copies.get()._journal.is_dirty
+        assert not room._handle.copies.get()._journal.is_dirty
         await client.close()
         room = await open_room(site, online=False)
         assert hour in await room.read_tentative(Room.bookings)
         await room.close()
-
-
-@on_site
-async def test_own_calls_neither_copy_the_state_nor_pile_up(site: Site) -> None:
-    room = await open_room(site, online=True)
-    await room.read_tentative(Room.bookings)
-    site.patch(ObjectMachine, "clone", None)
-    for hour in range(5):
-        await room.wait_committed((await room.call_tentative(Room.book, "ada", hour)).number)
-    await asyncio.sleep(8)
-    copy = room._copies.get()
-    assert [len(progress.outcomes) for progress in copy.follower.machine.origins.values()] == [1]
-    assert copy._journal.saved_log().entries == []
 
 
 @on_site
@@ -201,33 +200,8 @@ async def test_a_shared_or_copied_directory_is_an_error_and_loses_no_call(site: 
     with pytest.raises(UsageError, match="copied"):
         await clone.wait_committed(2)
     kept = (await clone.tentative_calls())[-1]
-    assert (kept.is_committed, kept.arguments) == (False, ["b", [3]])
+    assert (kept.is_committed, kept.arguments) == (False, {"who": "b", "hours": [3]})
     assert await original.read(Room.bookings) == {1: "both", 2: "a"}
-
-
-@on_site
-async def test_calls_of_an_edited_command_wait_and_stop_no_other_copy(site: Site) -> None:
-    room = await offline_room(site)
-    await room.call_tentative(Room.book, "ada", 9)
-    await room.close()
-    room = await open_room(site, online=True, kind=EditedRoom)
-    for work in (room.read_tentative(Room.bookings), room.wait_committed(1)):
-        with pytest.raises(quorate.IncompatibleVersion, match="replaces="):
-            await work
-    await asyncio.sleep(1)
-    assert await (await site.open(EditedRoom)).read(Room.bookings) == {}
-
-
-@on_site
-async def test_pending_calls_go_on_after_the_store_has_lost_committed_ones(site: Site) -> None:
-    room = await open_room(site, online=True)
-    await room.wait_committed((await room.call_tentative(Room.book, "ada", 9)).number)
-    await control.delete_object(site.log)
-    await asyncio.sleep(0.1)
-    await room.close()
-    room = await open_room(site, online=True)
-    await room.call_tentative(Room.book, "bob", 9)
-    assert (await room.wait_committed(2)).result() == 9
 
 
 @on_site
@@ -250,7 +224,7 @@ async def test_a_call_that_cannot_be_saved_is_not_sent(site: Site) -> None:
 @on_site
 async def test_a_rejected_or_interrupted_call_leaves_no_trace(site: Site) -> None:
     room = await open_room(site, online=True, kind=FaultyRoom)
-    with pytest.raises(quorate.InvalidType, match="Path"):
+    with pytest.raises(quorate.InvalidType, match="Thread"):
         await room.call_tentative(FaultyRoom.locate)
     with pytest.raises(MemoryError):
         await room.call_tentative(FaultyRoom.exhaust_memory)
@@ -270,8 +244,8 @@ async def test_an_ordinary_call_follows_the_tentative_ones(site: Site) -> None:
 @on_site
 async def test_a_slow_rebuild_is_postponed_but_not_after_a_committed_read(site: Site) -> None:
     other, room = await site.open(Room), await open_room(site, online=True)
-    clone = ObjectFollower.clone_machine
-    site.patch(ObjectFollower, "clone_machine", lambda copy: after_a_second(lambda: clone(copy)))
+    clone = Document.clone
+    site.patch(Document, "clone", lambda document: time.sleep(1) or clone(document))
 
     async def is_shown(hour: int) -> bool:
         return hour in await room.read_tentative(Room.bookings)
@@ -291,22 +265,6 @@ async def test_a_slow_rebuild_is_postponed_but_not_after_a_committed_read(site: 
     call = await room.call_tentative(Room.book, "ada", 3, 4)
     assert (call.result(), (await room.wait_committed(call.number)).result()) == (3, 4)
     assert await is_shown(4)
-
-
-@on_site
-async def test_a_call_that_is_committed_during_a_rebuild_counts_once(site: Site) -> None:
-    other, bank = await site.open(), await open_room(site, online=True, kind=Bank)
-    await bank.call_tentative(Bank.deposit, "ada", 1)
-    await other.call(Bank.deposit, "ada", 10)
-    await bank.read(Bank.balance, "ada")
-    site.intercept_once(ObjectLog, "append", after_a_second)
-    await bank.call_tentative(Bank.deposit, "ada", 100)
-    await other.call(Bank.deposit, "ada", 1000)
-    await asyncio.sleep(0.5)
-    site.intercept_once(ObjectFollower, "clone_machine", after_a_second)
-    with spy(ObjectMachine, "clone") as clone:
-        assert await bank.read_tentative(Bank.balance, "ada") == 1111
-    assert clone.call_count == 1
 
 
 @pytest.mark.parametrize("asks", ["wait_committed", "tentative_calls"])
@@ -356,6 +314,8 @@ async def test_a_full_store_keeps_calls_tentative_and_is_reported_until_it_has_r
     assert reasons == [HealthReason.STORE_FULL]
     with pytest.raises(quorate.StoreFull):
         await room.wait_committed(1, wait=2)
+    await asyncio.sleep(5)
+    assert len(copy_of(room)._journal.attempts) <= 1
     await site.client.set_limits(quota_bytes=1 << 20)
     assert (await room.wait_committed(1)).result() == 9
     await asyncio.sleep(1)
@@ -377,37 +337,6 @@ async def test_each_wait_reports_a_directory_that_has_failed(site: Site) -> None
             await room.wait_committed(1, wait=2)
 
 
-@on_site
-async def test_a_stopped_copy_serves_nothing_tentative_and_goes_on_once_it_can(site: Site) -> None:
-    room, edited = await open_room(site, online=True), await site.open(EditedRoom)
-
-    async def stop_the_copy(_append: Any) -> None:
-        await edited.call(EditedRoom.book, "eve", 9)
-        raise quorate.Unavailable
-
-    site.intercept_once(ObjectLog, "append", stop_the_copy)
-    await room.call_tentative(Room.book, "ada", 9)
-    await asyncio.sleep(0.1)
-    with pytest.raises(quorate.IncompatibleVersion):
-        await room.read_tentative(Room.bookings)
-    _, [call] = await control.inspect_object(site.log)
-    await control.skip_call(site.log, call.id, force=True)
-    await asyncio.sleep(0.1)
-    assert (await room.wait_committed(1)).result() == 9
-
-
-@on_site
-async def test_a_directory_takes_no_call_once_a_clone_has_committed_in_its_place(
-    site: Site,
-) -> None:
-    room = await open_room(site, online=True)
-    await room.wait_committed((await room.call_tentative(Room.book, "ada", 9)).number)
-    [progress] = room._copies.get().follower.machine.origins.values()
-    progress.nonce = "the clone's"  # the store has lost call 1, and then got that of the clone
-    with pytest.raises(UsageError, match="copied"):
-        await room.call_tentative(Room.book, "ada", 10)
-
-
 def test_a_stored_exception_runs_no_code() -> None:
     outcome = outcomes.outcome_of_error(ValueError(Path("true")))
     for name in (("os", "system"), ("subprocess", "Popen"), ("this", "Error")):
@@ -415,55 +344,160 @@ def test_a_stored_exception_runs_no_code() -> None:
             outcomes.unwrap(None, replace(outcome, error_class=name))
 
 
-def test_the_properties_of_bayou_hold_under_faults() -> None:
-    assert [run.result for run in simulate(seeded.scenario, seeds=6)] == [set()] * 6
+@on_site
+async def test_pending_calls_run_with_todays_code_and_a_removed_one_blocks_nothing(
+    site: Site,
+) -> None:
+    room = await offline_room(site)
+    await room.call_tentative(Room.draw)
+    await room.call_tentative(Room.book, "ada", 9)
+    await room.close()
+    room = await open_room(site, online=True, kind=EditedRoom)
+    assert await room.read(Room.bookings) == {9: "ADA"}
+    with pytest.raises(UsageError, match="no longer has the command 'draw'"):
+        (await room.wait_committed(1)).result()
 
 
-def without_deduplication(real: Any) -> Any:
-    def commit(machine: ObjectMachine, call: Any, origin: Any, invocation: Any) -> None:
-        after = machine.origins.get(origin.directory, OriginProgress()).nonce
-        real(machine, call, replace(origin, after=after), invocation)
-
-    return commit
-
-
-def keeping_the_tentative_outcome(real: Any) -> Any:
-    return lambda journal, sql, *values: "SET outcome" in sql or real(journal, sql, *values)
-
-
-NO_WAIT = replaced_by(lambda _: asyncio.sleep(0))
-MUTANTS: dict[str, tuple[Patch, int]] = {
-    convergence.ONE_ORDER: ((ObjectMachine, "_commit_tentative", without_deduplication), 5),
-    convergence.FOR_GOOD: ((CallJournal, "save_entry", nothing), 0),
-    convergence.converged.name: ((TentativeLog, "run", NO_WAIT), 0),
-    sessions.READ_YOUR_WRITES: (
-        (
-            ObjectMachine,
-            "run_tentative",
-            lambda real: lambda machine, *args: real(machine.clone(), *args),
-        ),
-        0,
-    ),
-    sessions.MONOTONIC_READS: ((CallJournal, "save_entry", nothing), 0),
-    sessions.MONOTONIC_WRITES: ((TentativeLog, "drain", NO_WAIT), 4),
-    sessions.WRITES_FOLLOW_READS: ((TentativeLog, "drain", NO_WAIT), 4),
-    seeded.OUTCOMES: ((CallJournal, "_queue", keeping_the_tentative_outcome), 0),
-}
-"""For each promise, a patch that breaks it, and the seed at which to begin the search."""
+@on_site
+async def test_the_store_keeps_no_results_and_one_record_for_each_directory(site: Site) -> None:
+    room = await open_room(site, online=True)
+    for _ in range(3):
+        call = await room.wait_committed((await room.call_tentative(Room.draw)).number)
+    assert not any(call.result().encode() in item.value for item in await back_up(site))
+    assert copy_of(room).document.length("$directories") == 1
+    await store_snapshot(room)
+    await room.read(Room.bookings)
+    assert copy_of(room)._journal.saved_log().entries == []
 
 
-@pytest.mark.parametrize("promise", MUTANTS)
-def test_each_promise_has_a_mutant_that_breaks_it(promise: str) -> None:
-    patch, first = MUTANTS[promise]
-    with patched(patch):
-        runs = (run_seed(seeded.scenario, seed) for seed in range(first, first + 60))
-        seed = next(run.seed for run in runs if promise in (run.result or ()))
-    assert run_seed(seeded.scenario, seed).result == set()
+@pytest.mark.parametrize("arrives", ["before the restart", "during the retry", "after the retry"])
+def test_an_attempt_in_doubt_counts_once_with_the_result_that_has_committed(
+    arrives: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    class Lottery(Room):
+        @quorate.command
+        def draw(self) -> str:
+            return self.booked.setdefault(len(self.booked), uuid4().hex)
+
+    async def work(site: Site) -> None:
+        async def hold(*args: Any) -> None:
+            held.append(args[1:])
+            await asyncio.Event().wait()
+
+        async def overtake(retry: Any) -> bool:
+            assert await site.log.append(*held[0])
+            return await retry()
+
+        held, append = [], ObjectLog.append
+        room = await open_room(site, online=True, kind=Lottery)
+        site.patch(ObjectLog, "append", hold)
+        await room.call_tentative(Lottery.draw)
+        await asyncio.sleep(0.1)
+        copy_of(room)._stop()  # as if the process were killed
+        site.patch(ObjectLog, "append", append)
+        if arrives == "before the restart":
+            assert await site.log.append(*held[0])
+        elif arrives == "during the retry":
+            site.intercept_once(ObjectLog, "append", overtake)
+        room = await open_room(site, online=True, kind=Lottery)
+        result = (await room.wait_committed(1, wait=5)).result()
+        if arrives == "after the retry":
+            assert await site.log.append(*held[0])
+        assert await room.read(Room.bookings) == {0: result}
+
+    on_site(work)(monkeypatch)
 
 
-@pytest.mark.slow
-def test_real_programs_that_are_killed_lose_and_double_no_call(tmp_path: Path) -> None:
-    assert live.campaign(tmp_path, 50, kills=1, nodes=1)["committed"] == 150
+@on_site
+async def test_a_directory_keeps_its_calls_from_an_object_that_is_not_its_own(site: Site) -> None:
+    room = await offline_room(site)
+    await room.call_tentative(Room.book, "ada", 9)
+    await room.close()
+    right = await back_up(site)
+    await site.log.delete()
+    for has_other_object in (False, True):
+        if has_other_object:
+            await site.open(Room)
+        room = await open_room(site, online=True)
+        with pytest.raises(UsageError, match="right store"):
+            await room.wait_committed(1, wait=5)
+        await room.close()
+        assert await site.count("log/entries/") == 0
+    await restore(site, right)
+    assert (await (await open_room(site, online=True)).wait_committed(1)).result() == 9
+
+
+@on_site
+async def test_calls_go_on_after_the_store_has_lost_committed_ones(site: Site) -> None:
+    room = await open_room(site, online=True)
+    backup = await back_up(site)
+    await room.wait_committed((await room.call_tentative(Room.book, "ada", 9)).number)
+    async with without_watch(site, room):
+        await restore(site, backup)
+    with pytest.raises(quorate.WritesLost):
+        await room.read(Room.bookings)
+    await room.call_tentative(Room.book, "bob", 9)
+    assert (await room.wait_committed(2)).result() == 9
+
+
+@on_site
+async def test_a_migration_that_raises_is_reported_to_those_who_wait(site: Site) -> None:
+    def migrate(data: dict[str, Any]) -> None:
+        if problems:
+            raise KeyError(problems[0])
+
+    problems = ["rooms"]
+    await (await site.open(Room)).call(Room.book, "bob", 8)
+    room = await offline_room(site)
+    await room.call_tentative(Room.book, "ada", 9)
+    await room.close()
+    room = await open_room(site, online=True, migrations=[migrate])
+    with pytest.raises(UsageError, match="rooms"):
+        await room.wait_committed(1, wait=5)
+    problems.clear()
+    assert (await room.wait_committed(1, wait=5)).result() == 9
+
+
+@on_site
+async def test_a_batch_that_is_interrupted_commits_its_earlier_calls_once(site: Site) -> None:
+    class Hungry(Bank):
+        @quorate.command
+        def eat(self) -> None:
+            if errors:
+                raise errors.pop()
+
+    errors: list[BaseException] = []
+    await (await open_room(site, online=True, kind=Hungry)).close()
+    bank = await open_room(site, online=False, kind=Hungry)
+    await bank.call_tentative(Bank.deposit, "a", 1)
+    await bank.call_tentative(Hungry.eat)
+    await bank.close()
+    errors += [MemoryError(), MemoryError()]
+    bank = await open_room(site, online=True, kind=Hungry)
+    await asyncio.sleep(3)
+    assert (await bank.wait_committed(2, wait=5)).result() is None
+    assert await bank.read(Bank.balance, "a") == 1
+
+
+@on_site
+async def test_a_call_is_not_listed_as_committed_before_its_snapshot_is_saved(site: Site) -> None:
+    def restore_slowly(document: Document, snapshot: bytes) -> None:
+        real_restore(document, snapshot)
+        time.sleep(1)
+
+    room, other, real_restore = (
+        await open_room(site, online=True),
+        await site.open(Room),
+        Document.restore,
+    )
+    site.intercept_once(ObjectLog, "append", after_a_second)
+    await room.call_tentative(Room.book, "ada", 9)
+    async with without_watch(site, room):
+        await other.wait_until(Room.bookings)
+        await store_snapshot(other)
+        site.patch(Document, "restore", restore_slowly)
+    assert [call.is_committed for call in await room.tentative_calls()] == [False]
+    assert (await room.wait_committed(1)).result() == 9
 
 
 @pytest.mark.slow

@@ -17,6 +17,7 @@ from quorate.service.health import problems
 from quorate.service.transports.etcd.target import EtcdCluster
 from quorate.service.transports.etcd.url import EtcdUrl
 from support.servers.etcd import Etcd
+from support.service.recipes.bank import Bank
 from support.service.transports.etcd.tools import connect, run
 
 
@@ -36,12 +37,23 @@ def test_commands_show_etcd_or_reject_it(
     for command in (
         ["backup", f"{tmp_path}/b"],
         ["raise-format", "1"],
-        ["doctor"],
         ["ui"],
         ["whoami"],
     ):
         assert cli.run(command) != 0
         assert "etcd" in capsys.readouterr().err
+
+
+def test_the_doctor_names_a_damaged_object(etcd: Etcd, capsys: pytest.CaptureFixture[str]) -> None:
+    doctor = ["doctor", "--endpoints", etcd.url, "--timeout", "60"]
+    with quorate.Client(etcd.url, timeout=60) as client:
+        with client.replicated("savings", Bank) as bank:
+            bank.call(Bank.deposit, "ada", 1)
+        assert cli.run(doctor) == 0
+        assert "its own tools" in capsys.readouterr().out
+        client.delete("quorate/objects/savings/snapshots/manifest")
+    assert cli.run(doctor) == 1
+    assert "'savings'" in capsys.readouterr().out
 
 
 def test_no_remedy_names_a_command_that_is_unsupported_on_etcd() -> None:

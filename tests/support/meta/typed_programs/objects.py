@@ -1,7 +1,8 @@
-"""A replicated object and a decision, with both clients."""
+"""A replicated object, a state machine and a decision, with both clients."""
 
 from __future__ import annotations
 
+import random
 from dataclasses import dataclass
 from datetime import datetime
 from typing import assert_type
@@ -18,12 +19,34 @@ class Tickets:
         self.sold += count
         return self.sold
 
-    @quorate.command(replaces="0123456789")
+    @quorate.command
     def draw(self) -> tuple[datetime, int]:
-        return quorate.command_time(), quorate.command_random().randrange(self.sold)
+        return datetime.now(), random.randrange(self.sold)
 
     def exceeds(self, limit: int) -> bool:
         return self.sold > limit
+
+
+class Counter:
+    total = 0
+
+    def apply(self, command: bytes) -> bytes:
+        self.total += int(command)
+        return self.snapshot()
+
+    def snapshot(self) -> bytes:
+        return b"%d" % self.total
+
+    def restore(self, snapshot: bytes) -> None:
+        self.total = int(snapshot)
+
+
+def machine(client: quorate.Client) -> None:
+    with client.state_machine("visits", Counter()) as visits:
+        assert_type(visits.submit(b"1"), bytes)
+        assert_type(visits.read(lambda counter: counter.total), int)
+        visits.submit("1")  # rejected
+    client.state_machine("tickets", Tickets())  # rejected
 
 
 def blocking(client: quorate.Client) -> None:
@@ -36,6 +59,12 @@ def blocking(client: quorate.Client) -> None:
         assert_type(tickets.read(Tickets.exceeds, 5), bool)
         assert_type(tickets.read_local(lambda state: state.sold), int)
         assert_type(tickets.wait_until(lambda state: state.sold, wait=1), int)
+        assert_type(tickets.call_idempotent("order-1", Tickets.sell, count=2), int)
+        with tickets.changes() as changes:
+            assert_type(changes, quorate.ObjectChanges[Tickets])
+            assert_type(changes.poll(1), quorate.ObjectChange[Tickets] | None)
+            assert_type(next(changes).state, Tickets | None)
+        tickets.call_idempotent("order-1", Tickets.sell, "2")  # rejected
         tickets.call(Tickets.sell, "2")  # rejected
         tickets.read(Tickets.exceeds)  # rejected
         tickets.call(int.bit_length)  # rejected
@@ -47,4 +76,14 @@ async def asynchronous(client: quorate.AsyncClient) -> None:
         assert_type(tickets, quorate.AsyncReplicated[Tickets])
         assert_type(await tickets.call(Tickets.sell, 2), int)
         assert_type(await tickets.read(Tickets.exceeds, limit=5), bool)
+        assert_type(await tickets.call_idempotent("order-1", Tickets.sell, 2), int)
+        async for change in tickets.changes():
+            assert_type(change, quorate.ObjectChange[Tickets])
         await tickets.call(Tickets.sell, amount=2)  # rejected
+        await tickets.call_idempotent(1, Tickets.sell, 2)  # rejected
+
+
+def lobby(client: quorate.Client) -> None:
+    assert_type(client.object_exists("rooms/1"), bool)
+    assert_type(client.list_objects("rooms/"), list[str])
+    assert_type(client.delete_object("rooms/1"), bool)

@@ -1,5 +1,6 @@
-"""The replicated class of the documentation's examples."""
+"""The replicated class and the state machine of the documentation's examples."""
 
+from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 
 import quorate
@@ -7,7 +8,7 @@ import quorate
 
 @dataclass
 class Bank:
-    balances: dict[str, int] = field(default_factory=dict)
+    balances: MutableMapping[str, int] = field(default_factory=dict)
 
     @quorate.command
     def deposit(self, account: str, amount: int) -> int:
@@ -16,3 +17,17 @@ class Bank:
 
     def balance(self, account: str) -> int:
         return self.balances.get(account, 0)
+
+
+class Counter:
+    total = 0
+
+    def apply(self, command: bytes) -> bytes:
+        self.total += int(command)
+        return b"%d" % self.total
+
+    def snapshot(self) -> bytes:
+        return b"%d" % self.total
+
+    def restore(self, snapshot: bytes) -> None:
+        self.total = int(snapshot)

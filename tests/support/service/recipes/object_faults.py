@@ -7,16 +7,16 @@ import contextlib
 from collections.abc import AsyncIterator, Awaitable, Callable
 from dataclasses import dataclass
 from typing import Any
+from unittest import mock
 
 import quorate
 from quorate import AsyncClient, AsyncReplicated
 from quorate.service.api import messages
 from quorate.service.api.items import Item
-from quorate.service.recipes.replicated import snapshotter
-from quorate.service.recipes.replicated.follower import ObjectFollower
-from quorate.service.recipes.replicated.local_copy import LocalCopy
+from quorate.service.recipes.state_machine import appender
+from quorate.service.recipes.state_machine.follower import ObjectFollower
 from support.service.recipes.bank import Bank
-from support.service.recipes.objects import Site
+from support.service.recipes.objects import Site, copy_of
 
 
 @dataclass
@@ -30,20 +30,12 @@ class NewerBank(Bank):
         self.motto = motto
 
 
-def copy_of(bank: AsyncReplicated) -> LocalCopy:
-    return bank._copies.get()
-
-
 def deposit(bank: AsyncReplicated, amount: int = 1) -> asyncio.Task[int]:
     return asyncio.create_task(bank.call(Bank.deposit, "a", amount))
 
 
 def balance(state: Bank) -> int:
     return state.balance("a")
-
-
-def no_idle_snapshots(site: Site) -> None:
-    site.patch(snapshotter, "DELAY_S", 1000)
 
 
 def with_directory(site: Site, client: AsyncClient, kind: type = Bank) -> AsyncReplicated:
@@ -55,10 +47,28 @@ def offline(site: Site) -> AsyncReplicated:
     return with_directory(site, site.new_client(endpoints="n1:1"))
 
 
+async def store_snapshot(handle: Any, *, ends_segment: bool = True) -> None:
+    """Let a copy store a snapshot now, although none is due."""
+    with mock.patch.object(appender, "SEGMENT_S", 0 if ends_segment else 1e9):
+        await copy_of(handle)._snapshotter._store()
+
+
 async def deposit_and_snapshot(site: Site, amount: int) -> None:
     """Let another process make a call, and store a snapshot that covers the call."""
     async with site.client.replicated("bank", Bank) as other:
         await deposit(other, amount)
+        await store_snapshot(other)
+
+
+def make_distant(site: Site, handle: Any, delay_s: float) -> None:
+    """Delay each entry of one copy on its way to the store."""
+    log = copy_of(handle).log
+
+    async def append(*args: Any) -> bool:
+        await asyncio.sleep(delay_s)
+        return await type(log).append(log, *args)
+
+    site.patch(log, "append", append)
 
 
 def delayed(seconds: float) -> Callable[..., Awaitable[Any]]:

@@ -6,11 +6,13 @@ import contextlib
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+import msgspec
 import pytest
 
 from quorate import AsyncClient, AsyncReplicated
 from quorate.service.client.async_client import core_of
-from quorate.service.recipes.replicated.log import ObjectLog
+from quorate.service.recipes.replicated import control
+from quorate.service.recipes.state_machine.log import Manifest, ObjectLog
 from quorate.testing import World, simulate, start_service
 from support.service.recipes.bank import Bank
 
@@ -24,17 +26,35 @@ class Site:
         self.stack = contextlib.AsyncExitStack()
         self.client = self.new_client()
         self.log = ObjectLog(core_of(self.client), "bank", None)
-        self._opened: list[AsyncReplicated] = []  # a copy that nothing refers to is closed
+        self._opened: list[Any] = []  # a copy that nothing refers to is closed
 
     def new_client(self, **options: Any) -> AsyncClient:
         client = AsyncClient(**options)
         self.stack.push_async_callback(client.close)
         return client
 
-    async def open(self, kind: type = Bank, client: AsyncClient | None = None) -> AsyncReplicated:
-        """Load a copy. Closing its client stores no snapshot, like killing its process."""
-        self._opened.append((client or self.new_client()).replicated("bank", kind))
-        return await self._opened[-1].__aenter__()
+    async def open(
+        self, kind: type = Bank, client: AsyncClient | None = None, **options: Any
+    ) -> AsyncReplicated:
+        """Load a copy, and create the object. Closing its client is like killing its process."""
+        return await self._enter((client or self.new_client()).replicated("bank", kind, **options))
+
+    async def open_machine(self, machine: Any, client: AsyncClient | None = None) -> Any:
+        """Like `open`, for a state machine."""
+        return await self._enter((client or self.new_client()).state_machine("bank", machine))
+
+    async def _enter(self, handle: Any) -> Any:
+        self._opened.append(handle)
+        copy = copy_of(await handle.__aenter__())
+        await copy.create(copy.follower.waiters.clock() + self.log.timeout)
+        return handle
+
+    async def manifest(self) -> Manifest | None:
+        return self.log.parse(await self.log.read_items(self.log.watched)).manifest
+
+    async def state(self) -> Any:
+        """Return the state as an operator sees it."""
+        return msgspec.json.decode(msgspec.json.encode(await control.current_state(self.log)))
 
     async def count(self, part: str = "") -> int:
         return await self.client.count(prefix=f"quorate/objects/bank/{part}")
@@ -48,6 +68,11 @@ class Site:
             return around(lambda: real(*args))
 
         self.patch(owner, name, intercepted)
+
+
+def copy_of(handle: Any) -> Any:
+    """Return the `LocalCopy` of an open object or state machine."""
+    return handle._handle.copies.get()
 
 
 def on_site(work: Callable[[Site], Awaitable[None]]) -> Callable[[pytest.MonkeyPatch], None]:

@@ -64,6 +64,11 @@ class FindingCode(enum.StrEnum):
     NO_TIMELINE = enum.auto()
     RECENT_FAILOVER = enum.auto()
     COMPACTION_BEHIND = enum.auto()
+    # Problems of replicated objects.
+    OBJECTS_UNAVAILABLE = enum.auto()
+    OBJECT_DAMAGED = enum.auto()
+    OBJECT_NOT_COMPACTED = enum.auto()
+    OBJECT_NEAR_LIMIT = enum.auto()
     # Problems of jobs and databases.
     JOBS_UNAVAILABLE = enum.auto()
     RUN_OVERDUE = enum.auto()
@@ -107,8 +112,10 @@ class Examination(msgspec.Struct, frozen=True):
         findings: The problems, the worst first.
         is_available: Whether the store can serve requests, so that its jobs can be checked, too.
         reports: The status of each replica that has responded, if the store has replicas.
+        covers_store: False if the store has its own tools, so that only its contents are checked.
     """
 
     findings: list[Finding]
     is_available: bool
     reports: list[Report] = []
+    covers_store: bool = True

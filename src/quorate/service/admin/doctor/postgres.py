@@ -21,7 +21,7 @@ from quorate.service.api.errors import (
     TlsError,
 )
 from quorate.service.api.results import StoreInfo
-from quorate.service.conditions import QUOTA_SHARE_MAX
+from quorate.service.conditions import QUOTA_ADVICE, QUOTA_SHARE_MAX
 from quorate.service.transports.postgres.admin import DatabaseFacts, WritesBlocked, describe
 from quorate.service.transports.postgres.log_reader import read_store
 from quorate.service.transports.postgres.notifications import POLL_MAX_S, POLL_S
@@ -153,8 +153,8 @@ def _size(survey: DatabaseSurvey) -> Iterator[Finding]:
             FindingCode.STORE_NEARLY_FULL,
             f"the store uses {format_size(store.used_bytes)} of its quota of "
             f"{format_size(store.quota_bytes)}",
-            "delete keys, or raise the quota with `quorate limits --quota`. Every process holds "
-            "the whole store, so move a large one to a cluster",
+            f"{QUOTA_ADVICE}. Every process holds the whole store, so move a large one to a "
+            "cluster",
         )
     entries, size = head.slot - head.snapshot_slot, head.log_bytes - head.snapshot_log_bytes
     missed = max(entries / SNAPSHOT_SLOTS, size / bytes_between_snapshots(store.used_bytes))

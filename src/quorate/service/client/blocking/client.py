@@ -7,7 +7,7 @@ import contextlib
 import functools
 import inspect
 import os
-from collections.abc import AsyncIterator, Callable, Iterable
+from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from datetime import datetime
 from types import UnionType
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
@@ -22,6 +22,7 @@ from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, as_bytes, optional_seconds, require_callable
 from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, core_of
+from quorate.service.client.async_state_machine import S
 from quorate.service.client.blocking.background_jobs import BackgroundJobs
 from quorate.service.client.blocking.group import Group, joined_group
 from quorate.service.client.blocking.jobs import Jobs
@@ -29,6 +30,7 @@ from quorate.service.client.blocking.lease import Lease
 from quorate.service.client.blocking.lock import Lock
 from quorate.service.client.blocking.loop_thread import LoopThread
 from quorate.service.client.blocking.replicated import Replicated
+from quorate.service.client.blocking.state_machine import ReplicatedMachine
 from quorate.service.client.blocking.transaction import (
     Transaction,
     call_atomically,
@@ -45,6 +47,7 @@ from quorate.service.recipes.jobs.shutdown import GRACE_S
 from quorate.service.recipes.locks.lock_queue import LockSpec, QueueEntry
 from quorate.service.recipes.mirror import Mirror, open_mirror
 from quorate.service.recipes.multicast.events import M
+from quorate.service.recipes.replicated.commands import Migration
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -779,7 +782,8 @@ class Client:
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
             OutcomeUnknown: If the write was sent, but no response arrived in time.
-            InvalidType: If the function's result does not have the type of `default`.
+            InvalidType: If the function's result does not have the type of `default`, or would not
+                come back the same, like a `Decimal` or a tuple in a `dict`. Nothing was written.
             msgspec.ValidationError: If the stored value does not have that type.
 
         Example:
@@ -934,18 +938,23 @@ class Client:
         name: str,
         kind: type[T],
         *,
+        migrations: Sequence[Migration] = (),
         directory: str | os.PathLike[str] | None = None,
         timeout: Duration | None = None,
     ) -> Replicated[T]:
         """Replicate an instance of your own class among all processes that open it by this name.
 
-        Each process has a copy. The store puts all calls into one order and keeps them, so the
-        object outlives its processes. Open it once in each process. This API is provisional.
+        Each process has a copy. A call runs in its own process, and the store keeps what it has
+        changed as plain data. So the object outlives its processes, and different releases of the
+        class can use it at the same time. Open it once in each process. This API is provisional.
 
         Args:
-            name: The name of the object. If it does not exist, it is created as `kind()`.
-            kind: A dataclass or `msgspec.Struct` whose fields have defaults. The methods that
-                change it are marked with `quorate.command`.
+            name: The name of the object. Until its first call, it has the state `kind()`.
+            kind: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
+                defaults. The methods that change it are marked with `quorate.command`.
+            migrations: Functions that convert the stored data after a field was renamed or given
+                another type, oldest first. Each gets a dict with the JSON data of all fields, and
+                changes it. Each is committed once. Only ever append to this list.
             directory: A local directory for this copy alone, which allows tentative calls. Once it
                 has been opened with the store, it can also be opened without.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
@@ -954,14 +963,14 @@ class Client:
             The object, which is loaded in a `with` block or on first use.
 
         Raises:
-            InvalidType: If a field or an argument has a type that cannot be stored.
-            UsageError: If a command reads a clock or random numbers.
+            InvalidType: If a field has no default, or has a type that cannot be stored.
 
         Example:
             >>> import dataclasses, quorate
+            >>> from collections.abc import MutableMapping
             >>> @dataclasses.dataclass
             ... class Bank:
-            ...     balances: dict[str, int] = dataclasses.field(default_factory=dict)
+            ...     balances: MutableMapping[str, int] = dataclasses.field(default_factory=dict)
             ...
             ...     @quorate.command
             ...     def deposit(self, account: str, amount: int) -> int:
@@ -976,8 +985,116 @@ class Client:
             5
         """
         return Replicated(
-            self._loop, self._async.replicated(name, kind, directory=directory, timeout=timeout)
+            self._loop,
+            self._async.replicated(
+                name, kind, migrations=migrations, directory=directory, timeout=timeout
+            ),
         )
+
+    def state_machine(
+        self, name: str, machine: S, *, timeout: Duration | None = None
+    ) -> ReplicatedMachine[S]:
+        """Replicate a deterministic state machine among all processes that open it by this name.
+
+        The store orders the commands, and every process applies all of them. Commands never
+        conflict, which suits state that many processes change at once. In return, every release of
+        `apply` must give old commands the same effect. Most programs should use `replicated`
+        instead. This API is provisional.
+
+        Args:
+            name: The name of the state machine. It shares one namespace with replicated objects.
+            machine: A new instance with the methods of `StateMachine`, in the initial state. From
+                now on, use it only through the result.
+            timeout: Seconds to wait for each command or read. None uses the client's timeout.
+
+        Returns:
+            This process's copy, which is loaded in a `with` block or on first use.
+
+        Raises:
+            InvalidType: If the machine lacks a method, or its snapshot is not `bytes`.
+
+        Example:
+            >>> class Counter:
+            ...     total = 0
+            ...
+            ...     def apply(self, command: bytes) -> bytes:
+            ...         self.total += int(command)
+            ...         return b"%d" % self.total
+            ...
+            ...     def snapshot(self) -> bytes:
+            ...         return b"%d" % self.total
+            ...
+            ...     def restore(self, snapshot: bytes) -> None:
+            ...         self.total = int(snapshot)
+            >>> with client.state_machine("visits", Counter()) as visits:
+            ...     print(visits.submit(b"5"))
+            b'5'
+        """
+        return ReplicatedMachine(
+            self._loop, self._async.state_machine(name, machine, timeout=timeout)
+        )
+
+    def object_exists(self, name: str, *, timeout: Duration | None = None) -> bool:
+        """Check whether a replicated object or state machine exists. Its first call creates it.
+
+        Args:
+            name: The name of the object.
+            timeout: Seconds to wait. None uses the client's timeout.
+
+        Returns:
+            Whether the store has the object.
+
+        Raises:
+            RequestFailed: If the store was not reached in time, or denies the permission.
+
+        Example:
+            >>> client.object_exists("rooms/17")
+            False
+        """
+        return self._loop.call(self._async.object_exists(name, timeout=timeout))
+
+    def list_objects(self, name_prefix: str = "", *, timeout: Duration | None = None) -> list[str]:
+        """List the replicated objects and state machines that the client's user may read.
+
+        Args:
+            name_prefix: The beginning of their names.
+            timeout: Seconds to wait for each request. None uses the client's timeout.
+
+        Returns:
+            The names, sorted. Objects that are created or deleted during the call may or may not
+            be among them.
+
+        Raises:
+            RequestFailed: If the store was not reached in time.
+
+        Example:
+            >>> balance = client.replicated("banks/1", Bank).call(Bank.deposit, "ada", 5)
+            >>> client.list_objects("banks/")
+            ['banks/1']
+        """
+        return self._loop.call(self._async.list_objects(name_prefix, timeout=timeout))
+
+    def delete_object(self, name: str, *, timeout: Duration | None = None) -> bool:
+        """Delete a replicated object or state machine, and all its data.
+
+        Copies that are open, in any process, raise `ObjectDeleted` from then on.
+
+        Args:
+            name: The name of the object.
+            timeout: Seconds to wait for each request. None uses the client's timeout.
+
+        Returns:
+            Whether the object existed.
+
+        Raises:
+            RequestFailed: If nothing was deleted.
+            OutcomeUnknown: If the object may have been deleted. It is safe to repeat the call.
+
+        Example:
+            >>> client.delete_object("rooms/17")
+            False
+        """
+        return self._loop.call(self._async.delete_object(name, timeout=timeout))
 
     def propose(self, name: str, value: T, *, timeout: Duration | None = None) -> T:
         """Propose a value, and return the one value that is decided for this name.
@@ -988,7 +1105,8 @@ class Client:
 
         Args:
             name: What is being decided.
-            value: Built-in data, an enum, or an instance of a dataclass.
+            value: Built-in data, an enum, or an instance of a dataclass, an attrs class or a
+                pydantic model.
             timeout: Seconds to wait for each response. None uses the client's timeout.
 
         Returns:
@@ -1127,7 +1245,7 @@ class Client:
 
         Args:
             group: The name of the group.
-            info: What `members` returns for this member. It must be encodable as JSON.
+            info: What `members` returns for this member. It must consist of built-in types.
             messages: The type of the group's messages, such as `str` or a union of dataclasses.
                 With None, the process is only listed, and neither sends nor receives. This
                 argument is provisional.
@@ -1139,7 +1257,7 @@ class Client:
         Raises:
             Unavailable: On entering, if no leader can be reached.
             InvalidValue: If `ttl` is not positive, or the name of the group is too long.
-            InvalidType: If `info` cannot be encoded as JSON, or `messages` cannot be stored.
+            InvalidType: If `info` would not come back the same, or `messages` cannot be stored.
 
         Example:
             >>> with client.join_group("web", {"url": "http://host1:8000"}):

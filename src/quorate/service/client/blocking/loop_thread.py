@@ -134,8 +134,9 @@ class LoopThread:
                 loop = self._started_loop()
                 if asyncio._get_running_loop() is loop:
                     raise UsageError(
-                        "a blocking call on the client's own event loop would deadlock; "
-                        "define the job with `def` instead of `async def`, or use another client"
+                        "a blocking call on the client's own event loop would deadlock. A command "
+                        "or a read function must not use the client. Define a job with `def` "
+                        "instead of `async def`, or use another client in it"
                     )
                 return LoopFuture(loop, work)
         except BaseException:

@@ -1,15 +1,26 @@
-// Replicated objects, as of their latest snapshots.
+// Replicated objects and state machines, their problems, and the state of the one that is open.
 
 import { html } from "./dom.js";
 import * as format from "./format.js";
 import { Panel } from "./panel.js";
-import { code, note, row, table } from "./widgets.js";
+import { badge, code, empty, note, row, table } from "./widgets.js";
 
-const HEADINGS = ["Name", "Latest snapshot", "Commands"];
+const HEADINGS = ["Name", "Size", "Snapshot", "Log"];
+const PROBLEMS = {
+  object_damaged: "damaged",
+  object_not_compacted: "not compacted",
+  object_near_limit: "near the limit",
+};
 
 export class Objects extends Panel {
+  #opened = null;
+
   constructor() {
     super("objects", "Replicated objects");
+  }
+
+  parameters() {
+    return this.#opened === null ? {} : { open: this.#opened };
   }
 
   summary(objects) {
@@ -18,15 +29,32 @@ export class Objects extends Panel {
 
   content(objects) {
     if (!objects.length) return this.none("objects", "See ", code("client.replicated"), ".");
-    return table(HEADINGS, objects.map(objectRow));
+    return table(HEADINGS, objects.map((object) => this.#rows(object)));
+  }
+
+  #rows({ summary, findings, state }) {
+    const isOpen = this.#opened === summary.name;
+    const onclick = () => {
+      this.#opened = isOpen ? null : summary.name;
+      this.draw();
+      this.refresh();
+    };
+    const name = html("button", { class: "disclosure", "aria-expanded": `${isOpen}`, onclick }, summary.name);
+    const unfinished = summary.unfinished_bytes > 0 && note(`${format.bytes(summary.unfinished_bytes)} unfinished`);
+    const cells = [
+      [name, findings.map((finding) => badge(PROBLEMS[finding.code], "bad")), note(summary.class_name)],
+      format.bytes(summary.size_bytes),
+      [format.bytes(summary.snapshot_bytes), unfinished],
+      format.bytes(summary.log_bytes),
+    ];
+    const details = html("td", { colspan: HEADINGS.length }, findings.map(explanation), stateOf(state));
+    return [row(cells, { "data-object": summary.name }), isOpen && html("tr", { class: "details" }, details)];
   }
 }
 
-function objectRow({ name, class_name, calls, state_bytes, versions }) {
-  const cells = [
-    [html("b", {}, name), note(class_name)],
-    [format.bytes(state_bytes), note(`after ${format.plural(calls, "call")}`)],
-    code(Object.keys(versions).join(", ")),
-  ];
-  return row(cells, { "data-object": name });
+const explanation = ({ problem, remedy }) => html("p", {}, `${problem}; ${remedy}.`);
+
+function stateOf(state) {
+  if (!state) return empty("Loading…");
+  return [state.text && html("code", { class: "value state" }, state.text), state.note && note(state.note)];
 }

@@ -24,8 +24,8 @@ from quorate.service.recipes.jobs.roster import Roster, Version
 from quorate.service.recipes.jobs.state import JobState, as_datetime
 from quorate.service.recipes.jobs.status import JobKind, JobStatus, RunRecord
 from quorate.service.recipes.jobs.wall_clock import WallClock
-from quorate.service.recipes.lease import name_in
 from quorate.service.recipes.locks.lock_queue import QueueEntry, list_queues
+from quorate.service.recipes.names import name_in
 from quorate.service.recipes.prefix_snapshot import snapshot, visible_parts, visible_snapshot
 
 log = logging.getLogger(__name__)

@@ -111,7 +111,8 @@ class Registration:
                 for job in self.jobs.values():
                     job.choose_generation()
                 prefix = b"%s%s/" % (self._roster.prefix_of(self._version), self.id.encode())
-                joined = presence(self._core, prefix, process_name(), self._ttl_s, self.subject)
+                name = msgspec.json.encode(process_name())
+                joined = presence(self._core, prefix, name, self._ttl_s, self.subject)
                 async with joined as self._presence:
                     await first_of(*map(self._keep_reading, self._watches))
         finally:

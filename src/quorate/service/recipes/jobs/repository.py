@@ -24,7 +24,7 @@ from quorate.service.api.messages import JOBS_PREFIX, RUNS_PREFIX
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.jobs.state import Definition, JobState
 from quorate.service.recipes.jobs.status import RunOutcome, RunRecord
-from quorate.service.recipes.lease import key_prefix
+from quorate.service.recipes.names import key_prefix
 
 log = logging.getLogger("quorate")
 

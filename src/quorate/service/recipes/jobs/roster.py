@@ -18,7 +18,7 @@ from quorate.errors import UsageError
 from quorate.service.api.messages import JOBS_PREFIX
 from quorate.service.api.values import qualified_name
 from quorate.service.recipes.jobs.state import Definition
-from quorate.service.recipes.lease import key_prefix
+from quorate.service.recipes.names import key_prefix
 
 
 class Version(msgspec.Struct, frozen=True):

@@ -36,7 +36,8 @@ from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import FOREVER_S, Duration, as_int64, seconds
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.lease import WATCH_AFTER_S, LeasedKey, key_prefix
+from quorate.service.recipes.lease import WATCH_AFTER_S, LeasedKey
+from quorate.service.recipes.names import key_prefix
 from quorate.service.recipes.prefix_snapshot import visible_snapshot
 from quorate.service.transports.watch import WatchBuffer
 

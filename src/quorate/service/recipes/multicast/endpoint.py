@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from typing import Any, Self
 
 from quorate.errors import UsageError
+from quorate.service.api.codec import Codec
 from quorate.service.api.errors import (
     ACCESS_ERRORS,
     Compacted,
@@ -16,7 +17,6 @@ from quorate.service.api.errors import (
     WrongStore,
 )
 from quorate.service.health.problems import HealthReason
-from quorate.service.recipes.codec import Codec, pack
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.group import RETRY_S, UNLISTED, group_prefix
 from quorate.service.recipes.lease import LeasedKey
@@ -70,7 +70,7 @@ class GroupEndpoint:
     async def send(self, bodies: Iterable[object], timeout_s: float) -> None:
         """Wait until the messages are in the store. Raises RequestFailed and OutcomeUnknown."""
         self._require_own_loop()
-        encoded = [pack(self._codec.flatten(body), "message") for body in bodies]
+        encoded = [self._codec.encode(body) for body in bodies]
         if self._error is not None:
             raise self._error.with_traceback(None)
         if not self.inbox.has_read_exclusion.is_set():

@@ -21,7 +21,7 @@ class GroupMember(msgspec.Struct, frozen=True):
 
     Attributes:
         id: The id of the view in which the member joined.
-        info: What the member has passed to `join_group`, as decoded from JSON.
+        info: What the member has passed to `join_group`.
     """
 
     id: int

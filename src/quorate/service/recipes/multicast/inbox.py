@@ -9,8 +9,8 @@ from typing import Any
 import msgspec
 
 from quorate.errors import BadMessage, InvalidType
+from quorate.service.api.codec import Codec
 from quorate.service.api.errors import Overloaded, ServiceError
-from quorate.service.recipes.codec import Codec
 from quorate.service.recipes.multicast.events import Excluded, GroupMember, GroupMessage, GroupView
 from quorate.service.recipes.multicast.incarnation import MessageBatch
 
@@ -109,13 +109,13 @@ class Inbox:
 
     def _decode(self, batch: MessageBatch) -> list[GroupEvent | InvalidType]:
         try:
-            bodies = msgspec.msgpack.decode(batch.encoded, type=list[list[Any]])
+            bodies = msgspec.json.decode(batch.encoded, type=list[msgspec.Raw])
         except (msgspec.DecodeError, ValueError, TypeError, RecursionError) as error:
             return [_undecodable(batch.sender, error)]
         events: list[GroupEvent | InvalidType] = []
-        for tokens in bodies:
+        for body in bodies:
             try:
-                events.append(GroupMessage(batch.sender, self._codec.build(iter(tokens))))
+                events.append(GroupMessage(batch.sender, self._codec.decode(body)))
             except BadMessage as error:
                 events.append(_undecodable(batch.sender, error))
         return events

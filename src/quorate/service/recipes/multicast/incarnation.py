@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from quorate._util.decoding import decode_valid
 from quorate.service.api import messages
 from quorate.service.api.errors import WrongStore
 from quorate.service.api.items import Change, Item
 from quorate.service.api.messages import Comparison, Relation, Target
 from quorate.service.api.values import prefix_end
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.group import members_end
+from quorate.service.recipes.group import decode_infos, members_end
 from quorate.service.recipes.lease import LeasedKey
 from quorate.service.recipes.multicast.events import GroupMember, GroupView
 
@@ -115,7 +114,7 @@ class Incarnation:
         """Add and return the members with these keys. Like `members`, skip a malformed one."""
         joined = []
         for item in items:
-            for info in decode_valid([(item.key, item.value)], Any):
+            for info in decode_infos([item]):
                 joined.append(GroupMember(item.create_revision, info))
                 self._members[item.key] = joined[-1]
                 self._senders[self._batch_key(item.lease)] = item.key

@@ -104,7 +104,7 @@ class Sender:
             if not outcome.done():  # otherwise its caller may have been told that it has no effect
                 self._batch.append(outcome)
                 bodies += map(msgspec.Raw, more)
-        return msgspec.msgpack.encode(bodies)
+        return msgspec.json.encode(bodies)
 
     async def _write(self, incarnation: Incarnation, number: int, encoded: bytes) -> None:
         """Return when the batch is in the store, or is known never to get there."""

@@ -1,29 +1,34 @@
-"""Replicated objects: state-machine replication of a class that the user has written.
+"""Replicated objects: instances of a user's class, stored as plain data in a replicated log.
 
-The store puts calls into one order, and a watch delivers that order to every process. Each process
-applies the calls to its own copy. No code of the user runs in a replica. Read `log` first.
+A command runs only in its caller's process, on a temporary instance of the class. The log gets what
+the command has read and changed. Every copy then commits those changes, unless another transaction
+has changed what was read; in that case, the caller runs the command again. No process runs another
+process's code, so processes can have different releases of the class (ADR 91).
+
+The copies are those of one fixed state machine on `recipes.state_machine`. Read `document` first.
 
 | module | duty |
 | --- | --- |
-| `log` | the keys and records of an object, and the transactions that change them |
-| `commands` | the decorator, and the time and random numbers of a command |
-| `definition`, `fingerprint` | the fields and commands of a class, and their versions |
-| `machine` | one instance of the class, to which entries are applied; it does no I/O |
-| `follower` | applies the log to the machine, and compares digests |
-| `appender` | batches calls into entries, and retries them |
-| `snapshotter` | writes snapshots, and deletes the entries that they cover |
+| `transactions`, `deltas` | the records in the log |
+| `document` | the state machine: plain data, the check for conflicts, and the queue of writers |
+| `workspace` | the reads and uncommitted changes of a batch of calls |
+| `commands`, `definition` | the decorator, and the fields and commands of a class |
+| `instance`, `lazy_mapping` | a temporary instance of the class, and the changes made to it |
+| `runner` | runs the user's commands and read functions |
+| `migrations` | runs the user's migrations |
+| `committer`, `turns` | batches calls into transactions, and retries them after a conflict |
+| `idempotency` | remembers results by their idempotency keys |
+| `change_feed` | buffers committed changes for one reader |
 | `tentative`, `journal`, `outcomes` | Bayou: calls that are made offline, and committed later |
-| `local_copy` | all of the above, for one process |
+| `object_copy` | all of the above, for one process |
 | `control` | what operators do, without the class |
 
 Invariants:
 
-- A call returns only after its own process has applied it from the log, so it is durable.
-- A call is in the log at most once, however often it is retried.
-- The latest snapshot and the entries after it are always complete in the store.
-- A call is applied only by the code for which it was made, or by code that says it `replaces` that.
-- A copy that cannot apply an entry, or whose digest differs from a snapshot's, serves nothing.
+- A call has its whole effect once, or no effect. Calls are strictly serializable.
+- A transaction commits only if everything that its calls have read is unchanged.
+- A command runs again only if its previous transaction is known to have been rejected.
+- A process never deletes stored data merely because its class lacks a field for that data.
 
-Source: Schneider, "Implementing Fault-Tolerant Services Using the State Machine Approach", 1990;
-Balakrishnan et al., "Tango: Distributed Data Structures over a Shared Log", 2013.
+Source: Pedone, Guerraoui and Schiper, "The Database State Machine Approach", 2003.
 """

@@ -1,145 +1,145 @@
-"""Inspects and repairs replicated objects. This needs no class, and runs no command."""
+"""Inspects and deletes replicated objects and state machines. This needs no code of the user."""
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
-from typing import Any
+import asyncio
+import contextlib
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 import msgspec
+from msgspec import Raw
 
+from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.threads import THREADS
 from quorate.errors import BadMessage, UsageError
-from quorate.service.api.errors import PermissionDenied
-from quorate.service.api.messages import OBJECTS_PREFIX, Range
-from quorate.service.api.values import prefix_end
-from quorate.service.recipes.codec import describe, describe_all, tokens_in
+from quorate.service.api.items import Item
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.lease import name_in
-from quorate.service.recipes.prefix_snapshot import snapshot
-from quorate.service.recipes.replicated.log import (
-    Call,
-    Manifest,
-    ObjectEntry,
-    ObjectLog,
-    call_id,
-    decode,
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.transactions import INTERNAL_PREFIX, as_json
+from quorate.service.recipes.state_machine.follower import damaged
+from quorate.service.recipes.state_machine.inspection import (
+    ObjectSummary,
+    StoredObject,
+    read_summary,
+    summary_of,
 )
+from quorate.service.recipes.state_machine.listing import names_with_keys
+from quorate.service.recipes.state_machine.log import ObjectKeys, ObjectKind, ObjectLog
 
 
-class ObjectSummary(msgspec.Struct, frozen=True):
-    """An object as of its latest snapshot, which covers `calls` calls."""
+class ObjectContents(NamedTuple):
+    """An object or a state machine whose keys have all been verified.
 
-    name: str
-    class_name: str
-    calls: int
-    state_bytes: int
-    versions: dict[str, str]
+    Attributes:
+        stored: The snapshot and the later commands.
+        stamp: The stamp of an object's latest transaction; 0 for a state machine.
+        fields: The JSON of an object's current fields, including Quorate's own.
+    """
+
+    stored: StoredObject
+    stamp: int
+    fields: dict[str, Raw]
+
+    @classmethod
+    def from_items(cls, keys: ObjectKeys, items: Sequence[Item]) -> ObjectContents | None:
+        """Replay the log of an object. Returns None if it does not exist. Raises BadMessage."""
+        if (stored := StoredObject.from_items(keys, items)) is None:
+            return None
+        if stored.manifest.kind is not ObjectKind.OBJECT:
+            return cls(stored, 0, {})
+        document = Document()
+        document.restore(stored.snapshot)
+        for command in stored.commands:
+            document.apply(command)
+        fields = {
+            name: _checked(name, as_json(field.value)) for name, field in document.fields.items()
+        }
+        return cls(stored, document.stamp, fields)
+
+    @property
+    def state(self) -> dict[str, Raw]:
+        """The fields of the user."""
+        return {
+            name: json for name, json in self.fields.items() if not name.startswith(INTERNAL_PREFIX)
+        }
 
 
-class LoggedCall(msgspec.Struct, frozen=True):
-    """A call that no snapshot covers yet. `is_confirmed` if some copy is known to have passed
-    it."""
-
-    id: str
-    time: datetime
-    command: str
-    version: str
-    arguments: list[Any]
-    is_confirmed: bool
-    is_skipped: bool
-    segment: int
-
-
-async def list_objects(core: ClientCore) -> list[ObjectSummary]:
-    """The objects that the client's user may read, sorted by name."""
+def _checked(name: str, json: bytes) -> Raw:
     try:
-        names = await _names(core, OBJECTS_PREFIX)
-    except PermissionDenied:
-        prefixes = await core.readable_below(OBJECTS_PREFIX, None)
-        names = [name for prefix in prefixes for name in await _names(core, prefix)]
-    summaries = []
-    for name in sorted(set(names)):
+        return msgspec.json.decode(json.decode(), type=Raw)
+    except (UnicodeDecodeError, *DECODE_ERRORS) as error:
+        raise BadMessage(f"its field {name!r:.60} is not JSON: {error}") from None
+
+
+def contents_of(keys: ObjectKeys, items: Sequence[Item]) -> ObjectContents:
+    """Replay the log of an object. Raises UsageError without it, or IncompatibleVersion."""
+    try:
+        contents = ObjectContents.from_items(keys, items)
+    except BadMessage as error:
+        raise damaged(keys.name, error) from None
+    if contents is None:
+        raise not_found(keys)
+    return contents
+
+
+async def list_objects(core: ClientCore, *, verifies: bool = False) -> list[ObjectSummary]:
+    """Describe the objects that the client's user may read, sorted by name.
+
+    Args:
+        core: The store.
+        verifies: Whether to download and replay each object, which finds all kinds of damage.
+    """
+    describe = _verify if verifies else read_summary
+    logs = _logs(core, await names_with_keys(core, "", None))
+    return [summary for log in logs if (summary := await describe(log))]
+
+
+def _logs(core: ClientCore, names: list[str]) -> Iterator[ObjectLog]:
+    for name in names:
+        with contextlib.suppress(UsageError):  # a stray key, whose name no object can have
+            yield ObjectLog(core, name, None)
+
+
+async def _verify(log: ObjectLog) -> ObjectSummary | None:
+    items = await log.read_items(log.prefix)
+    summary = summary_of(log, items)
+    if summary is not None and not summary.damage:
         try:
-            if manifest := await ObjectLog(core, name, None).read_manifest():
-                summaries.append(_summary(name, manifest))
-        except (BadMessage, UsageError):  # one user's damaged object must not hide all others
-            summaries.append(ObjectSummary(name, "(damaged)", 0, 0, {}))
-    return summaries
+            ObjectContents.from_items(log, items)
+        except BadMessage as error:
+            return msgspec.structs.replace(summary, damage=str(error))
+    return summary
 
 
-async def _names(core: ClientCore, prefix: bytes) -> list[str]:
-    """Read only the first key of each object: the others may have gigabytes."""
-    names = []
-    start, end = prefix, prefix_end(prefix)
-    while start < end and (items := (await core.page(Range(start, end, limit=1))).items):
-        names.append(name_in(items[0].key))
-        quoted, slash, _ = items[0].key.removeprefix(OBJECTS_PREFIX).partition(b"/")
-        start = prefix_end(OBJECTS_PREFIX + quoted + slash) if slash else items[0].key + b"\0"
-    return names
+async def summarize(log: ObjectLog) -> ObjectSummary:
+    """Describe and verify one object. Raises UsageError if there is none."""
+    if (summary := await _verify(log)) is None:
+        raise not_found(log)
+    return summary
 
 
-async def inspect_object(log: ObjectLog) -> tuple[ObjectSummary, list[LoggedCall]]:
-    """The latest snapshot, and all calls after it. Raises UsageError without the object."""
-    change = await snapshot(log.core, log.watched, log.timeout)
-    contents = log.parse(item for _, item, _ in change.events if item)
-    manifest = contents.manifest
-    if manifest is None:
-        raise _not_found(log)
-    entries = [
-        (stored, decode(stored.value, ObjectEntry))
-        for stored in contents.entries
-        if stored.segment >= manifest.segment.number
-    ]
-    confirmed = max((entry.applied for _, entry in entries), default=0) - manifest.calls
-    calls: list[LoggedCall] = []
-    for stored, entry in entries:
-        for index, encoded in enumerate(entry.calls):
-            call = decode(encoded, Call)
-            logged = LoggedCall(
-                id=call_id(stored.id, index),
-                time=datetime.fromtimestamp(entry.timestamp, UTC),
-                command=call.command,
-                version=call.version,
-                arguments=describe_all(call.arguments),
-                is_confirmed=len(calls) < confirmed,
-                is_skipped=call_id(stored.id, index) in contents.skipped,
-                segment=stored.segment,
-            )
-            calls.append(logged)
-    return _summary(log.name, manifest), calls
+async def current_state(log: ObjectLog) -> dict[str, Raw]:
+    """Return the JSON of each field of an object. Raises UsageError without the object."""
+    items = await log.read_items(log.prefix)
+    contents = await asyncio.get_running_loop().run_in_executor(THREADS, contents_of, log, items)
+    if contents.stored.manifest.kind is not ObjectKind.OBJECT:
+        raise UsageError(f"{log.name!r} is a state machine, which only its program can decode")
+    return contents.state
 
 
-async def snapshot_state(log: ObjectLog) -> Any:
-    """The state in the latest snapshot, as plain data. Raises UsageError without the object."""
-    while manifest := await log.read_manifest():
-        if (state := await log.read_snapshot(manifest)) is not None:
-            return describe(tokens_in(state[: manifest.state_size]), manifest.defaults)
-    raise _not_found(log)
-
-
-async def skip_call(log: ObjectLog, id: str, *, force: bool) -> None:
-    """Make all copies leave out a call. Raises UsageError."""
-    _, calls = await inspect_object(log)
-    call = next((call for call in calls if call.id == id), None)
-    if call is not None and call.is_confirmed and not (force or call.is_skipped):
-        raise UsageError(
-            f"a process has applied call {id}, so its caller may rely on it; to undo it "
-            "nevertheless, add --force"
-        )
-    if call is None or not await log.skip(call.segment, id):
-        raise UsageError(f"the log of {log} has no call {id!r}; `quorate objects show` lists them")
+async def state_preview(log: ObjectLog, bytes_max: int) -> tuple[str, bool]:
+    """Return the beginning of an object's state as indented JSON, and whether more follows."""
+    text = msgspec.json.format(msgspec.json.encode(await current_state(log)))
+    return text[:bytes_max].decode(errors="ignore"), len(text) > bytes_max
 
 
 async def delete_object(log: ObjectLog) -> None:
     """Delete an object. Raises UsageError if there is none."""
     if not await log.delete():
-        raise _not_found(log)
+        raise not_found(log)
 
 
-def _summary(name: str, manifest: Manifest) -> ObjectSummary:
-    return ObjectSummary(
-        name, manifest.class_name, manifest.calls, manifest.size, manifest.versions
-    )
-
-
-def _not_found(log: ObjectLog) -> UsageError:
-    return UsageError(f"{log} does not exist; `quorate objects` lists those that do")
+def not_found(keys: ObjectKeys) -> UsageError:
+    """Return the error for an object that does not exist."""
+    return UsageError(f"{keys} does not exist; `quorate objects` lists those that do")

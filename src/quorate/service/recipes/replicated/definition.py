@@ -4,91 +4,118 @@ from __future__ import annotations
 
 import functools
 import inspect
-import operator
-from collections.abc import Callable
-from types import FunctionType
-from typing import Any
+import typing
+from collections.abc import Callable, MutableMapping
+from typing import Any, NamedTuple
 
-from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
-from quorate.service.api.errors import IncompatibleVersion
-from quorate.service.recipes.codec import Codec, Tokens, annotations_of, is_record, pack
-from quorate.service.recipes.replicated import log
+import msgspec
+
+from quorate._util.decoding import DECODE_ERRORS
+from quorate.errors import BadMessage, InvalidType, UsageError
+from quorate.service.api.codec import (
+    NO_KEY,
+    Codec,
+    Edit,
+    KeyCodec,
+    annotations_of,
+    check_attributes,
+    field_annotations,
+    is_record,
+    record_builder,
+)
 from quorate.service.recipes.replicated.commands import MARK
-from quorate.service.recipes.replicated.fingerprint import version_of
 
-Invocation = tuple[Callable[..., Any], list[Any]]
-"""A function that takes the state and then these arguments."""
+Arguments = tuple[tuple[Any, ...], dict[str, Any]]
 
 
-class CommandMethod:
-    """One command, and the encoding of its arguments."""
+class ItemCodecs(NamedTuple):
+    """The encoding of the keys and the values of a mapping."""
 
-    def __init__(self, kind: type, name: str, method: FunctionType) -> None:
+    keys: KeyCodec
+    values: Codec
+
+
+class FieldDefinition:
+    """One field of the class. Raises InvalidType if it cannot be stored.
+
+    Attributes:
+        name: The name of the field.
+        label: The names of the class and the field, for messages.
+        codec: The encoding of the whole field.
+        items: The encoding of single items, if the field is a mapping of any kind.
+        is_lazy: Whether the field is a `MutableMapping`, whose items are loaded one by one.
+    """
+
+    def __init__(self, owner: str, name: str, annotation: Any) -> None:
+        self.name = name
+        self.label = f"{owner}.{name}"
+        self.codec = Codec(annotation, self.label)
+        self.items: ItemCodecs | None = None
+        self.is_lazy = _origin(annotation) is MutableMapping
+        if self.codec.mapping is not None:
+            keys, values = self.codec.mapping
+            self.items = ItemCodecs(KeyCodec(keys, self.label), Codec(values, self.label))
+            if self.is_lazy and not self.items.keys.is_canonical:
+                raise InvalidType(
+                    f"the keys of the MutableMapping {self.label} must be str, int, bytes, UUID, "
+                    f"dates, enums or plain tuples of these, got {keys!r}; for other keys, use "
+                    "a dict"
+                )
+
+
+class CommandDefinition:
+    """One command. Only tentative and idempotent calls need the encodings."""
+
+    def __init__(self, owner: str, name: str, method: Callable[..., Any]) -> None:
         self.name = name
         self.method = method
-        self.version = version_of(kind, method)
-        self._label = f"{kind.__name__}.{name}()"
+        self._label = f"{owner}.{name}()"
         parameters = list(inspect.signature(method).parameters.values())[1:]
         self._signature = inspect.Signature(parameters)
-        self._is_positional = all(
-            parameter.kind <= parameter.POSITIONAL_OR_KEYWORD for parameter in parameters
-        )
-        hints = annotations_of(method)
-        self._codecs = []
-        self._scalars = []
-        for parameter in parameters:
-            hint = hints.get(parameter.name, Any)
+
+    def bind(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> inspect.BoundArguments:
+        """Match arguments with the parameters. Raises InvalidType."""
+        try:
+            return self._signature.bind(*args, **kwargs)
+        except TypeError as error:
+            raise InvalidType(f"{self._label}: {error}") from None
+
+    @functools.cached_property
+    def result_codec(self) -> Codec:
+        """The encoding of the result. Raises InvalidType."""
+        return Codec(annotations_of(self.method).get("return", Any), f"{self._label} result")
+
+    @functools.cached_property
+    def _argument_codecs(self) -> dict[str, Codec]:
+        hints, codecs = annotations_of(self.method), {}
+        for name, parameter in self._signature.parameters.items():
+            hint = hints.get(name, Any)
             if parameter.kind is parameter.VAR_POSITIONAL:
                 hint = tuple.__class_getitem__((hint, ...))
             elif parameter.kind is parameter.VAR_KEYWORD:
                 hint = dict.__class_getitem__((str, hint))
-            self._codecs.append(Codec(hint, f"{self._label} argument {parameter.name}"))
-            self._scalars.append(self._codecs[-1].scalars)
+            codecs[name] = Codec(hint, f"{self._label} argument {name}")
+        return codecs
 
-    @functools.cached_property
-    def result_codec(self) -> Codec:
-        """Only tentative calls store their results, so others may return any type."""
-        return Codec(annotations_of(self.method).get("return", Any), f"{self._label} result")
+    def encode_arguments(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bytes:
+        """Return a JSON object with the arguments by their names. Raises UsageError."""
+        codecs = self._argument_codecs
+        bound = self.bind(args, kwargs).arguments
+        return msgspec.json.encode(
+            {name: msgspec.Raw(codecs[name].encode(value)) for name, value in bound.items()}
+        )
 
-    def encode(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bytes:
-        """Return an encoded `log.Call`. Raises InvalidType and InvalidValue."""
-        if kwargs or len(args) != len(self._codecs) or not self._is_positional:
-            try:
-                bound = self._signature.bind(*args, **kwargs)
-            except TypeError as error:
-                raise InvalidType(f"{self._label}: {error}") from None
-            bound.apply_defaults()
-            args = tuple(bound.arguments.values())
-        tokens: Tokens = []
-        for codec, value in zip(self._codecs, args, strict=True):
-            tokens += codec.flatten(value)
-        call = pack(log.Call(self.name, self.version, tokens), "an argument")
-        if len(call) > log.VALUE_BYTES:
-            raise InvalidValue(
-                f"a call of {self._label} must take at most {log.VALUE_BYTES} bytes, got "
-                f"{len(call)}; split it into several calls"
-            )
-        return call
-
-    def decode(self, arguments: Tokens) -> Invocation:
-        """Prepare a logged call. Raises BadMessage."""
-        # Every copy decodes every call, and the usual arguments need only a check of their types.
-        if (
-            self._is_positional
-            and len(arguments) == len(self._scalars)
-            and all(map(operator.contains, self._scalars, map(type, arguments)))
-        ):
-            return self.method, arguments
-        tokens = iter(arguments)
-        values = [codec.build(tokens) for codec in self._codecs]
-        if list(tokens):
-            raise BadMessage(f"a logged call has more arguments than {self._label} takes")
-        return self.method if self._is_positional else self._call_with_keywords, values
-
-    def _call_with_keywords(self, state: object, *values: Any) -> Any:
+    def decode_arguments(self, encoded: bytes) -> Arguments:
+        """Read arguments that any release has encoded. Raises InvalidType if they no longer fit."""
         bound = self._signature.bind_partial()
-        bound.arguments.update(zip(self._signature.parameters, values, strict=True))
-        return self.method(state, *bound.args, **bound.kwargs)
+        try:
+            for name, value in msgspec.json.decode(encoded, type=dict[str, msgspec.Raw]).items():
+                if name not in self._argument_codecs:
+                    raise InvalidType(f"{self._label} no longer has the parameter {name!r}")
+                bound.arguments[name] = self._argument_codecs[name].decode(bytes(value))
+        except (BadMessage, *DECODE_ERRORS) as error:
+            raise InvalidType(f"the saved call no longer fits its command: {error}") from None
+        return bound.args, bound.kwargs
 
 
 class ObjectDefinition:
@@ -96,79 +123,82 @@ class ObjectDefinition:
 
     Attributes:
         kind: The class.
-        codec: The encoding of its instances.
+        name: The name of the class.
+        fields: Its fields, by name.
         commands: Its commands, by name.
+        build: Creates an instance from the values of all fields, without calling `__init__`.
+        first_defaults: The result of `defaults` when the class was first used.
     """
 
     def __init__(self, kind: type) -> None:
-        self.kind = kind
-        self.codec = Codec(kind, kind.__name__, root_name="")
-        try:
-            inspect.signature(kind).bind()
-        except TypeError as error:
-            raise InvalidType(f"each field of {kind.__name__} needs a default: {error}") from None
+        self.kind: type = typing.get_origin(kind) or kind
+        self.name = self.kind.__name__
+        self.fields = {
+            name: FieldDefinition(self.name, name, annotation)
+            for name, annotation in field_annotations(kind).items()
+        }
         self.commands = {
-            name: CommandMethod(kind, name, member)
-            for name, member in inspect.getmembers_static(kind, inspect.isfunction)
+            name: CommandDefinition(self.name, name, member)
+            for name, member in inspect.getmembers_static(self.kind, inspect.isfunction)
             if hasattr(member, MARK)
         }
+        self.build = record_builder(self.kind)
         self._by_method = {command.method: command for command in self.commands.values()}
-        self._by_version: dict[str, CommandMethod] = {}
-        for command in self._by_method.values():
-            for version in (command.version, *getattr(command.method, MARK)):
-                if (other := self._by_version.setdefault(version, command)) is not command:
-                    raise InvalidValue(
-                        f"one command must apply version {version}, got {other.name} and "
-                        f"{command.name}; remove it from `replaces`"
-                    )
+        self.first_defaults = self.defaults()
 
-    def command_for(self, method: Any) -> CommandMethod:
+    def defaults(self) -> dict[str, bytes]:
+        """Create a new instance, and return the JSON of its fields. Raises UsageError."""
+        try:
+            instance = self.kind()
+        except (TypeError, ValueError) as error:
+            raise InvalidType(f"each field of {self.name} needs a default: {error}") from error
+        check_attributes(instance, self.fields, self.name)
+        values = [
+            (field.codec, getattr(instance, name), None, NO_KEY)
+            for name, field in self.fields.items()
+        ]
+        return dict(zip(self.fields, Edit().encode(values), strict=True))
+
+    def command_for(self, method: Any) -> CommandDefinition:
         """Look up what a caller has passed. Raises UsageError unless it is a command."""
         if command := self._by_method.get(method):
             return command
-        owner, name = self.kind.__name__, getattr(method, "__name__", "")
+        name = getattr(method, "__name__", "")
         if getattr(self.kind, name, False) is method:
             raise UsageError(
-                f"{owner}.{name} is not a command; decorate it with @quorate.command if it changes "
-                "the state, and otherwise pass it to read()"
+                f"{self.name}.{name} is not a command; decorate it with @quorate.command if it "
+                "changes the state, and otherwise pass it to read()"
             )
         example = next(iter(self.commands), "method")
-        raise InvalidType(f"expected a command such as {owner}.{example}, got {method!r:.80}")
+        raise InvalidType(f"expected a command such as {self.name}.{example}, got {method!r:.80}")
 
     def advice_on(self, name: str) -> str:
-        """The end of an error message that says how to reach a member; "" if there is none."""
-        member = f"{self.kind.__name__}.{name}"
+        """Return the end of an error message that says how to reach a member, or ""."""
+        member = f"{self.name}.{name}"
         if name in self.commands:
             return f"; use .call({member}, ...)"
         if inspect.isfunction(getattr(self.kind, name, None)):
             return f"; use .read({member}, ...)"
-        if hasattr(self.kind, name) or name in annotations_of(self.kind):
+        if hasattr(self.kind, name) or name in self.fields:
             return f"; use .read(lambda state: state.{name})"
         return ""
 
-    def result_codec(self, call: log.Call) -> Codec:
-        """The encoding of a call's result, also if its command has been edited since."""
-        command = self._by_version.get(call.version) or self.commands.get(call.command)
-        return command.result_codec if command else Codec(Any, "the result")
 
-    def prepare(self, call: log.Call) -> Invocation:
-        """Decode the arguments of a logged call. Raises IncompatibleVersion and BadMessage."""
-        if command := self._by_version.get(call.version):
-            return command.decode(call.arguments)
-        lacks = "has other code for" if call.command in self.commands else "lacks"
-        raise IncompatibleVersion(
-            f"the log has a call of {call.command!r} (version {call.version}), and "
-            f"{self.kind.__name__} in this process {lacks} that command",
-            "upgrade this process if it is the old one; otherwise put "
-            f'@quorate.command(replaces="{call.version}") on a method that has the old effect',
-        )
+def _origin(annotation: Any) -> Any:
+    """Return the class of an annotation, without its arguments, metadata and aliases."""
+    origin = typing.get_origin(annotation) or annotation
+    if origin is typing.Annotated:
+        return _origin(typing.get_args(annotation)[0])
+    return _origin(origin.__value__) if hasattr(origin, "__value__") else origin
 
 
 def definition_of(kind: type) -> ObjectDefinition:
     """Analyze a class, once. Raises UsageError if it cannot be replicated."""
-    if not is_record(kind) or issubclass(kind, tuple):
+    origin = typing.get_origin(kind) or kind
+    if not is_record(origin) or issubclass(origin, tuple):
         raise InvalidType(
-            f"kind must be a class with @dataclass, or a msgspec.Struct, got {kind!r:.80}"
+            "kind must be a dataclass, an attrs class, a pydantic model or a msgspec.Struct, got "
+            f"{kind!r:.80}"
         )
     return _cached_definition(kind)
 

@@ -10,7 +10,7 @@ import asyncio
 import contextlib
 import os
 import sqlite3
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
@@ -21,13 +21,9 @@ from quorate._platform.files import identity
 from quorate._util.files import explain_os_errors, make_directory, write_file
 from quorate._util.threads import THREADS, native_mutex
 from quorate.errors import StorageError, UsageError
-from quorate.service.recipes.replicated.log import (
-    Manifest,
-    StoredEntry,
-    StoredOutcome,
-    decode,
-    new_id,
-)
+from quorate.service.recipes.replicated.outcomes import StoredOutcome
+from quorate.service.recipes.state_machine.follower import SavedLog
+from quorate.service.recipes.state_machine.log import Manifest, StoredEntry, decode, new_id
 
 T = TypeVar("T")
 
@@ -39,31 +35,21 @@ PRAGMA journal_mode = WAL;
 PRAGMA synchronous = FULL;
 PRAGMA fullfsync = ON;
 BEGIN;
-CREATE TABLE IF NOT EXISTS origin (id, object, committed, nonce, store_id, skipped);
-CREATE TABLE IF NOT EXISTS calls (number INTEGER PRIMARY KEY, nonce, timestamp, call, outcome);
+CREATE TABLE IF NOT EXISTS origin (id, object, object_id, committed, attempt, store_id);
+CREATE TABLE IF NOT EXISTS calls (number INTEGER PRIMARY KEY, command, arguments, outcome);
+CREATE TABLE IF NOT EXISTS attempts (id PRIMARY KEY, outcomes);
 CREATE TABLE IF NOT EXISTS snapshot (manifest, content);
 CREATE TABLE IF NOT EXISTS entries (position INTEGER PRIMARY KEY, segment, id, value);
 """
 
 
 class JournaledCall(NamedTuple):
-    """A tentative call, with an encoded `log.Call` and its latest encoded `StoredOutcome`."""
+    """A tentative call, with the JSON of its arguments and its latest encoded `StoredOutcome`."""
 
     number: int
-    nonce: str
-    timestamp: float
-    call: bytes
+    command: str
+    arguments: bytes
     outcome: bytes
-
-
-class SavedLog(NamedTuple):
-    """What a copy had applied when it last ran."""
-
-    store_id: int
-    manifest: Manifest
-    snapshot: bytes
-    entries: list[StoredEntry]
-    skipped: set[str]
 
 
 class CallJournal:
@@ -73,10 +59,12 @@ class CallJournal:
 
     Attributes:
         directory: The path.
-        id: The name of the directory in the log.
+        id: The name of the directory in the object.
+        object_id: The id of the object to which the directory belongs; "" until it has one.
         committed: The number of the latest call that is known to be committed, or 0.
-        committed_nonce: The nonce of that call.
+        committed_attempt: The id of the attempt that has committed that call.
         pending: The calls after that one, by their numbers and in their order.
+        attempts: For each attempt that may still commit, the outcomes of the first pending calls.
     """
 
     def __init__(self, directory: Path, object_name: str) -> None:
@@ -115,18 +103,23 @@ class CallJournal:
         with self._database as database:
             database.executescript(_SCHEMA)
             database.execute(
-                "INSERT INTO origin SELECT ?, ?, 0, '', 0, '' "
+                "INSERT INTO origin SELECT ?, ?, '', 0, '', 0 "
                 "WHERE NOT EXISTS (SELECT 1 FROM origin)",
                 (new_id(), object_name),
             )
-        row: tuple[str, str, int, str]
-        row = database.execute("SELECT id, object, committed, nonce FROM origin").fetchone()
-        self.id, owner, self.committed, self.committed_nonce = row
+        row: tuple[str, str, str, int, str]
+        query = "SELECT id, object, object_id, committed, attempt FROM origin"
+        row = database.execute(query).fetchone()
+        self.id, owner, self.object_id, self.committed, self.committed_attempt = row
         if owner != object_name:
             raise UsageError(
                 f"{self.directory} belongs to the object {owner!r}, got {object_name!r}"
             )
         self.pending = {call.number: call for call in self._select(self.committed + 1, 1 << 62)}
+        self.attempts: dict[str, list[StoredOutcome]] = {
+            attempt: decode(outcomes, list[StoredOutcome])
+            for attempt, outcomes in database.execute("SELECT id, outcomes FROM attempts")
+        }
 
     def close(self) -> None:
         """Release the directory. Changes that were not flushed are dropped."""
@@ -143,15 +136,28 @@ class CallJournal:
     def add_call(self, call: JournaledCall) -> None:
         """Add the call with the next number."""
         self.pending[call.number] = call
-        self._queue("INSERT INTO calls VALUES (?, ?, ?, ?, ?)", *call)
+        self._queue("INSERT INTO calls VALUES (?, ?, ?, ?)", *call)
 
-    def commit_next(self, outcome: StoredOutcome) -> None:
-        """Record the final outcome of the oldest pending call."""
-        call = self.pending.pop(self.committed + 1)
-        self.committed, self.committed_nonce = call.number, call.nonce
-        encoded = msgpack.encode(outcome)
-        self._queue("UPDATE calls SET outcome = ? WHERE number = ?", encoded, call.number)
-        self._queue("UPDATE origin SET committed = ?, nonce = ?", call.number, call.nonce)
+    def add_attempt(self, attempt: str, outcomes: list[StoredOutcome]) -> None:
+        """Record the outcomes that the first pending calls have if this attempt commits."""
+        self.attempts[attempt] = outcomes
+        self._queue("INSERT INTO attempts VALUES (?, ?)", attempt, msgpack.encode(outcomes))
+
+    def discard_attempt(self, attempt: str) -> None:
+        """Forget an attempt that is known never to commit."""
+        self.attempts.pop(attempt, None)
+        self._queue("DELETE FROM attempts WHERE id = ?", attempt)
+
+    def commit_attempt(self, attempt: str) -> None:
+        """Make the outcomes of an attempt final. No other attempt can commit after it."""
+        for outcome in self.attempts[attempt]:
+            self.committed += 1
+            del self.pending[self.committed]
+            encoded = msgpack.encode(outcome)
+            self._queue("UPDATE calls SET outcome = ? WHERE number = ?", encoded, self.committed)
+        self.committed_attempt, self.attempts = attempt, {}
+        self._queue("UPDATE origin SET committed = ?, attempt = ?", self.committed, attempt)
+        self._queue("DELETE FROM attempts")
 
     def forget(self, through: int) -> None:
         """Delete the committed calls up to a number."""
@@ -170,39 +176,40 @@ class CallJournal:
     # The committed state.
 
     def saved_log(self) -> SavedLog | None:
-        """Read the saved state, if there is one."""
+        """Read the saved state, if there is one. Raises BadMessage."""
         with self._mutex, self._storage_errors():
             execute = self._database.execute
-            row = execute(
-                "SELECT manifest, content, store_id, skipped FROM snapshot, origin"
-            ).fetchone()
+            row = execute("SELECT manifest, content, store_id FROM snapshot, origin").fetchone()
             entries = execute("SELECT segment, id, value FROM entries ORDER BY position").fetchall()
         if row is None:
             return None
-        manifest, snapshot, store_id, skipped = row
+        manifest, snapshot, store_id = row
         stored = list(map(StoredEntry._make, entries))
-        return SavedLog(
-            store_id, decode(manifest, Manifest), snapshot, stored, set(skipped.split())
-        )
+        return SavedLog(store_id, decode(manifest, Manifest), snapshot, stored)
 
-    def save_snapshot(self, manifest: Manifest, snapshot: bytes) -> None:
-        """Replace the saved snapshot, and the entries that the new one covers."""
+    def bind(self, store_id: int, manifest: Manifest | None) -> None:
+        """Note what a store has under the object's name. Raises UsageError for another object."""
+        # A program that is started once with the wrong store would otherwise commit its pending
+        # calls there. It would then list them as committed, and never send them to the right store.
+        object_id = "" if manifest is None else manifest.object_id
+        if self.object_id not in ("", object_id):
+            raise UsageError(
+                f"{self.directory} belongs to an object that this store does not have, and keeps "
+                f"its {len(self.pending)} pending calls; connect to the right store, or, if the "
+                "object was deleted, use an empty directory"
+            )
+        self.object_id = object_id
+        self._queue("UPDATE origin SET store_id = ?, object_id = ?", store_id, object_id)
+
+    def save_snapshot(self, manifest: Manifest, chunks: Iterable[bytes]) -> None:
+        """Replace the saved state with a snapshot. The chunks are consumed in another thread."""
         self._queue("DELETE FROM snapshot")
-        self._queue("INSERT INTO snapshot VALUES (?, ?)", msgpack.encode(manifest), snapshot)
-        self._queue("DELETE FROM entries WHERE segment < ?", manifest.segment.number)
+        self._queue("DELETE FROM entries")
+        self._queue("INSERT INTO snapshot VALUES (?, ?)", msgpack.encode(manifest), iter(chunks))
 
     def save_entry(self, entry: StoredEntry) -> None:
         """Add an entry that the copy has applied."""
         self._queue("INSERT INTO entries VALUES (NULL, ?, ?, ?)", *entry)
-
-    def save_listing(self, store_id: int, skipped: set[str]) -> None:
-        """Record the store that the copy follows, and the calls that an operator has skipped."""
-        self._queue("UPDATE origin SET store_id = ?, skipped = ?", store_id, " ".join(skipped))
-
-    def discard_log(self) -> None:
-        """Delete the saved state."""
-        self._queue("DELETE FROM snapshot")
-        self._queue("DELETE FROM entries")
 
     # Writing.
 
@@ -228,7 +235,11 @@ class CallJournal:
     def _write(self, statements: list[tuple[str, tuple[Any, ...]]]) -> None:
         with self._database:
             for statement, parameters in statements:
-                self._database.execute(statement, parameters)
+                values = [
+                    b"".join(value) if isinstance(value, Iterator) else value
+                    for value in parameters
+                ]
+                self._database.execute(statement, values)
 
     def _in_thread(self, work: Callable[[], T]) -> asyncio.Future[T]:
         def run() -> T:

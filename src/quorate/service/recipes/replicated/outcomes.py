@@ -6,20 +6,20 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
+import msgspec
+
 from quorate._util.escaping import escaped
-from quorate.errors import InvalidType, UsageError
-from quorate.service.recipes.codec import Codec
-from quorate.service.recipes.replicated.log import StoredOutcome
+from quorate.errors import BadMessage, InvalidType, UsageError
+from quorate.service.api.codec import Codec
 
 _DETAILS = Codec(tuple[tuple[Any, ...], dict[str, Any]], "an exception")
 
 
-def outcome_of_value(codec: Callable[[], Codec], value: object) -> StoredOutcome:
-    """Encode what a command has returned."""
-    try:
-        return StoredOutcome(codec().encode(value))
-    except UsageError as error:
-        return outcome_of_error(InvalidType(f"the command has run, but {error}"))
+class StoredOutcome(msgspec.Struct, array_like=True, gc=False):
+    """An encoded result; or the details of an exception, and the module and name of its class."""
+
+    encoded: bytes
+    error_class: tuple[str, str] | None = None
 
 
 def outcome_of_error(error: BaseException) -> StoredOutcome:
@@ -31,13 +31,24 @@ def outcome_of_error(error: BaseException) -> StoredOutcome:
     return StoredOutcome(details, (type(error).__module__, type(error).__qualname__))
 
 
+def decode_result(codec: Codec, encoded: bytes) -> Any:
+    """Decode the result of a call that any release has made. Raises InvalidType."""
+    try:
+        return codec.decode(encoded)
+    except BadMessage as error:
+        raise InvalidType(
+            f"the call has taken effect, but its result {encoded.decode(errors='replace'):.200} no "
+            f"longer fits the command's annotation: {error}"
+        ) from None
+
+
 def unwrap(codec: Callable[[], Codec], outcome: StoredOutcome) -> Any:
     """Return a stored value, or raise a stored exception."""
     if outcome.error_class is None:
-        return codec().decode(outcome.encoded)
+        return decode_result(codec(), outcome.encoded)
     args, attributes = _DETAILS.decode(outcome.encoded)
-    # The name comes from the store. Importing its module, or calling whatever has that name, would
-    # let anybody who can write to the store run code here.
+    # The name comes from a file. Importing its module, or calling whatever has that name, would let
+    # anybody who can write to the directory run code here.
     module, name = outcome.error_class
     kind: Any = sys.modules.get(module)
     for part in name.split("."):

@@ -1,16 +1,19 @@
 """Tentative calls: Bayou for a replicated object, with the store as its primary.
 
-A tentative call is applied to a second instance, the *tentative state*, and saved in a local
-directory. A task sends the saved calls to the log, where they are applied again, on top of what
-others have done in the meantime. The tentative state is always some committed state followed by
-this directory's later calls.
+A tentative call is applied to a private workspace, the *tentative state*, and saved in a local
+directory as the name of a command and its arguments. To commit it, the directory's owner runs the
+command again on the committed state, like any other call. The tentative state is always some
+committed state followed by this directory's later calls.
+
+The object records only the number of each directory's last committed call, and the id of the
+*attempt* that has committed it. The results of all attempts are in the directory.
 
 A directory is one of Bayou's sessions:
 
 - **Read your writes:** the tentative state has all calls, and `read` waits until they are
   committed.
 - **Monotonic reads:** a state is saved before it is shown, so a restart never goes back.
-- **Monotonic writes:** the log accepts a call only directly after its predecessor.
+- **Monotonic writes:** a call commits only directly after its predecessor.
 - **Writes follow reads:** whatever was read is in the log already, or is an earlier own call.
 
 Source: Terry et al., "Managing Update Conflicts in Bayou", SOSP 1995.
@@ -22,44 +25,50 @@ import asyncio
 import contextlib
 import functools
 import math
-import time
 from collections.abc import Callable
 from copy import copy
 from itertools import islice
-from typing import Any
+from typing import Any, NamedTuple
 
+import msgspec
 from msgspec import msgpack
 
+from quorate._util.backoff import Backoff
+from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.tasks import first_of
-from quorate._util.threads import THREADS
-from quorate.errors import InvalidValue, QuorateError, StorageError, UsageError
-from quorate.service.api.errors import OutcomeUnknown, Overloaded, Unavailable
+from quorate.errors import BadMessage, InvalidValue, QuorateError, StorageError, UsageError
+from quorate.service.api.codec import Codec
+from quorate.service.api.errors import OutcomeUnknown, Overloaded, RequestFailed, Unavailable
 from quorate.service.health.problems import HealthReason
-from quorate.service.recipes.codec import describe_all
 from quorate.service.recipes.replicated import outcomes
-from quorate.service.recipes.replicated.appender import Appender
-from quorate.service.recipes.replicated.definition import ObjectDefinition
-from quorate.service.recipes.replicated.follower import ObjectFollower
+from quorate.service.recipes.replicated.committer import Committer
+from quorate.service.recipes.replicated.definition import CommandDefinition
+from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal, JournaledCall
-from quorate.service.recipes.replicated.log import (
-    Call,
-    CallOrigin,
-    ObjectLog,
-    OriginProgress,
-    StoredOutcome,
-    decode,
-    new_id,
-)
-from quorate.service.recipes.replicated.machine import CallResult, ObjectMachine
+from quorate.service.recipes.replicated.lazy_mapping import Source
+from quorate.service.recipes.replicated.outcomes import StoredOutcome
+from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
 from quorate.service.recipes.replicated.tentative_call import TentativeCall
+from quorate.service.recipes.replicated.workspace import Workspace
+from quorate.service.recipes.state_machine.follower import SLICE_S
+from quorate.service.recipes.state_machine.local_copy import LocalCopy
+from quorate.service.recipes.state_machine.log import decode, new_id
 
+DIRECTORIES_FIELD = "$directories"
 BATCH_CALLS = 200
-"""How many calls are sent at once. The object keeps the outcomes of each directory's last batch."""
-RETRY_S = 0.5
+POLL_S = 0.5
+"""How soon a caller that waits for a commit learns of an error."""
 SAVE_INTERVAL_S = 1.0
 """How often the calls of others are saved if the program does not read them."""
 REBUILD_SHARE = 0.1
 """The share of the time for rebuilding the tentative state only to show the calls of others."""
+
+
+class DirectoryProgress(NamedTuple):
+    """The last committed call of a directory, and the attempt that has committed it."""
+
+    number: int = 0
+    attempt: str = ""
 
 
 class TentativeLog:
@@ -67,51 +76,41 @@ class TentativeLog:
 
     def __init__(
         self,
-        log: ObjectLog,
-        definition: ObjectDefinition,
-        follower: ObjectFollower,
-        appender: Appender,
+        local_copy: LocalCopy,
+        document: Document,
+        runner: Runner,
+        committer: Committer,
         journal: CallJournal,
     ) -> None:
-        self._log = log
-        self._definition = definition
-        self._follower = follower
-        self._appender = appender
+        self._copy = local_copy
+        self._log = local_copy.log
+        self._waiters = local_copy.follower.waiters
+        self._document = document
+        self._runner = runner
+        self._committer = committer
         self._journal = journal
-        self._health = log.core.health.indicator(str(log))
+        self._loop = asyncio.get_running_loop()
+        self._health = self._log.core.health.indicator(str(self._log))
         self._has_calls = asyncio.Event()
         self._lock = asyncio.Lock()
-        self._machine: ObjectMachine | None = None
-        self._base: object = None
+        self._state: Workspace | None = None
+        self._base = 0  # the stamp of the committed state below `_state`
         self._rebuild_at = 0.0
         self._obstacle: QuorateError | None = None  # the latest failure to commit, unless an outage
 
     # For callers.
 
-    async def call(self, encoded: bytes) -> TentativeCall[Any]:
+    async def call(self, command: CommandDefinition, arguments: bytes) -> TentativeCall[Any]:
         """Apply a call to the tentative state, and save it."""
-        self._definition.result_codec(decode(encoded, Call))  # rejects an unsupported annotation
+        command.result_codec  # noqa: B018 (this rejects an unsupported annotation)
         async with self._lock:
-            machine = await self._tentative_machine()
-            nonce, timestamp = new_id(), time.time()
-            self._machine = None  # in case the command is interrupted
-            outcome = machine.run_tentative(decode(encoded, Call), nonce, timestamp)
-            self._machine = machine
-            number = self._journal.last_number + 1
-            call = JournaledCall(number, nonce, timestamp, encoded, msgpack.encode(outcome))
+            state = await self._tentative_state()
+            outcome = msgpack.encode(self._run(state, command.name, arguments))
+            call = JournaledCall(self._journal.last_number + 1, command.name, arguments, outcome)
             self._journal.add_call(call)
         self._has_calls.set()
         await self._journal.flush()
         return self._describe(call, is_committed=False)
-
-    async def call_committed(self, encoded: bytes) -> CallResult:
-        """Make an ordinary call, after all tentative ones."""
-        await self.drain()
-        self._follower.check()  # if the copy has been closed since, nothing would send the call
-        result = await self._appender.submit(encoded)
-        with contextlib.suppress(StorageError):  # the caller must learn that the call took effect
-            await self.note_committed_read()
-        return result
 
     async def read(
         self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
@@ -119,7 +118,10 @@ class TentativeLog:
         """Apply a function to the tentative state."""
         try:
             async with self._lock:
-                return (await self._tentative_machine()).read(function, args, kwargs)
+                state = await self._tentative_state()
+                with contextlib.suppress(WriteNeeded):
+                    return self._runner.read(state, function, args, kwargs)
+                return self._runner.call(state, function, args, kwargs, is_read=True)
         finally:
             await self._journal.flush()
 
@@ -145,7 +147,7 @@ class TentativeLog:
         raise InvalidValue(f"number must be that of a call in tentative_calls(), got {number}")
 
     async def calls(self) -> list[TentativeCall[Any]]:
-        """All calls that have not been forgotten. This also works in a copied directory."""
+        """Return all calls that have not been forgotten. This also works in a copied directory."""
         with contextlib.suppress(UsageError):
             self._record_outcomes()
         pending = [
@@ -164,8 +166,8 @@ class TentativeLog:
         return [self._describe(call, is_committed=True) for call in calls]
 
     async def _reach(self, number: int, wait_s: float | None) -> bool:
-        journal, follower = self._journal, self._follower
-        deadline = follower.clock() + (math.inf if wait_s is None else wait_s)
+        journal, waiters = self._journal, self._waiters
+        deadline = waiters.clock() + (math.inf if wait_s is None else wait_s)
         # Only an attempt that fails from now on counts. A program that has caught StoreFull and
         # made room would otherwise be told, until the next retry, that the store is still full.
         outdated = self._obstacle
@@ -175,121 +177,178 @@ class TentativeLog:
                 return True
             if self._obstacle not in (None, outdated):
                 raise copy(self._obstacle)
-            if follower.clock() >= deadline:
+            if waiters.clock() >= deadline:
                 return False
-            retry_at = min(deadline, follower.clock() + RETRY_S)
-            await follower.wait(lambda: number <= self._progress().number, retry_at)
+            retry_at = min(deadline, waiters.clock() + POLL_S)
+            await waiters.wait(lambda: number <= journal.committed or self._has_news(), retry_at)
 
-    def _describe(self, journaled: JournaledCall, *, is_committed: bool) -> TentativeCall[Any]:
-        call = decode(journaled.call, Call)
-        codec = functools.partial(self._definition.result_codec, call)
-        result = functools.partial(outcomes.unwrap, codec, decode(journaled.outcome, StoredOutcome))
-        arguments = describe_all(call.arguments)
-        return TentativeCall(journaled.number, call.command, arguments, is_committed, result)
+    def _has_news(self) -> bool:
+        """Check whether the log has committed an attempt that the directory has as pending."""
+        attempt = self._progress(self._document).attempt
+        return self._waiters.is_readable() and attempt in self._journal.attempts
+
+    def _describe(self, call: JournaledCall, *, is_committed: bool) -> TentativeCall[Any]:
+        def codec() -> Codec:
+            command = self._runner.definition.commands.get(call.command)
+            return command.result_codec if command else Codec(Any, "the result")
+
+        result = functools.partial(outcomes.unwrap, codec, decode(call.outcome, StoredOutcome))
+        arguments = msgspec.json.decode(call.arguments)
+        return TentativeCall(call.number, call.command, arguments, is_committed, result)
+
+    def _run(self, workspace: Workspace, name: str, arguments: bytes) -> StoredOutcome:
+        """Run a saved call with this release's code. A call that cannot run ends with an error."""
+        definition = self._runner.definition
+        try:
+            if name not in definition.commands:
+                raise UsageError(f"{definition.name} no longer has the command {name!r}")
+            command = definition.commands[name]
+            args, kwargs = command.decode_arguments(arguments)
+            return StoredOutcome(self._runner.call_for_json(workspace, command, args, kwargs))
+        except MemoryError:
+            raise
+        except Exception as error:
+            return outcomes.outcome_of_error(error)
 
     # The tentative state.
 
-    def _progress(self) -> OriginProgress:
-        return self._follower.machine.origins.get(self._journal.id) or OriginProgress()
+    def _progress(self, source: Source) -> DirectoryProgress:
+        record = source.item(DIRECTORIES_FIELD, self._journal.id)
+        try:
+            return (
+                DirectoryProgress()
+                if record is None
+                else msgspec.json.decode(record, type=DirectoryProgress)
+            )
+        except DECODE_ERRORS as error:
+            raise BadMessage(
+                f"the record of {self._journal.directory} is damaged: {error}"
+            ) from None
 
-    def _current_base(self) -> object:
-        """A value that changes with the committed state, except by this directory's own calls.
-        The tentative state already has those, in the same order."""
-        committed = self._follower.machine
-        return committed, committed.calls - self._progress().number
-
-    async def _tentative_machine(self) -> ObjectMachine:
-        self._follower.check()
+    async def _tentative_state(self) -> Workspace:
+        await self._copy.until_readable()
         self._record_outcomes()
-        loop = asyncio.get_running_loop()
-        began_at = loop.time()
-        if self._machine and (self._base == self._current_base() or began_at < self._rebuild_at):
-            return self._machine
-        self._machine, self._base, self._rebuild_at = None, self._current_base(), math.inf
-        pending = list(self._journal.pending.values())
-        machine = await self._follower.clone_machine()
-
-        def replay() -> None:
-            committed = machine.origins.get(self._journal.id, OriginProgress()).number
-            for call in pending:
-                if call.number > committed:
-                    machine.run_tentative(decode(call.call, Call), call.nonce, call.timestamp)
-
-        await loop.run_in_executor(THREADS, replay)
-        self._machine = machine
-        due_at = began_at + (loop.time() - began_at) / REBUILD_SHARE
+        began_at = self._loop.time()
+        if self._state and (self._base == self._document.stamp or began_at < self._rebuild_at):
+            return self._state
+        self._state, self._base, self._rebuild_at = None, self._document.stamp, math.inf
+        state = Workspace(self._document.clone())
+        self._runner.migrate(state)
+        slice_ends_at = began_at + SLICE_S
+        for call in list(self._journal.pending.values()):
+            self._run(state, call.command, call.arguments)
+            if self._loop.time() > slice_ends_at:
+                await asyncio.sleep(0)
+                slice_ends_at = self._loop.time() + SLICE_S
+        self._state = state
+        due_at = began_at + (self._loop.time() - began_at) / REBUILD_SHARE
         self._rebuild_at = min(self._rebuild_at, due_at)
-        return machine
+        return state
 
     # Committing.
 
     def _record_outcomes(self) -> None:
         """Note the calls that the log has committed. Raises UsageError in a copied directory."""
-        journal, progress = self._journal, self._progress()
-        count = progress.number - journal.committed
-        if count < 0:  # the store has lost writes, which the follower reports
+        if not self._waiters.is_readable():  # the directory does not have that state yet
             return
+        journal, progress = self._journal, self._progress(self._document)
+        if progress.attempt in journal.attempts:
+            journal.commit_attempt(progress.attempt)
         # A cloned disk has the same directory id, and numbers its own calls as this one does. By
-        # the number alone, this process would take the clone's call 7 for its own, report the
-        # clone's result, and never send its own call 7. Nonces are random, and tell them apart.
-        call = journal.pending.get(progress.number)
-        nonce = call.nonce if call else journal.committed_nonce
-        if nonce != progress.nonce or count > len(progress.outcomes):
+        # the number alone, this process would take the clone's call 7 for its own, and never send
+        # its own call 7. The ids of attempts are random, and tell them apart. A lower number means
+        # that the store has lost writes, which the follower reports.
+        elif progress.number >= journal.committed and progress.attempt != journal.committed_attempt:
             raise UsageError(
                 f"{journal.directory} was copied or restored, and the other copy has committed "
                 "calls, so this one commits no more. tentative_calls() lists its calls: repeat "
                 "those that were made after the copying, with an empty directory"
             )
-        for outcome in progress.outcomes[len(progress.outcomes) - count :]:
-            journal.commit_next(outcome)
 
     async def run(self) -> None:
         """Commit the saved calls, and save the committed state, until the task is cancelled."""
+        backoff = Backoff(0.2, 1.0)
         with contextlib.closing(self._health):
             while True:
                 try:
-                    await self._follower.wait(lambda: self._follower.is_loaded)
+                    await self._waiters.wait(lambda: self._copy.follower.is_loaded)
                     await self._commit_batch()
+                    backoff.reset()
                 except QuorateError as error:
                     is_outage = isinstance(error, Unavailable | Overloaded | OutcomeUnknown)
                     # After a failed write, each flush raises the same exception object. Without
                     # the copy, `_reach` would take each new failure for the outdated one, and hang.
                     self._obstacle = None if is_outage else copy(error)
                     self._report(error)
-                    await asyncio.sleep(RETRY_S)
+                    await backoff.wait()
 
     async def _commit_batch(self) -> None:
-        journal = self._journal
         self._record_outcomes()
-        batch = list(islice(journal.pending.values(), BATCH_CALLS))
-        saved, after = journal.committed, self._progress().nonce
-        # Nothing is sent before it is on the disk. After a crash, the log would otherwise have a
-        # call that the directory lacks, or would have dropped outcomes that were never saved.
-        await journal.flush()
-        if not journal.pending:
+        await self._journal.flush()
+        if self._journal.pending:
+            await self._copy.prepare_to_write()
+            attempts: list[tuple[str, list[StoredOutcome]]] = []
+
+            # Nothing is sent before it is on the disk. After a crash, the object would otherwise
+            # have calls that the directory lacks, or whose results nobody knows.
+            async def save_attempt() -> None:
+                if attempts and attempts[-1][0] not in self._journal.attempts:  # unless it raised
+                    self._journal.add_attempt(*attempts[-1])
+                    await self._journal.flush()
+
+            outcome = await self._committer.submit(
+                lambda workspace: attempts.append(self._attempt(workspace)),
+                before_send=save_attempt,
+                has_caller=False,
+            )
+            if isinstance(outcome.error, RequestFailed):  # a full store may reject them for days
+                for attempt, _ in attempts:
+                    self._journal.discard_attempt(attempt)
+            if outcome.error is not None and not isinstance(outcome.error, QuorateError):
+                raise UsageError(
+                    f"the tentative calls of {self._log} are not committed, because a migration "
+                    f"or a command raised {outcome.error!r}; correct that, and they are retried"
+                ) from outcome.error
+            outcome.unwrap()
+            self._health.recover()
+        else:
             self._health.recover()
             self._has_calls.clear()
             await first_of(self._has_calls.wait(), self._save_is_due())
-        calls = []
-        for journaled in batch:
-            call = decode(journaled.call, Call)
-            self._definition.prepare(call)  # a version that no code has would stop all copies
-            number, nonce, timestamp, *_ = journaled
-            call.origin = CallOrigin(journal.id, number, nonce, after, timestamp, saved)
-            calls.append(msgpack.encode(call))
-            after = nonce
-        results = [self._appender.submit(call, has_caller=False) for call in calls]
-        for result in await asyncio.gather(*results):
-            result.unwrap()
-        self._health.recover()
+
+    def _attempt(self, workspace: Workspace) -> tuple[str, list[StoredOutcome]]:
+        """Run the first pending calls on the committed state. Returns an id, and their outcomes."""
+        # A kill can leave several attempts with the same calls in doubt. Each reads the directory's
+        # record and changes it, so after one has committed, all others conflict.
+        journal = self._journal
+        self._record_outcomes()
+        self._runner.migrate(workspace)
+        results: list[StoredOutcome] = []
+        ends_at = self._loop.time() + SLICE_S
+        for call in islice(journal.pending.values(), BATCH_CALLS):
+            try:
+                results.append(self._run(workspace, call.command, call.arguments))
+            except BaseException:
+                # The workspace already has the changes of the earlier calls. If they committed
+                # without the directory's record, the next attempt would apply them again.
+                if not results:
+                    raise
+                break
+            if self._loop.time() > ends_at:
+                break
+        progress = DirectoryProgress(journal.committed + len(results), new_id())
+        workspace.set_item(DIRECTORIES_FIELD, journal.id, msgspec.json.encode(progress))
+        return progress.attempt, results
 
     async def _save_is_due(self) -> None:
-        await self._follower.wait(lambda: self._journal.is_dirty)
+        await self._waiters.wait(lambda: self._journal.is_dirty)
         await asyncio.sleep(SAVE_INTERVAL_S)
 
     def _report(self, error: QuorateError) -> None:
+        if self._waiters.error is not None:  # the follower has reported this
+            return
         if isinstance(error, UsageError | StorageError):
             self._health.report(HealthReason.OBJECT_STOPPED, str(error), "open the object again")
-        elif self._follower.error is None:
+        else:
             cause = Unavailable(str(error)) if isinstance(error, OutcomeUnknown) else error
             self._health.report_error(cause, f"{len(self._journal.pending)} calls stay tentative")

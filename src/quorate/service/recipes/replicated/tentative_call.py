@@ -18,13 +18,13 @@ class TentativeCall(Generic[R]):
     Attributes:
         number: Identifies the call within its directory, also after a restart. The first is 1.
         command: The name of the command.
-        arguments: Its arguments, as plain data for display.
+        arguments: Its arguments by their names, as plain data for display.
         is_committed: Whether the store has ordered the call, which makes its result final.
     """
 
     number: int
     command: str
-    arguments: list[Any]
+    arguments: dict[str, Any]
     is_committed: bool
     _result: Callable[[], R] = field(repr=False, compare=False)
 

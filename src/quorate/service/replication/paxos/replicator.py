@@ -307,7 +307,7 @@ class PaxosReplicator(Replicator, RequestServer):
         if self.machine.keyspace.history.size_bytes > HISTORY_WORTH_DROPPING_BYTES:
             self._proposals.propose_drop_history()  # the history still holds deleted values
             return Overloaded("the leader is freeing disk space")
-        advice = "delete keys or add disk space"
+        advice = "add disk space, or remove data that is not needed"
         if not self.replica.others:
             return StoreFull(f"the disk is full: {advice}")
         now = time.monotonic()

@@ -10,6 +10,7 @@ from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.replication.replicator import Replicator
 from quorate.service.server.etcd.proxy_sessions import ProxySession
+from quorate.service.store.quotas import Tier
 
 VERSION = "3.6.0"
 """The version of etcd whose API is served. Clients choose features by it."""
@@ -92,8 +93,6 @@ class ClusterService:
             raise GrpcError(StatusCode.UNIMPLEMENTED, "quorate: alarms can only be listed")
         machine = self._replicator.machine
         no_space = schema.AlarmMember(memberID=self._member_id, alarm=schema.AlarmType.NOSPACE)
-        response = schema.AlarmResponse(
-            alarms=[] if machine.has_room(reserved=False) else [no_space]
-        )
+        response = schema.AlarmResponse(alarms=[] if machine.has_room(Tier.DATA) else [no_space])
         response.header.revision = self._revision
         return response

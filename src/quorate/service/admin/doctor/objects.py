@@ -1,0 +1,44 @@
+"""Finds the problems of replicated objects and state machines, in any kind of store."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from quorate.service.admin.doctor.findings import Finding, FindingCode
+from quorate.service.api.errors import PermissionDenied, RequestFailed, StoreRetired, Unsupported
+from quorate.service.client.async_client import AsyncClient, core_of
+from quorate.service.conditions import OBJECT_CONDITIONS, ObjectUsage
+from quorate.service.config.location import Where
+from quorate.service.recipes.replicated.control import list_objects
+
+
+async def examine_objects(where: Where, namespace: str | None, timeout_s: float) -> list[Finding]:
+    """Load and verify each object of a store or of one of its namespaces, and return problems."""
+    try:
+        async with AsyncClient(where, namespace=namespace, timeout=timeout_s) as client:
+            return list(diagnose_objects(await read_usages(client, verifies=True)))
+    except StoreRetired:  # the examination of the jobs reports this
+        return []
+    except RequestFailed as error:
+        problem = f"the objects could not be checked: {error}"
+        return [Finding(FindingCode.OBJECTS_UNAVAILABLE, problem, "run `quorate objects`")]
+
+
+async def read_usages(client: AsyncClient, *, verifies: bool) -> list[ObjectUsage]:
+    """Describe each object, together with the size and the quota of the store if it tells them."""
+    summaries = await list_objects(core_of(client), verifies=verifies)
+    if not summaries:
+        return []
+    try:
+        info = await client.info()
+    except (PermissionDenied, Unsupported):
+        return [ObjectUsage(summary, 0, 0) for summary in summaries]
+    return [ObjectUsage(summary, info.used_bytes, info.quota_bytes) for summary in summaries]
+
+
+def diagnose_objects(usages: Iterable[ObjectUsage]) -> Iterator[Finding]:
+    """Yield the problems of objects."""
+    for usage in usages:
+        for condition in OBJECT_CONDITIONS:
+            for problem in condition.problems(usage):
+                yield Finding(FindingCode(condition.name), problem, condition.advice)

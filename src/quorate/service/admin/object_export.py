@@ -1,0 +1,193 @@
+"""The JSON file of `quorate objects export`, and how it is made from a store or from a backup."""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Annotated, Any
+from urllib.parse import quote, unquote_to_bytes
+
+import msgspec
+from msgspec import Raw
+
+from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.files import explain_os_errors, read_file
+from quorate._util.progress import OnProgress, no_progress
+from quorate.errors import BadMessage, UsageError
+from quorate.service.api.items import Item
+from quorate.service.api.values import prefix_end, qualified_name
+from quorate.service.recipes.replicated.control import contents_of
+from quorate.service.recipes.replicated.migrations import COUNT_FIELD
+from quorate.service.recipes.replicated.transactions import INTERNAL_PREFIX
+from quorate.service.recipes.state_machine.follower import damaged
+from quorate.service.recipes.state_machine.inspection import StoredObject
+from quorate.service.recipes.state_machine.log import ObjectKeys, ObjectKind, ObjectLog
+from quorate.service.store.backup_file import read_backup
+
+FORMAT = 1
+
+
+class _Export(msgspec.Struct, tag_field="kind", forbid_unknown_fields=True):
+    """What the exports of both kinds have.
+
+    Attributes:
+        format: The version of the file format.
+        name: The name of the exported object, including its namespace.
+        class_name: The name of the user's class.
+    """
+
+    format: int
+    name: str
+    class_name: str
+
+
+class ObjectExport(_Export, tag=ObjectKind.OBJECT.value):
+    """The state of a replicated object. Its ids are strings, because some tools round numbers.
+
+    Attributes:
+        store_id: The store from which the state comes.
+        object_id: The id to which the directories of tentative calls are bound.
+        version: The stamp of the latest transaction.
+        migrations: How many migrations the state has been through; None before the first call.
+        state: The fields of the user. They are never decoded, so numbers keep their text.
+        internal: Quorate's other fields: idempotency keys, and the progress of directories.
+    """
+
+    store_id: str
+    object_id: str
+    version: str
+    migrations: Annotated[int, msgspec.Meta(ge=0)] | None
+    state: dict[str, Raw]
+    internal: dict[str, Raw]
+
+    def check(self) -> None:
+        """Raise BadMessage if an edit has made the export invalid."""
+        for name in self.state:
+            if not name or name.startswith(INTERNAL_PREFIX):
+                raise BadMessage(f'the keys of "state" must be names of fields, got {name!r:.60}')
+        for name, value in self.internal.items():
+            is_table = bytes(value).startswith(b"{")
+            if not (name.startswith(INTERNAL_PREFIX) and name != COUNT_FIELD and is_table):
+                raise BadMessage(f'"internal" must not be edited, got the field {name!r:.60}')
+        # Programs take an object without this number for a new one, and would skip its migrations.
+        if self.migrations is None and self.state:
+            raise BadMessage('"migrations" must be a number if "state" has fields, got null')
+
+    def user_fields(self) -> dict[str, bytes]:
+        """Return the JSON of the user's fields and of the count of their migrations."""
+        count = {} if self.migrations is None else {COUNT_FIELD: b"%d" % self.migrations}
+        return count | _compact(self.state)
+
+    def all_fields(self) -> dict[str, bytes]:
+        """Return the JSON of all fields of the object."""
+        return self.user_fields() | _compact(self.internal)
+
+
+class MachineExport(_Export, tag=ObjectKind.STATE_MACHINE.value):
+    """The keys of a state machine, whose state only its program can decode.
+
+    Attributes:
+        keys: The values in Base64, by the rest of their keys, in the order of their creation.
+    """
+
+    keys: dict[str, bytes]
+
+    def check(self) -> None:
+        """Raise BadMessage unless the keys are those of an intact state machine."""
+        self.stored()
+
+    def stored(self) -> StoredObject:
+        """Return the snapshot and the later commands. Raises BadMessage."""
+        keys = ObjectKeys("")
+        stored = StoredObject.from_items(keys, self.items(keys))
+        if stored is None or stored.manifest.kind is not ObjectKind.STATE_MACHINE:
+            raise BadMessage('"keys" must be the unchanged keys of a state machine')
+        return stored
+
+    def items(self, keys: ObjectKeys) -> list[Item]:
+        """Return the items of a state machine with these keys."""
+        return [
+            Item(keys.prefix + unquote_to_bytes(rest), value, order, order, 1)
+            for order, (rest, value) in enumerate(self.keys.items(), 1)
+        ]
+
+
+Export = ObjectExport | MachineExport
+
+
+def version_of(stamp: int) -> str:
+    """Return the version that an export has for a document's stamp."""
+    return f"{stamp:016x}"
+
+
+async def export_object(log: ObjectLog) -> Export:
+    """Export the current state of an object. Raises UsageError if there is none."""
+    store_id, _ = await log.read_head()
+    name = qualified_name(log.core.namespace, log.name)
+    return _export(log, await log.read_items(log.prefix), name, store_id)
+
+
+def export_from_backup(backup: Path, name: str, on_progress: OnProgress = no_progress) -> Export:
+    """Export an object from a backup. `name` includes the namespace. Raises UsageError."""
+    keys = ObjectKeys(name)
+    _, store = read_backup(backup, on_progress=on_progress)
+    if store.keyspace.get(keys.head_key) is None:
+        raise UsageError(f"the backup {backup} has no {keys}; check the name and the namespace")
+    stored = store.keyspace.items(keys.prefix, prefix_end(keys.prefix))
+    return _export(keys, [Item(key, *item) for key, item in stored], name, store.store_id)
+
+
+def _export(keys: ObjectKeys, items: Sequence[Item], name: str, store_id: int) -> Export:
+    contents = contents_of(keys, items)
+    manifest = contents.stored.manifest
+    if manifest.kind is ObjectKind.STATE_MACHINE:
+        ordered = sorted(items, key=lambda item: item.create_revision)
+        values = {quote(item.key.removeprefix(keys.prefix)): item.value for item in ordered}
+        return MachineExport(FORMAT, name, manifest.class_name, values)
+    state = contents.state
+    internal = {field: value for field, value in contents.fields.items() if field not in state}
+    try:
+        migrations = msgspec.json.decode(internal.pop(COUNT_FIELD, b"null"), type=int | None)
+    except DECODE_ERRORS:
+        raise damaged(keys.name, BadMessage("its count of migrations is not a number")) from None
+    identity = str(store_id), manifest.object_id, version_of(contents.stamp)
+    return ObjectExport(FORMAT, name, manifest.class_name, *identity, migrations, state, internal)
+
+
+def encode_export(export: Export) -> bytes:
+    """Return the content of an export's file."""
+    return msgspec.json.format(msgspec.json.encode(export)) + b"\n"
+
+
+def read_export(path: Path) -> Export:
+    """Read and check a file that may have been edited. Raises UsageError."""
+    with explain_os_errors(f"cannot read {path}"):
+        data = read_file(path)
+    try:
+        text = data.decode("utf-8-sig")
+        # Unlike msgspec, this parser names the line of a mistake, and shows repeated keys.
+        outline = json.loads(text, object_pairs_hook=_outline, parse_int=str, parse_float=str)
+        if not isinstance(outline, dict) or outline.get("format") is None:
+            raise BadMessage("it is not a file of `quorate objects export`")
+        if outline["format"] != str(FORMAT):
+            raise BadMessage(f'"format" must be {FORMAT}, got {outline["format"]!s:.20}')
+        export: Export = msgspec.json.decode(text, type=Export)
+        export.check()
+    except (BadMessage, ValueError, *DECODE_ERRORS) as error:
+        raise UsageError(f"cannot import {path}: {error}. Nothing was changed") from None
+    return export
+
+
+def _outline(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    """Reject a repeated key, of whose values one would be lost. Keeps only the key "format"."""
+    values = dict(pairs)
+    if len(values) < len(pairs):
+        ((repeated, _),) = Counter(key for key, _ in pairs).most_common(1)
+        raise BadMessage(f"the key {repeated!r:.60} occurs twice in one JSON object")
+    return {"format": values.get("format")}
+
+
+def _compact(fields: dict[str, Raw]) -> dict[str, bytes]:
+    return {name: msgspec.json.format(bytes(value), indent=-1) for name, value in fields.items()}

@@ -1,0 +1,36 @@
+"""Encodes a program's values as JSON, so that each comes back the same or is rejected.
+
+msgspec reads and writes the JSON. Its typed conversion is not enough here: it accepts a tuple for
+a list and a subclass for its base, drops attributes that are not fields, loses the `maxlen` of a
+deque and the name of a time zone, and runs the class's validators on stored data. So an annotation
+is compiled to a tree of schemas, which check a value and convert it to and from plain data.
+
+- `codecs`: the entry points for one value, and for one key of a mapping.
+- `edit`, `inheritance`: several values that a command changes, and the fields of other releases.
+- `compiler`, `hints`, `record_classes`: what an annotation or a user's class means.
+- `schema`, `leaves`, `containers`, `records`, `unions`: the JSON of each kind of type.
+
+Import this package only where it is needed, because most programs never use it.
+"""
+
+from quorate.service.api.codec.codecs import NO_KEY, Codec, KeyCodec
+from quorate.service.api.codec.edit import Edit
+from quorate.service.api.codec.hints import annotations_of
+from quorate.service.api.codec.record_classes import (
+    check_attributes,
+    field_annotations,
+    is_record,
+    record_builder,
+)
+
+__all__ = [
+    "NO_KEY",
+    "Codec",
+    "Edit",
+    "KeyCodec",
+    "annotations_of",
+    "check_attributes",
+    "field_annotations",
+    "is_record",
+    "record_builder",
+]

@@ -1,0 +1,223 @@
+"""Turns an annotation into a tree of schemas."""
+
+from __future__ import annotations
+
+import enum
+import functools
+import typing
+from collections import Counter, OrderedDict, abc, defaultdict, deque
+from collections.abc import Callable, Iterator
+from datetime import date, datetime, timedelta
+from decimal import Decimal
+from types import NoneType
+from typing import Any, get_args
+
+from quorate.errors import InvalidType
+from quorate.service.api.codec import containers, leaves
+from quorate.service.api.codec.hints import (
+    class_annotations,
+    class_of,
+    is_alias,
+    is_typed_dict,
+    options_of,
+)
+from quorate.service.api.codec.record_classes import field_annotations, is_record
+from quorate.service.api.codec.records import Fields, RecordSchema, TypedDictionary
+from quorate.service.api.codec.schema import Schema
+from quorate.service.api.codec.unions import Anything, Union
+
+_ARRAYS: dict[Any, type[containers.Array]] = {
+    list: containers.Array,
+    tuple: containers.Array,
+    set: containers.SortedArray,
+    frozenset: containers.SortedArray,
+    deque: containers.Deque,
+}
+_MAPPINGS = dict, OrderedDict, Counter
+_ABSTRACT: dict[Any, tuple[type, ...]] = {
+    abc.Sequence: (list, tuple),
+    abc.MutableSequence: (list,),
+    abc.Set: (set, frozenset),
+    abc.MutableSet: (set,),
+    abc.Mapping: (dict,),
+    abc.MutableMapping: (dict,),
+}
+_FACTORIES = {bool, int, float, str, bytes, Decimal, timedelta, *_ARRAYS, *_MAPPINGS}
+_PYDANTIC_MARKERS = {
+    "EmailStr": str,
+    "AwareDatetime": datetime,
+    "NaiveDatetime": datetime,
+    "PastDatetime": datetime,
+    "FutureDatetime": datetime,
+    "PastDate": date,
+    "FutureDate": date,
+}
+"""Classes of pydantic that only ask for validation, and the classes of their values."""
+
+
+def mapping_annotations(annotation: Any) -> tuple[Any, Any] | None:
+    """Return the annotations of the keys and the values, if `annotation` is of a mapping."""
+    option, *others = options_of(annotation)
+    kind = class_of(option)
+    if others or kind not in (*_MAPPINGS, defaultdict, abc.Mapping, abc.MutableMapping):
+        return None
+    keys, values, *_ = *get_args(option), Any, Any
+    return keys, float if kind is Counter else values
+
+
+class Compiler:
+    """Compiles one annotation. It remembers classes and aliases, which may refer to themselves.
+
+    Args:
+        names_classes: Whether each record is stored with the name of its class.
+
+    Attributes:
+        has_defaultdict: Whether a compiled annotation contains a defaultdict.
+        has_records: Whether a compiled annotation contains a record or a TypedDict.
+    """
+
+    def __init__(self, *, names_classes: bool = False) -> None:
+        self._names_classes = names_classes
+        self.has_defaultdict = False
+        self.has_records = False
+        self._known: list[tuple[tuple[Any, bool], Schema]] = []  # Not every annotation has a hash.
+
+    def schema(self, annotation: Any, where: str, is_key: bool = False) -> Schema:
+        """Return the schema of the value that errors call `where`. Raises InvalidType."""
+        options = list(options_of(annotation))
+        if Any in options or object in options:
+            return self._anything(options, where)
+        if not any(map(is_alias, (annotation, *get_args(annotation)))):
+            members = list(self._members(options, where, is_key))
+            if len(members) == 1:
+                return members[0]
+            union = Union()
+            union.define(members, where)
+            return union
+        if known := self._find(annotation, is_key):
+            return known
+        union = Union()
+        self._known.append(((annotation, is_key), union))
+        union.define(list(self._members(options, where, is_key)), where)
+        return union
+
+    def _anything(self, options: list[Any], where: str) -> Schema:
+        declared = [
+            option for option in options if is_record(option) or isinstance(option, enum.EnumType)
+        ]
+        if not declared:
+            return _ANYTHING
+        return _define_anything(Anything(), list(self._members(declared, where, is_key=False)))
+
+    def _find(self, annotation: Any, is_key: bool) -> Schema | None:
+        return next((schema for key, schema in self._known if key == (annotation, is_key)), None)
+
+    def _members(self, options: list[Any], where: str, is_key: bool) -> Iterator[Schema]:
+        literals: dict[type, list[Any]] = {}
+        admitted: set[type] = set()
+        for index, option in enumerate(options):
+            kind = class_of(option)
+            if kind is typing.Literal:
+                for value in get_args(option):
+                    literals.setdefault(type(value), []).append(value)
+            elif option not in options[:index]:
+                for concrete in _ABSTRACT.get(kind, (kind,)):
+                    member = self._member(concrete, option, where, is_key)
+                    admitted |= member.classes
+                    yield member
+        for kind, values in literals.items():
+            if kind not in admitted:
+                yield leaves.Choice(self._member(kind, kind, where, is_key=True), values)
+
+    def _member(self, kind: Any, annotation: Any, where: str, is_key: bool) -> Schema:
+        arguments = get_args(annotation)
+        if kind is int and is_key:
+            return leaves.EXACT_INT
+        if isinstance(kind, type) and (leaf := _leaf(kind)):
+            return leaf
+        is_fixed = class_of(annotation) is tuple and annotation not in (tuple, typing.Tuple)  # noqa: UP006
+        if is_fixed and ... not in arguments:
+            return containers.FixedTuple([self.schema(item, where, is_key) for item in arguments])
+        if isinstance(kind, type) and kind in _ARRAYS:
+            return _ARRAYS[kind](kind, self.schema((*arguments, Any)[0], where, is_key))
+        if mapping := mapping_annotations(annotation):
+            keys, values = self.schema(mapping[0], where, True), self.schema(mapping[1], where)
+            if kind is not defaultdict:
+                return containers.Mapping(kind, keys, values)
+            self.has_defaultdict = True
+            return containers.DefaultMapping(keys, values, _factory(mapping[1], values, where))
+        if is_record(kind) or is_typed_dict(kind):
+            return self._find(annotation, is_key) or self._fields(annotation, is_key)
+        raise InvalidType(
+            f"{where} must have a type that can be stored, got {getattr(kind, '__name__', kind)}; "
+            "use dataclasses, enums, dict, list, set, tuple, numbers, strings, bytes or times"
+        )
+
+    def _fields(self, annotation: Any, is_key: bool) -> Fields:
+        kind = class_of(annotation)
+        schema: Fields
+        if is_typed_dict(kind):
+            hints = class_annotations(annotation)
+            schema = TypedDictionary(kind.__name__, _required_keys(kind))
+        else:
+            hints = field_annotations(annotation)
+            schema = RecordSchema(kind, is_named=self._names_classes)
+        self.has_records = True
+        self._known.append(((annotation, is_key), schema))
+        for name in sorted(hints):
+            schema.fields[name] = self.schema(hints[name], f"{kind.__name__}.{name}", is_key)
+        return schema
+
+
+def _leaf(kind: type) -> Schema | None:
+    if issubclass(kind, enum.Enum):
+        return leaves.enum_schema(kind)
+    if kind.__module__.partition(".")[0] in ("pydantic", "pydantic_core"):
+        if kind.__name__.endswith(("Url", "Dsn")):
+            return leaves.checked_text(kind)
+        kind = _PYDANTIC_MARKERS.get(kind.__name__, kind)
+    return leaves.BUILT_IN.get(kind) or leaves.DECLARED.get(kind)
+
+
+def _required_keys(kind: Any) -> frozenset[str]:
+    # `__required_keys__` overlooks Required and NotRequired in annotations that are strings.
+    hints = typing.get_type_hints(kind, localns={kind.__name__: kind}, include_extras=True)
+    return frozenset(
+        name
+        for name, hint in hints.items()
+        if class_of(hint) is typing.Required
+        or (name in kind.__required_keys__ and class_of(hint) is not typing.NotRequired)
+    )
+
+
+def _factory(annotation: Any, schema: Schema, where: str) -> Callable[[], Any]:
+    """Return the factory of a defaultdict whose values have this annotation and schema."""
+    option, *others = options_of(annotation)
+    kind: Any = _ABSTRACT.get(class_of(option), (class_of(option),))[0]
+    if isinstance(schema, containers.DefaultMapping):
+        return functools.partial(defaultdict, schema.factory)
+    if isinstance(schema, Fields):
+        if not schema.required:
+            return dict if is_typed_dict(kind) else kind
+    elif not others and kind in _FACTORIES and not isinstance(schema, containers.FixedTuple):
+        return kind  # type: ignore[no-any-return]
+    got = "Any" if isinstance(schema, Anything) else schema.expected
+    raise InvalidType(
+        f"{where} must be a defaultdict whose type of values can be called without arguments, as "
+        f"in defaultdict[str, list[int]], got {got}; use a dict with get() or setdefault()"
+    )
+
+
+def _define_anything(schema: Anything, declared: list[Schema]) -> Anything:
+    # The mappings look at the schema of their keys, before that schema has its members.
+    schema.shapes |= {NoneType, bool, int, float, str, list, dict}
+    members = [
+        *leaves.BUILT_IN.values(),
+        *(array(kind, schema) for kind, array in _ARRAYS.items()),
+        *(containers.Mapping(kind, schema, schema) for kind in _MAPPINGS),
+    ]
+    schema.define([*members, *declared], "Any")
+    return schema
+
+
+_ANYTHING = _define_anything(Anything(), [])

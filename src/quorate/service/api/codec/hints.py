@@ -1,0 +1,94 @@
+"""Evaluates annotations, and removes what does not affect a value: aliases, metadata, variables."""
+
+from __future__ import annotations
+
+import dataclasses
+import typing
+from collections.abc import Iterator
+from types import NoneType, UnionType
+from typing import Any, get_args, get_origin
+
+from quorate.errors import InvalidType
+
+_QUALIFIERS = typing.Annotated, typing.Final, typing.Required, typing.NotRequired
+
+
+def annotations_of(owner: Any) -> dict[str, Any]:
+    """Return the evaluated annotations of a class or function. Raises InvalidType."""
+    own_name = {owner.__name__: owner} if isinstance(owner, type) else None
+    try:
+        try:
+            return typing.get_type_hints(owner)
+        except NameError:  # A class that is defined in a function may still refer to itself.
+            return typing.get_type_hints(owner, localns=own_name)
+    except NameError as error:
+        raise InvalidType(
+            f"cannot evaluate the annotations of {owner.__qualname__}: {error}; define or import "
+            "that name at the top level of its module"
+        ) from None
+
+
+def class_of(annotation: Any) -> Any:
+    """Return an annotation without its type arguments: `list` for `list[int]`."""
+    return get_origin(annotation) or annotation
+
+
+def is_alias(annotation: Any) -> bool:
+    """Return whether an annotation was defined by a `type` statement, and so may be recursive."""
+    return type(class_of(annotation)).__name__ == "TypeAliasType"
+
+
+def options_of(annotation: Any) -> Iterator[Any]:
+    """Yield the members of a union, or else the annotation itself, without aliases or metadata."""
+    kind, arguments = class_of(annotation), get_args(annotation)
+    if kind in (typing.Union, UnionType):
+        for argument in arguments:
+            yield from options_of(argument)
+    elif kind in _QUALIFIERS and arguments:
+        yield from options_of(arguments[0])
+    elif isinstance(kind, typing.NewType):
+        yield from options_of(kind.__supertype__)
+    elif is_alias(kind):
+        variables = dict(zip(kind.__type_params__, arguments, strict=False))
+        yield from options_of(substitute(kind.__value__, variables))
+    else:
+        yield NoneType if annotation is None else annotation
+
+
+def substitute(annotation: Any, variables: dict[Any, Any]) -> Any:
+    """Replace the type variables in an annotation. One without a value becomes `Any`."""
+    if isinstance(annotation, typing.TypeVar):
+        return variables.get(annotation, Any)
+    if get_origin(annotation) and (parameters := getattr(annotation, "__parameters__", ())):
+        return annotation[tuple(variables.get(parameter, Any) for parameter in parameters)]
+    return annotation
+
+
+def class_annotations(annotation: Any) -> dict[str, Any]:
+    """Return the annotations of a class such as `Box[int]`, with its type arguments filled in."""
+    kind = class_of(annotation)
+    variables = dict(_variables_by_class(annotation))
+    resolved = {}
+    for name, hint in annotations_of(kind).items():
+        if isinstance(hint, dataclasses.InitVar):
+            continue
+        # A base and its subclass may use the same variable for different types. The annotations of
+        # a TypedDict include those of its bases, so the most basic class that has the name counts.
+        owners = [base for base in variables if name in getattr(base, "__annotations__", ())]
+        owner = owners[-1 if is_typed_dict(kind) else 0] if owners else kind
+        resolved[name] = substitute(hint, variables[owner])
+    return resolved
+
+
+def is_typed_dict(kind: Any) -> bool:
+    """Return whether a class is a TypedDict, of `typing` or of `typing_extensions`."""
+    return isinstance(kind, type) and issubclass(kind, dict) and hasattr(kind, "__required_keys__")
+
+
+def _variables_by_class(annotation: Any) -> Iterator[tuple[Any, dict[Any, Any]]]:
+    kind = class_of(annotation)
+    variables = dict(zip(getattr(kind, "__parameters__", ()), get_args(annotation), strict=False))
+    yield kind, variables
+    for base in vars(kind).get("__orig_bases__", kind.__bases__):
+        if isinstance(class_of(base), type) and class_of(base) is not typing.Generic:
+            yield from _variables_by_class(substitute(base, variables))

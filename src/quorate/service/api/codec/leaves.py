@@ -1,0 +1,247 @@
+"""The schemas of values that have no parts: numbers, strings, times, enums and the like."""
+
+from __future__ import annotations
+
+import enum
+import functools
+import ipaddress
+import math
+import operator
+import pathlib
+import re
+from collections.abc import Callable, Iterable
+from datetime import date, datetime, time, timedelta, timezone
+from decimal import Decimal
+from types import NoneType
+from typing import Any
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+import msgspec
+
+from quorate.service.api.codec.schema import Context, Mismatch, Schema, Unrepresentable
+
+_NOT_FINITE = "inf", "-inf", "nan"
+_TIME = re.compile(r"([^\[]+)(?:\[([^\]=]+)\])?(\[fold=1\])?(?:\[name=(.*)\])?", re.DOTALL)
+_PARSE_ERRORS = ArithmeticError, LookupError, OSError, ValueError, msgspec.ValidationError
+
+
+class Scalar(Schema):
+    """A value that JSON has itself. The first of `classes` gives the schema its name."""
+
+    def __init__(self, *classes: type) -> None:
+        self.expected = "None" if classes[0] is NoneType else classes[0].__name__
+        self.classes = self.shapes = self.plain = frozenset(classes)
+
+    def dump(self, value: Any, context: Context | None, depth: int) -> Any:
+        if type(value) not in self.plain:
+            raise self.wrong_value(value)
+        return value
+
+    def load(self, data: Any, context: Context | None, depth: int) -> Any:
+        if type(data) not in self.plain:
+            raise self.wrong_data(data)
+        return data
+
+    def is_canonical(self) -> bool:
+        return len(self.classes) == 1
+
+
+class Float(Schema):
+    """A float, or an int, as for type checkers. JSON has no infinity, so that is a string."""
+
+    expected = "float"
+    classes = frozenset({float, int, bool})
+    shapes = classes | {str}
+    plain = frozenset({int, bool})
+
+    def dump(self, value: Any, context: Context | None, depth: int) -> Any:
+        if type(value) is float:
+            return value if math.isfinite(value) else repr(value)
+        if type(value) not in self.plain:
+            raise self.wrong_value(value)
+        return value
+
+    def load(self, data: Any, context: Context | None, depth: int) -> Any:
+        if type(data) in self.classes:
+            return data
+        if data not in _NOT_FINITE:
+            raise self.wrong_data(data)
+        return float(data)
+
+
+class Text(Schema):
+    """A value of one class that is stored as a string."""
+
+    shapes = frozenset({str})
+
+    def __init__(
+        self,
+        kind: type,
+        write: Callable[[Any], str],
+        parse: Callable[[str], Any],
+        *,
+        is_canonical: bool = False,
+    ) -> None:
+        self.expected = kind.__name__
+        self.classes = frozenset({kind})
+        self._write = write
+        self._parse = parse
+        self._is_canonical = is_canonical
+
+    def dump(self, value: Any, context: Context | None, depth: int) -> Any:
+        if type(value) not in self.classes:
+            raise self.wrong_value(value)
+        return self._write(value)
+
+    def load(self, data: Any, context: Context | None, depth: int) -> Any:
+        if type(data) is not str:
+            raise self.wrong_data(data)
+        try:
+            return self._parse(data)
+        except _PARSE_ERRORS:
+            raise self.wrong_data(data) from None
+
+    def is_canonical(self) -> bool:
+        return self._is_canonical
+
+
+class Choice(Schema):
+    """The values of one class in a `Literal`."""
+
+    def __init__(self, schema: Schema, values: Iterable[Any]) -> None:
+        self._schema = schema
+        self._values = dict.fromkeys(values)
+        self.expected = " | ".join(map(repr, self._values))
+        self.classes = frozenset(map(type, self._values))
+        self.shapes = schema.shapes
+
+    def dump(self, value: Any, context: Context | None, depth: int) -> Any:
+        if type(value) not in self.classes or value not in self._values:
+            raise Mismatch(
+                f"must be {self.expected}, got {value!r:.40}; change the value or the annotation"
+            )
+        return self._schema.dump(value, context, depth)
+
+    def load(self, data: Any, context: Context | None, depth: int) -> Any:
+        value = self._schema.load(data, context, depth)
+        if value not in self._values:
+            raise self.wrong_data(data)
+        return value
+
+    def is_canonical(self) -> bool:
+        return True
+
+
+def enum_schema(kind: Any) -> Text:
+    """Return the schema of an enum, which stores names. Flags are joined: `READ|WRITE`."""
+    members: dict[str, Any] = dict(kind.__members__)
+    is_flag = issubclass(kind, enum.Flag)
+
+    def parse(text: str) -> Any:
+        if not is_flag:
+            return members[text]
+        flags = [members[name] for name in text.split("|") if name]
+        return functools.reduce(operator.or_, flags, kind(0))
+
+    def write(value: Any) -> str:
+        if value.name in members and members[value.name] is value:
+            return str(value.name)
+        if is_flag:
+            text = "|".join(sorted(name for name, flag in members.items() if flag in value))
+            if parse(text) == value:
+                return text
+        raise Unrepresentable(f"must have a name, got {value!r:.40}; add it to {kind.__name__}")
+
+    return Text(kind, write, parse, is_canonical=True)
+
+
+def checked_text(kind: type) -> Text:
+    """Return the schema of another library's class, whose constructor reads its `str`."""
+
+    def write(value: Any) -> str:
+        text = str(value)
+        try:
+            if kind(text) == value:
+                return text
+        except _PARSE_ERRORS:
+            pass
+        raise Unrepresentable(f"would not come back the same from {text!r:.60}; store a str")
+
+    return Text(kind, write, kind)
+
+
+def _write_time(value: datetime | time) -> str:
+    # An offset alone is enough only if it never changes. Adding a day must respect the zone's
+    # daylight saving time, in a process that has loaded the value as in the one that stored it.
+    text, zone = value.isoformat(), value.tzinfo
+    if text.endswith("+00:00"):
+        text = text.removesuffix("+00:00") + "Z"
+    if isinstance(zone, ZoneInfo) and zone.key:
+        text += f"[{zone.key}]"
+    elif zone is not None and ((offset := zone.utcoffset(None)) is None or offset.microseconds):
+        raise Mismatch(
+            f"must have a named ZoneInfo or a fixed offset as its time zone, got {zone!r:.60}; "
+            'use a zone such as ZoneInfo("Europe/Berlin")'
+        )
+    if value.fold:
+        text += "[fold=1]"
+    if isinstance(zone, timezone) and str(zone) != str(timezone(zone.utcoffset(None))):
+        text += f"[name={zone}]"
+    return text
+
+
+def _parse_time(kind: type[datetime | time], text: str) -> datetime | time:
+    if "[" not in text:
+        return kind.fromisoformat(text)
+    if not (match := _TIME.fullmatch(text)):
+        raise ValueError(text)
+    stamp, key, fold, name = match.groups()
+    value = kind.fromisoformat(stamp).replace(fold=1 if fold else 0)
+    if key:
+        return value.replace(tzinfo=ZoneInfo(key))
+    if name is not None and (offset := value.utcoffset()) is not None:
+        return value.replace(tzinfo=timezone(offset, name))
+    return value
+
+
+def _as_msgspec_writes(kind: type, *, is_canonical: bool) -> Text:
+    parse = functools.partial(msgspec.convert, type=kind)
+    return Text(kind, msgspec.to_builtins, parse, is_canonical=is_canonical)
+
+
+BUILT_IN: dict[Any, Schema] = {
+    NoneType: Scalar(NoneType),
+    bool: Scalar(bool),
+    int: Scalar(int, bool),
+    str: Scalar(str),
+    float: Float(),
+    bytes: _as_msgspec_writes(bytes, is_canonical=True),
+    UUID: _as_msgspec_writes(UUID, is_canonical=True),
+    date: _as_msgspec_writes(date, is_canonical=True),
+    timedelta: _as_msgspec_writes(timedelta, is_canonical=True),
+    Decimal: _as_msgspec_writes(Decimal, is_canonical=False),
+    datetime: Text(datetime, _write_time, functools.partial(_parse_time, datetime)),
+    time: Text(time, _write_time, functools.partial(_parse_time, time)),
+}
+"""The schemas of the leaves that `Any` admits."""
+
+DECLARED: dict[Any, Schema] = {
+    pathlib.Path: checked_text(type(pathlib.Path())),
+    **{
+        kind: checked_text(kind)
+        for kind in (
+            type(pathlib.Path()),
+            pathlib.PurePosixPath,
+            pathlib.PureWindowsPath,
+            ipaddress.IPv4Address,
+            ipaddress.IPv6Address,
+            ipaddress.IPv4Network,
+            ipaddress.IPv6Network,
+        )
+    },
+}
+"""The schemas of the standard library's leaves that an annotation must name."""
+
+EXACT_INT = Scalar(int)
+"""An int in a key. `True` is the same key as 1, but would be stored as another string."""

@@ -1,0 +1,260 @@
+"""Reads the fields of the user's classes, and creates instances without running the user's code.
+
+A record is an instance of a dataclass, an attrs class, a `msgspec.Struct`, a named tuple or a
+pydantic model. Neither attrs nor pydantic is imported here.
+"""
+
+from __future__ import annotations
+
+import copy
+import dataclasses
+import functools
+import inspect
+import sys
+from collections.abc import Callable, Collection, Iterator
+from types import MemberDescriptorType
+from typing import Any, NamedTuple
+
+import msgspec
+
+from quorate.errors import InvalidType
+from quorate.service.api.codec.hints import class_annotations, class_of, substitute
+from quorate.service.api.codec.schema import Mismatch
+
+Values = dict[str, Any]
+"""The values of a record's fields, by name."""
+
+_ATTRS_HASH = "_attrs_cached_hash"
+_BOOKKEEPING = frozenset({
+    "__orig_class__", "__pydantic_extra__", "__pydantic_fields_set__", "__pydantic_private__",
+    _ATTRS_HASH,
+})  # fmt: skip
+
+
+class Declaration(NamedTuple):
+    """What a class says about one field, apart from its annotation.
+
+    Attributes:
+        name: The name of the attribute.
+        make_default: Returns a fresh default, given the values of the other fields.
+        has_factory: Whether the default comes from a function of the user.
+    """
+
+    name: str
+    make_default: Callable[[Values], Any] | None
+    has_factory: bool = False
+
+
+def is_record(kind: object) -> bool:
+    """Return whether `kind` is a class of records, with or without type arguments."""
+    kind = class_of(kind)
+    return isinstance(kind, type) and (
+        dataclasses.is_dataclass(kind)
+        or hasattr(kind, "__attrs_attrs__")
+        or issubclass(kind, msgspec.Struct)
+        or (issubclass(kind, tuple) and hasattr(kind, "_fields"))
+        or _is_model(kind)
+    )
+
+
+def is_frozen(kind: Any) -> bool:
+    """Return whether the fields of a record cannot be assigned."""
+    if _is_model(kind):
+        return bool(kind.model_config.get("frozen"))
+    if options := getattr(kind, "__dataclass_params__", getattr(kind, "__struct_config__", None)):
+        return bool(options.frozen)
+    return issubclass(kind, tuple) or kind.__setattr__.__name__ == "_frozen_setattrs"
+
+
+def field_annotations(kind: Any) -> dict[str, Any]:
+    """Return the annotation of each field of a class such as `Box[int]`. Raises InvalidType."""
+    cls = class_of(kind)
+    if _is_model(cls):
+        if not cls.__pydantic_complete__:
+            cls.model_rebuild(raise_errors=False)
+        return {name: substitute(info.annotation, {}) for name, info in cls.model_fields.items()}
+    hints = {field.name: field.type or Any for field in getattr(cls, "__attrs_attrs__", ())}
+    hints |= class_annotations(kind)
+    return {field.name: hints.get(field.name, Any) for field in declarations(cls)}
+
+
+def declarations(kind: Any) -> Iterator[Declaration]:
+    """Yield the fields of a class of records, in the order of their declaration."""
+    if _is_model(kind):
+        for name, info in kind.model_fields.items():
+            make = None if info.is_required() else functools.partial(_model_default, info)
+            yield Declaration(name, make, info.default_factory is not None)
+    elif dataclasses.is_dataclass(kind):
+        for field in dataclasses.fields(kind):
+            yield _declare(field.name, field.default, field.default_factory)
+    elif issubclass(kind, msgspec.Struct):
+        for info in msgspec.structs.fields(kind):
+            yield _declare(info.name, info.default, info.default_factory)
+    elif issubclass(kind, tuple):
+        named: Any = kind
+        for name in named._fields:
+            yield _declare(name, named._field_defaults.get(name, dataclasses.MISSING), None)
+    else:
+        for attribute in kind.__attrs_attrs__:
+            yield _declare_attrs(kind, attribute.name, attribute.default)
+
+
+def record_builder(kind: Any) -> Callable[[Values], Any]:
+    """Return a function that makes an instance from the values of all fields, without copying them.
+
+    The function runs no `__init__`, `__post_init__`, validator or converter. They ran when the
+    instance was first created. Running them again could change the value, and a stricter validator
+    in a later release would make stored data unreadable.
+    """
+    cls = class_of(kind)
+    names = [field.name for field in declarations(cls)]
+    if _is_model(cls):
+        return functools.partial(_build_model, cls, names)
+    if issubclass(cls, tuple):
+        return lambda values: tuple.__new__(cls, [values[name] for name in names])
+    if issubclass(cls, msgspec.Struct):
+        if hasattr(cls, "__post_init__"):
+            raise InvalidType(
+                "a struct must not have __post_init__, which would run again whenever it is "
+                f"loaded, got {cls.__name__}; use a dataclass"
+            )
+        return lambda values: cls(**values)
+    try:
+        object.__new__(cls)
+    except TypeError:
+        raise InvalidType(
+            f"{cls.__name__} must not be abstract or extend a built-in class, whose contents "
+            "would be lost; keep the data in fields"
+        ) from None
+    caches_hash = _ATTRS_HASH in getattr(getattr(cls.__hash__, "__code__", None), "co_names", ())
+
+    def set_each(values: Values) -> Any:
+        instance = object.__new__(cls)
+        for name, value in values.items():
+            object.__setattr__(instance, name, value)
+        if caches_hash:
+            object.__setattr__(instance, _ATTRS_HASH, None)
+        return instance
+
+    def set_all(values: Values) -> Any:
+        instance = object.__new__(cls)
+        instance.__dict__.update(values)
+        return instance
+
+    has_descriptors = any(
+        inspect.isdatadescriptor(inspect.getattr_static(cls, name, None)) for name in names
+    )
+    return set_each if has_descriptors or caches_hash or not names else set_all
+
+
+def check_attributes(instance: Any, fields: Collection[str], name: str) -> None:
+    """Raise InvalidType if the record called `name` has an attribute that is not in `fields`."""
+    try:
+        require_only_fields(instance, fields)
+    except Mismatch as error:
+        raise InvalidType(f"{name}{error.path} {error}") from None
+
+
+def require_only_fields(instance: Any, fields: Collection[str]) -> None:
+    """Raise Mismatch if a record has an attribute that would be lost."""
+    kind: Any = type(instance)
+    slots, is_model = _layout(kind)
+    for name in getattr(instance, "__dict__", ()):
+        if name not in fields and not _is_derived(kind, name):
+            raise _not_a_field(name)
+    for name in slots:
+        if hasattr(instance, name):
+            raise _not_a_field(name)
+    if is_model:
+        for name in instance.__pydantic_extra__ or ():
+            raise _not_a_field(name)
+        if private := instance.__pydantic_private__:
+            defaults = _private_defaults(kind)
+            for name, value in private.items():
+                if name not in defaults or defaults[name] != value:
+                    raise _not_a_field(name)
+
+
+def _not_a_field(name: str) -> Mismatch:
+    error = Mismatch("is not a field, and would be lost; declare it as a field with an annotation")
+    return error.within(f".{name}")
+
+
+def _is_derived(kind: type, name: str) -> bool:
+    return name in _BOOKKEEPING or isinstance(getattr(kind, name, None), functools.cached_property)
+
+
+@functools.lru_cache(maxsize=1024)
+def _layout(kind: Any) -> tuple[list[str], bool]:
+    """Return the slots of a class that are not fields, and whether it is a pydantic model."""
+    known = {field.name for field in declarations(kind)} | _BOOKKEEPING
+    for base in kind.__mro__:
+        # attrs turns each cached property of a class with slots into a slot, and computes its
+        # value in a `__getattr__` that has the properties as a default argument.
+        for default in getattr(vars(base).get("__getattr__"), "__defaults__", None) or ():
+            if isinstance(default, dict):
+                known |= default.keys()
+    slots = [
+        name
+        for base in kind.__mro__
+        for name, member in vars(base).items()
+        if isinstance(member, MemberDescriptorType) and name not in known and name != "__weakref__"
+    ]
+    return slots, _is_model(kind)
+
+
+def _declare(name: str, default: Any, factory: Any) -> Declaration:
+    if callable(factory):
+        return Declaration(name, lambda _: factory(), has_factory=True)
+    if default is dataclasses.MISSING or default is msgspec.NODEFAULT:
+        return Declaration(name, None)
+    return Declaration(name, lambda _: copy.deepcopy(default))
+
+
+def _declare_attrs(kind: type, name: str, default: Any) -> Declaration:
+    if default is sys.modules["attr"].NOTHING:
+        return Declaration(name, None)
+    if not isinstance(default, sys.modules["attr"].Factory):
+        return _declare(name, default, None)
+    if not default.takes_self:
+        return _declare(name, None, default.factory)
+    return Declaration(
+        name, lambda values: default.factory(record_builder(kind)(values)), has_factory=True
+    )
+
+
+def _is_model(kind: type) -> bool:
+    module = sys.modules.get("pydantic.main")
+    return (
+        module is not None
+        and issubclass(kind, module.BaseModel)
+        and hasattr(kind, "__pydantic_complete__")  # Version 1 is not supported.
+    )
+
+
+def _model_default(info: Any, values: Values) -> Any:
+    if getattr(info, "default_factory_takes_validated_data", False):
+        return info.default_factory(values)
+    return info.get_default(call_default_factory=True)
+
+
+def _private_defaults(kind: Any) -> Values:
+    undefined = sys.modules["pydantic_core"].PydanticUndefined
+    return {
+        name: private.default_factory() if private.default_factory else private.get_default()
+        for name, private in kind.__private_attributes__.items()
+        if private.default_factory or private.default is not undefined
+    }
+
+
+def _build_model(kind: Any, names: list[str], values: Values) -> Any:
+    instance = object.__new__(kind)
+    assign = object.__setattr__
+    assign(instance, "__dict__", {name: values[name] for name in names})
+    assign(instance, "__pydantic_fields_set__", set(names))
+    if not kind.__pydantic_root_model__:
+        allows_extra = kind.model_config.get("extra") == "allow"
+        assign(instance, "__pydantic_extra__", {} if allows_extra else None)
+        private = _private_defaults(kind) if kind.__private_attributes__ else None
+        assign(instance, "__pydantic_private__", private)
+    return instance

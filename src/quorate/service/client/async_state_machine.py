@@ -1,0 +1,139 @@
+"""The replicated state machine of the asyncio client."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Concatenate, Generic, ParamSpec, Self, TypeVar
+
+from quorate.errors import InvalidType
+from quorate.service.api.values import require_callable
+from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.state_machine.interface import StateMachine
+
+P = ParamSpec("P")
+R = TypeVar("R")
+S = TypeVar("S", bound=StateMachine)
+
+
+class AsyncReplicatedMachine(Generic[S]):
+    """This process's copy of a replicated state machine. This API is provisional.
+
+    Created by `AsyncClient.state_machine`.
+
+    The copy is loaded on first use, or on entering an `async with` block, and again in a forked
+    child. `apply` and read functions run on the client's event loop, so they should be short.
+
+    Example:
+        >>> async with client.state_machine("visits", Counter()) as visits:
+        ...     print(await visits.submit(b"5"))
+        b'5'
+    """
+
+    def __init__(self, core: ClientCore, name: str, machine: S, timeout: float | None) -> None:
+        # A program that only takes a lock should not pay for these imports.
+        from quorate.service.recipes.state_machine.handle import CopyHandle
+        from quorate.service.recipes.state_machine.local_copy import LocalCopy
+        from quorate.service.recipes.state_machine.log import ObjectLog
+        from quorate.service.recipes.state_machine.machine import UserMachine
+
+        log = ObjectLog(core, name, timeout)
+        adapter = UserMachine(name, machine)
+        self._machine = machine
+        self._handle = CopyHandle(log, lambda: LocalCopy(log, adapter))
+
+    def __repr__(self) -> str:
+        return (
+            f"<replicated state machine {type(self._machine).__name__} {self._handle.log.name!r}>"
+        )
+
+    async def __aenter__(self) -> Self:
+        await self._handle.enter()
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self._handle.exit()
+
+    async def close(self) -> None:
+        """Stop applying commands in this process. The state machine stays in the store."""
+        await self._handle.close()
+
+    async def submit(self, command: bytes) -> bytes:
+        """Apply a command to all copies, once and in the same order. This is linearizable.
+
+        Args:
+            command: What `apply` gets. At most 256 KiB.
+
+        Returns:
+            What `apply` has returned in this process. The command is durable by then.
+
+        Raises:
+            InvalidType: If the command is not `bytes`.
+            InvalidValue: If the command is too long.
+            RequestFailed: If the command has no effect, now or later: for example `Unavailable`,
+                `StoreFull`, `Diverged` or `WritesLost`.
+            OutcomeUnknown: If the command was sent, but its result did not arrive in time, or if
+                `apply` has raised an exception in the meantime.
+
+        Example:
+            >>> visits = client.state_machine("visits", Counter())
+            >>> await visits.submit(b"5")
+            b'5'
+        """
+        if not isinstance(command, bytes):
+            raise InvalidType(f"command must be bytes, got {type(command).__name__}")
+        result: bytes = await (await self._handle.loaded()).execute(command)
+        return result
+
+    async def read(
+        self, function: Callable[Concatenate[S, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> R:
+        """Read the machine, with every command that has returned anywhere. This is linearizable.
+
+        Args:
+            function: A function of the machine. It must not change the machine, nor return a
+                mutable part of it.
+            *args: Its further arguments.
+            **kwargs: Its keyword arguments.
+
+        Returns:
+            The function's result.
+
+        Raises:
+            RequestFailed: If the store was not reached in time, or this copy has stopped.
+
+        Example:
+            >>> visits = client.state_machine("visits", Counter())
+            >>> await visits.read(lambda counter: counter.total)
+            0
+        """
+        require_callable(function, "function")
+        await (await self._handle.loaded()).follower.catch_up()
+        return await self.read_local(function, *args, **kwargs)
+
+    async def read_local(
+        self, function: Callable[Concatenate[S, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> R:
+        """Read this process's copy, without I/O once it is loaded. This works during an outage.
+
+        The copy has each command that has returned from it, but may lack those of other processes.
+
+        Args:
+            function: A function of the machine. It must not change the machine, nor return a
+                mutable part of it.
+            *args: Its further arguments.
+            **kwargs: Its keyword arguments.
+
+        Returns:
+            The function's result.
+
+        Raises:
+            RequestFailed: If this copy cannot be loaded, or has stopped.
+
+        Example:
+            >>> visits = client.state_machine("visits", Counter())
+            >>> await visits.read_local(lambda counter: counter.total)
+            0
+        """
+        require_callable(function, "function")
+        await (await self._handle.loaded()).until_readable()
+        return function(self._machine, *args, **kwargs)

@@ -1,0 +1,161 @@
+"""Buffers the committed changes of an object for one reader."""
+
+from __future__ import annotations
+
+from collections import deque
+from typing import Any, NamedTuple
+
+from quorate.errors import BadMessage
+from quorate.service.recipes.replicated.instance import does_not_fit
+from quorate.service.recipes.replicated.migrations import COUNT_FIELD
+from quorate.service.recipes.replicated.object_change import ObjectChange
+from quorate.service.recipes.replicated.object_copy import ObjectCopy
+from quorate.service.recipes.replicated.runner import WriteNeeded
+from quorate.service.recipes.replicated.transactions import ObjectTransaction, Table, UpdateTable
+
+BUFFER_BYTES_MAX = 8 << 20
+"""A reader whose unread changes exceed this gets the whole state instead."""
+OVERHEAD_BYTES = 400
+ITEM_OVERHEAD_BYTES = 100
+
+
+class _StoredChange(NamedTuple):
+    """An `ObjectChange` whose values are still JSON."""
+
+    fields: dict[str, bytes]
+    deleted: dict[str, list[str]]
+    items: dict[str, Table]
+    size: int
+
+
+class ChangeFeed:
+    """The unread changes of one reader. The feed stops listening when it is garbage-collected.
+
+    Attributes:
+        copy: The copy whose changes are buffered.
+    """
+
+    def __init__(self, copy: ObjectCopy, *, has_gap: bool) -> None:
+        self.copy = copy
+        self._document = copy.document
+        self._definition = copy.runner.definition
+        self._buffer = deque[_StoredChange]()
+        self._buffer_bytes = 0
+        self._needs_state = True
+        self._has_gap = has_gap
+        self._reloads = 0
+        self._had_data = False
+        self._is_closed = False
+
+    def close(self) -> None:
+        """Stop buffering, and end a call of `next` that is waiting."""
+        self._is_closed = True
+        self._document.listeners.discard(self)
+        self.copy.follower.waiters.notify()
+
+    def on_commit(self, transaction: ObjectTransaction) -> None:
+        """Buffer what a transaction has just changed."""
+        is_migration = self._had_data and COUNT_FIELD in transaction.writes
+        self._had_data = COUNT_FIELD in self._document.fields
+        if is_migration or self._has_missed_changes():
+            self._skip_changes()
+        if self._needs_state:
+            return
+        change = self._capture(transaction)
+        if change.fields or change.deleted or change.items:
+            self._buffer.append(change)
+            self._buffer_bytes += change.size
+            if self._buffer_bytes > BUFFER_BYTES_MAX and len(self._buffer) > 1:
+                self._skip_changes()
+
+    def _has_missed_changes(self) -> bool:
+        return not self._needs_state and self._reloads != self._document.reloads
+
+    def _skip_changes(self) -> None:
+        self._buffer.clear()
+        self._buffer_bytes = 0
+        self._has_gap |= not self._needs_state
+        self._needs_state = True
+
+    def _capture(self, transaction: ObjectTransaction) -> _StoredChange:
+        fields, deleted, items = dict[str, bytes](), dict[str, list[str]](), dict[str, Table]()
+        size = OVERHEAD_BYTES
+        for name, write in transaction.writes.items():
+            if (field := self._definition.fields.get(name)) is None:  # only another release has it
+                continue
+            if field.items is None or not isinstance(write, UpdateTable) or write.clears:
+                fields[name] = self._document.json(name) or self.copy.runner.default(name)
+                size += len(fields[name])
+                continue
+            table = self._document.table(name)
+            if write.deleted:
+                deleted[name] = write.deleted
+            if write.items:
+                items[name] = {key: table[key] for key in write.items}
+            size += sum(ITEM_OVERHEAD_BYTES + len(key) for key in (*write.deleted, *write.items))
+            size += sum(len(table[key]) for key in write.items)
+        return _StoredChange(fields, deleted, items, size)
+
+    async def next(self) -> ObjectChange[Any] | None:
+        """Wait for the next change. Returns None after `close`. Cancelling this loses nothing."""
+        await self.copy.follower.waiters.wait(
+            lambda: (
+                self._is_closed or self._buffer or self._needs_state or self._has_missed_changes()
+            )
+        )
+        if self._is_closed:
+            return None
+        if self._has_missed_changes():
+            self._skip_changes()
+        if self._needs_state:
+            return await self._state()
+        change = self._buffer.popleft()
+        self._buffer_bytes -= change.size
+        try:
+            return self._decode(change)
+        except BadMessage as error:
+            self._skip_changes()
+            raise does_not_fit(self._definition, error) from None
+
+    async def _state(self) -> ObjectChange[Any]:
+        waiters = self.copy.follower.waiters
+        if not self._has_gap:
+            await self.copy.catch_up()
+        while True:
+            # The reader learns of lost writes from the gap. WritesLost is raised only once, and
+            # must reach the part of the program whose calls were lost.
+            await waiters.wait(waiters.is_readable)
+            waiters.raise_error()
+            # Nothing may be awaited from reading the state until the feed listens. A transaction
+            # that committed in between would be in neither the state nor the changes after it.
+            try:
+                state = self.copy.runner.read(self._document, _whole, (), {})
+            except WriteNeeded:
+                await self.copy.read(_whole, (), {})
+                continue
+            change = ObjectChange(state, self._has_gap)
+            self._needs_state = self._has_gap = False
+            self._reloads = self._document.reloads
+            self._had_data = COUNT_FIELD in self._document.fields
+            self._document.listeners.add(self)
+            return change
+
+    def _decode(self, stored: _StoredChange) -> ObjectChange[Any]:
+        change = ObjectChange[Any]()
+        for name, field in self._definition.fields.items():
+            if name in stored.fields:
+                change.fields[name] = field.codec.decode(stored.fields[name])
+            if field.items is not None:
+                keys, values = field.items
+                if name in stored.deleted:
+                    change.deleted[name] = [keys.decode(key) for key in stored.deleted[name]]
+                if name in stored.items:
+                    items = stored.items[name].items()
+                    change.items[name] = {
+                        keys.decode(key): values.decode(json) for key, json in items
+                    }
+        return change
+
+
+def _whole(state: Any) -> Any:
+    return state

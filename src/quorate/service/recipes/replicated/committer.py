@@ -1,0 +1,371 @@
+"""Runs the calls of one process in batches, and commits each batch as one transaction."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import enum
+import math
+from collections import Counter, deque
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from itertools import islice
+from typing import Any
+
+from msgspec import msgpack
+
+from quorate.errors import QuorateError
+from quorate.service.api.errors import OutcomeUnknown, StoreFull, Unavailable
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.transactions import (
+    WHOLE_OBJECT,
+    ObjectTransaction,
+    Request,
+    TransactionPart,
+    new_stamp,
+    write_footprint,
+)
+from quorate.service.recipes.replicated.turns import Turns
+from quorate.service.recipes.replicated.workspace import Workspace
+from quorate.service.recipes.state_machine import log as log_format
+from quorate.service.recipes.state_machine.appender import Command, outcome_unknown
+from quorate.service.recipes.state_machine.follower import SLICE_S
+from quorate.service.recipes.state_machine.local_copy import LocalCopy
+from quorate.service.recipes.state_machine.machine import CommandOutcome
+
+BATCH_CALLS_MAX = 1000
+GRACE_S = 0.1
+"""A call whose deadline is this close to that of its entry waits for the entry's exact outcome."""
+NEXT_CALL_S = 0.005
+"""A caller that calls again within this time, or within its latency, counts as busy."""
+CONFLICT_WINDOW = 200
+"""If most of this many consecutive transactions have had to wait or retry, a warning is logged."""
+
+
+class _Stage(enum.Enum):
+    NEW = enum.auto()
+    FRESH = enum.auto()  # the copy has caught up with the store since the call began
+    SENT = enum.auto()
+
+
+@dataclass(slots=True, eq=False)
+class _Call:
+    work: Callable[[Workspace], Any]
+    before_send: Callable[[], Awaitable[None]] | None
+    has_caller: bool
+    deadline: float
+    outcome: asyncio.Future[CommandOutcome]
+    stage: _Stage = _Stage.NEW
+    runs_alone: bool = False
+
+    def finish(self, outcome: CommandOutcome) -> None:
+        if not self.outcome.done():
+            self.outcome.set_result(outcome)
+
+
+class Committer:
+    """The queue of calls. One transaction is in flight at a time, so calls commit in their order.
+
+    Args:
+        copy: The copy whose machine is `document`.
+        document: The committed state.
+        on_contention: Is told the name of a field on which most transactions conflict.
+    """
+
+    def __init__(
+        self, copy: LocalCopy, document: Document, on_contention: Callable[[str], None]
+    ) -> None:
+        self._copy = copy
+        self._waiters = copy.follower.waiters
+        self._document = document
+        self._turns = Turns(document, self._waiters, copy.log.timeout)
+        self._contention = _ContentionMeter(on_contention)
+        self._loop = asyncio.get_running_loop()
+        self._queue = deque[_Call]()
+        self._has_calls = asyncio.Event()
+        self._timer: asyncio.TimerHandle | None = None
+        self._entry_deadline = math.inf
+        self._finished_at = -math.inf
+        self._is_caller_busy = False
+
+    def submit(
+        self,
+        work: Callable[[Workspace], Any],
+        *,
+        before_send: Callable[[], Awaitable[None]] | None = None,
+        has_caller: bool = True,
+    ) -> asyncio.Future[CommandOutcome]:
+        """Queue a call.
+
+        Args:
+            work: Changes a workspace, or raises without changing it. It runs once for each attempt.
+            before_send: Is awaited before each transaction with the call's changes is sent.
+            has_caller: False for background work, which must leave WritesLost to the program.
+
+        Returns:
+            What `work` has returned or raised in the attempt that counts, or an error of the store.
+        """
+        now = self._waiters.clock()
+        outcome = self._loop.create_future()
+        if (error := self._waiters.error) is not None:
+            outcome.set_result(CommandOutcome(error=error))
+            return outcome
+        if not self._has_calls.is_set():
+            self._is_caller_busy = now - self._finished_at < self._next_call_s()
+            self._has_calls.set()
+        self._queue.append(
+            _Call(work, before_send, has_caller, now + self._copy.log.timeout, outcome)
+        )
+        if self._timer is None:
+            self._timer = self._loop.call_later(self._copy.log.timeout, self._expire_calls)
+        return outcome
+
+    def stop(self, error: QuorateError) -> None:
+        """Fail all calls, because the copy is being closed."""
+        if self._timer is not None:
+            self._timer.cancel()
+        self._fail_all(error)
+
+    def _fail_all(self, error: Exception) -> None:
+        for call in self._queue:
+            is_sent = call.stage is _Stage.SENT
+            call.finish(
+                CommandOutcome(
+                    error=outcome_unknown(self._copy.log, str(error)) if is_sent else error
+                )
+            )
+
+    def _expire_calls(self) -> None:
+        self._timer = None
+        now, log = self._waiters.clock(), self._copy.log
+        next_deadline = math.inf
+        for call in self._queue:
+            if call.outcome.done():
+                continue
+            is_sent = call.stage is _Stage.SENT
+            if call.deadline > now or (is_sent and call.deadline + GRACE_S > self._entry_deadline):
+                next_deadline = min(next_deadline, call.deadline)
+            elif is_sent:
+                call.finish(CommandOutcome(error=outcome_unknown(log, log.core.timeout_message)))
+            elif log.core.is_connected:
+                why = "it timed out while it waited for the store or for other calls"
+                call.finish(
+                    CommandOutcome(error=Unavailable(f"the call of {log} had no effect: {why}"))
+                )
+            else:
+                call.finish(CommandOutcome(error=Unavailable(log.core.timeout_message)))
+        if next_deadline < math.inf:
+            delay_s = next_deadline - now if next_deadline > now else GRACE_S
+            self._timer = self._loop.call_later(max(delay_s, 0.001), self._expire_calls)
+
+    async def run(self) -> None:
+        """Commit calls until the task is cancelled."""
+        while True:
+            while self._queue and self._queue[0].outcome.done():
+                self._queue.popleft()
+            if not self._queue:
+                await self._wait_for_calls()
+                continue
+            try:
+                await self._turns.wait()
+                await self._waiters.wait(self._waiters.is_readable)
+                await self._attempt()
+            except Exception as error:  # a bug, too, must reach the callers
+                self._fail_all(error)
+            await asyncio.sleep(0)  # lets the callers make their next calls, for the next batch
+
+    async def _wait_for_calls(self) -> None:
+        self._has_calls.clear()
+        if self._turns.has_place:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(self._next_call_s()):
+                    await self._has_calls.wait()
+            if not self._queue:
+                await self.leave_queue()
+        await self._has_calls.wait()
+
+    async def leave_queue(self) -> None:
+        """Give up this writer's place, if it has one, so that others do not wait for it."""
+        if self._turns.has_place:
+            deadline = self._waiters.clock() + self._copy.log.timeout
+            request = msgpack.encode(self._turns.request(None, None))
+            await self._copy.submit(Command(request, deadline, has_caller=False, frees_space=True))
+
+    def _next_call_s(self) -> float:
+        return max(NEXT_CALL_S, self._turns.latency_s)
+
+    async def _attempt(self) -> None:
+        """Run a batch once. Its calls stay in the queue if it must run again."""
+        self._waiters.raise_error()
+        if any(call.has_caller for call in self._queue):
+            self._copy.follower.check()
+        if not self._copy.log.core.is_connected and self._queue[-1].stage is _Stage.NEW:
+            # During an outage, calls that were never sent can be told that they had no effect.
+            await self._catch_up()
+            return
+        began_at = self._waiters.clock()
+        workspace = Workspace(self._document)
+        outcomes = self._run_batch(workspace)
+        writes, growth = workspace.writes()
+        running_s = self._waiters.clock() - began_at
+        for call in outcomes:
+            call.deadline += running_s
+        if not writes:
+            # These calls may have seen an old state. For example, a booking would fail because the
+            # seat is taken, although a cancellation has returned in another process. They need no
+            # entry, but they count only if they read what the store has now.
+            if all(call.stage is _Stage.FRESH for call in outcomes) or (
+                await self._catch_up() and self._document.first_conflict(workspace.reads) is None
+            ):
+                self._finish(outcomes)
+            return
+        transaction = ObjectTransaction(new_stamp(), workspace.reads, writes)
+        try:
+            is_committed = await self._commit(transaction, list(outcomes), growth < 0, began_at)
+        except QuorateError as error:
+            # A full store accepts a call that shrinks the state, unless it shares a transaction.
+            should_split = isinstance(error, StoreFull) and len(outcomes) > 1
+            for call in outcomes:
+                if should_split:
+                    call.runs_alone, call.stage = True, _Stage.NEW
+                else:
+                    call.finish(CommandOutcome(error=error))
+        else:
+            if is_committed:
+                self._finish(outcomes)
+
+    def _run_batch(self, workspace: Workspace) -> dict[_Call, CommandOutcome]:
+        """Run calls from the start of the queue, until the event loop must renew leases."""
+        outcomes: dict[_Call, CommandOutcome] = {}
+        ends_at = self._loop.time() + SLICE_S
+        for call in list(islice(self._queue, BATCH_CALLS_MAX)):
+            if call.outcome.done():  # the call has timed out, or its caller was cancelled
+                continue
+            try:
+                outcomes[call] = CommandOutcome(call.work(workspace))
+            except BaseException as error:  # even Ctrl-C belongs to the caller, and changes nothing
+                outcomes[call] = CommandOutcome(error=error)
+            if call.runs_alone or self._loop.time() > ends_at:
+                break
+        return outcomes
+
+    async def _catch_up(self) -> bool:
+        """Wait for all transactions that have committed so far. Returns whether they arrived."""
+        calls = list(self._queue)
+        try:
+            await self._copy.follower.catch_up()
+        except QuorateError as error:
+            for call in calls:  # later calls have not had their own time yet
+                call.finish(CommandOutcome(error=error))
+            return False
+        await self._waiters.wait(self._waiters.is_readable)
+        for call in calls:
+            call.stage = _Stage.FRESH
+        return True
+
+    def _finish(self, outcomes: dict[_Call, CommandOutcome]) -> None:
+        for call, outcome in outcomes.items():
+            call.finish(outcome)
+        self._finished_at = self._waiters.clock()
+        while self._queue and self._queue[0].outcome.done():
+            self._queue.popleft()
+        if not self._queue:
+            self._has_calls.clear()
+
+    async def _commit(
+        self, transaction: ObjectTransaction, calls: list[_Call], frees_space: bool, began_at: float
+    ) -> bool:
+        """Send a transaction, or take a place in the queue. Returns whether it has committed."""
+        turns, reads = self._turns, transaction.reads
+        has_waited = turns.has_place
+
+        async def send(request: Request | bytes, *, may_commit: bool) -> bool:
+            nonlocal began_at
+            data = request if isinstance(request, bytes) else msgpack.encode(request)
+            is_accepted = await self._send(data, calls, frees_space, may_commit)
+            turns.note_response(self._waiters.clock() - began_at)
+            began_at = self._waiters.clock()
+            return is_accepted
+
+        if (field := turns.contested_field(write_footprint(transaction.writes))) is not None:
+            self._contention.note_conflict(field)
+            return await send(turns.request(None, reads), may_commit=False)
+        for call in calls:
+            if call.before_send is not None:
+                await call.before_send()
+        expects_more = self._is_caller_busy or len(self._queue) > len(calls)
+        request = turns.request(transaction, reads, expects_more and turns.should_queue_again())
+        encoded = msgpack.encode(request)
+        if len(encoded) <= log_format.VALUE_BYTES:
+            is_committed = await send(encoded, may_commit=True)
+        else:
+            is_committed = True
+            for part in _parts_of(transaction):
+                part_request = turns.request(part, reads)
+                part_request.expired = request.expired if part.index == 0 else []
+                if not (is_committed := await send(part_request, may_commit=part.is_last)):
+                    break
+                for call in calls:  # the timeout applies to each part
+                    call.deadline = max(call.deadline, began_at + self._copy.log.timeout)
+        turns.note_outcome(is_committed=is_committed)
+        if is_committed:
+            self._contention.note_commit(has_waited)
+        elif (field := self._document.first_conflict(reads)) is not None:
+            self._contention.note_conflict(field)
+        return is_committed
+
+    async def _send(
+        self, request: bytes, calls: list[_Call], frees_space: bool, may_commit: bool
+    ) -> bool:
+        """Append a request, and return the document's response. Raises errors of the store."""
+        # A call that was told that it had no effect must never commit. Such a call can be in the
+        # transaction only if it has timed out or was cancelled since it ran.
+        if may_commit and any(call.outcome.done() for call in calls):
+            return False
+        for call in calls if may_commit else ():
+            call.stage = _Stage.SENT
+        self._entry_deadline = max(call.deadline for call in calls)
+        has_caller = any(call.has_caller for call in calls)
+        outcome = await self._copy.submit(
+            Command(request, self._entry_deadline, has_caller, frees_space)
+        )
+        if isinstance(outcome.error, OutcomeUnknown) and not may_commit:
+            return False
+        # A command runs again only after the log has shown that its transaction was rejected.
+        # After OutcomeUnknown, the transaction may still commit, and the call would count twice.
+        is_accepted: bool = outcome.unwrap()
+        for call in calls:
+            call.stage = _Stage.FRESH  # the copy has applied an entry that followed the call
+        return is_accepted
+
+
+class _ContentionMeter:
+    """Counts how many transactions had to wait or retry, and on which fields."""
+
+    def __init__(self, on_contention: Callable[[str], None]) -> None:
+        self._on_contention = on_contention
+        self._fields = Counter[str]()
+        self._commits = 0
+        self._delayed = 0
+
+    def note_conflict(self, field: str) -> None:
+        if field != WHOLE_OBJECT:
+            self._fields[field] += 1
+
+    def note_commit(self, has_waited: bool) -> None:
+        self._commits += 1
+        self._delayed += has_waited
+        if self._commits == CONFLICT_WINDOW:
+            if 2 * self._delayed > CONFLICT_WINDOW and self._fields:
+                self._on_contention(self._fields.most_common(1)[0][0])
+            self._commits = self._delayed = 0
+
+
+def _parts_of(transaction: ObjectTransaction) -> list[TransactionPart]:
+    encoded, size = msgpack.encode(transaction), log_format.VALUE_BYTES
+    return [
+        TransactionPart(
+            transaction.stamp, index, start + size >= len(encoded), encoded[start : start + size]
+        )
+        for index, start in enumerate(range(0, len(encoded), size))
+    ]

@@ -1,0 +1,223 @@
+"""The copy of a replicated object in one process."""
+
+from __future__ import annotations
+
+import contextlib
+import contextvars
+import functools
+import math
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any
+
+from quorate.errors import QuorateError, StorageError, UsageError
+from quorate.service.api.errors import IncompatibleVersion
+from quorate.service.api.values import qualified_name
+from quorate.service.recipes.replicated import idempotency
+from quorate.service.recipes.replicated.commands import Migration
+from quorate.service.recipes.replicated.committer import Committer
+from quorate.service.recipes.replicated.definition import (
+    CommandDefinition,
+    ObjectDefinition,
+)
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.instance import IMMUTABLE_TYPES, copied
+from quorate.service.recipes.replicated.journal import CallJournal
+from quorate.service.recipes.replicated.outcomes import decode_result
+from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
+from quorate.service.recipes.replicated.tentative import TentativeLog
+from quorate.service.recipes.replicated.workspace import Workspace
+from quorate.service.recipes.state_machine.local_copy import LocalCopy
+from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.machine import CommandOutcome
+
+
+class ObjectCopy(LocalCopy):
+    """A copy whose machine is a `Document`, with the user's class on top.
+
+    Attributes:
+        document: The committed state.
+        runner: Runs the user's code.
+    """
+
+    def __init__(
+        self,
+        log: ObjectLog,
+        definition: ObjectDefinition,
+        migrations: Sequence[Migration],
+        directory: Path | None,
+    ) -> None:
+        log.core.when_closed()  # a closed client must fail before the directory is locked
+        name = qualified_name(log.core.namespace, log.name)
+        self._journal = journal = None if directory is None else CallJournal(directory, name)
+        self.document = Document(definition.name)
+        self.runner = Runner(log.name, definition, migrations)
+        super().__init__(log, self.document, journal)
+        self._is_checked = False
+        self._committer = Committer(self, self.document, self._warn_about_contention)
+        self.spawn(self._committer.run(), self._committer.stop)
+        self._tentative: TentativeLog | None = None
+        if journal is not None:
+            self._tentative = TentativeLog(
+                self, self.document, self.runner, self._committer, journal
+            )
+            self.spawn(self._tentative.run(), lambda _error: journal.close())
+
+    @property
+    def is_loaded(self) -> bool:
+        """Whether `load` has nothing left to wait for."""
+        return self._is_checked
+
+    async def _load(self) -> None:
+        await super()._load()
+        waiters = self.follower.waiters
+        if self._journal is not None and self.follower.manifest is None:
+            await self.create(waiters.clock() + self.log.timeout)  # a directory needs an object
+        await waiters.wait(waiters.is_readable)
+        try:
+            if self.follower.manifest is not None:
+                self.runner.compare_fields(self.document, self.follower.manifest.class_name)
+        except IncompatibleVersion:
+            if self._journal is None:  # a directory's calls must stay accessible
+                raise
+        if self._journal is not None:
+            await self._journal.flush()
+        self._is_checked = True
+
+    @property
+    def tentative(self) -> TentativeLog:
+        """The tentative calls. Raises UsageError without a directory."""
+        if self._tentative is None:
+            raise UsageError("tentative calls need a directory: pass directory= to replicated()")
+        return self._tentative
+
+    async def call(
+        self, command: CommandDefinition, args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> Any:
+        """Run a command until its changes have committed, and return its result."""
+        run = functools.partial(self.runner.call, function=command.method)
+        return await self._commit(_work_of(command, run, args, kwargs))
+
+    async def call_idempotent(
+        self, key: str, command: CommandDefinition, args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> Any:
+        """Like `call`, but return the earlier result if a call with this key has committed."""
+        idempotency.check_key(key)
+        codec = command.result_codec
+        run = functools.partial(
+            idempotency.call_once, self.runner, self.document, key=key, command=command
+        )
+        return decode_result(codec, await self._commit(_work_of(command, run, args, kwargs)))
+
+    async def _commit(self, work: Callable[[Workspace], Any]) -> Any:
+        if self._tentative is not None:
+            await self._tentative.drain()
+        if not self.is_writer:
+            await self.prepare_to_write()
+        context = contextvars.copy_context()
+        outcome = await self._committer.submit(
+            lambda workspace: context.copy().run(work, workspace)
+        )
+        if self._tentative is not None:
+            with contextlib.suppress(StorageError):  # the caller must learn the call's outcome
+                await self._tentative.note_committed_read()
+        return outcome.unwrap()
+
+    async def catch_up(self) -> None:
+        """Wait for all calls that have returned anywhere, and for this copy's tentative ones."""
+        if self._tentative is not None:
+            await self._tentative.drain()
+        await self.follower.catch_up()
+
+    async def read(
+        self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> Any:
+        """Apply a function to the state as it is."""
+        if not self.follower.is_serving:
+            await self.until_readable()
+        try:
+            with contextlib.suppress(WriteNeeded):
+                return self.runner.read(self.document, function, args, kwargs)
+        finally:
+            if self._tentative is not None:
+                await self._tentative.note_committed_read()
+        return await self._commit(
+            lambda workspace: self.runner.call(workspace, function, args, kwargs, is_read=True)
+        )
+
+    def read_in_any_thread(
+        self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> CommandOutcome | None:
+        """Try `read` without the event loop. Returns None if the caller must use `read` instead."""
+        # The event loop may commit a transaction while this thread reads, and the function could
+        # then see a transfer's withdrawal without its deposit. Whatever it returns or raises counts
+        # only if no commit has overlapped with it.
+        sequence = self.document.sequence
+        if sequence % 2 or self._tentative or not (self._is_checked and self.is_readable_anywhere):
+            return None
+        try:
+            outcome = CommandOutcome(self.runner.read(self.document, function, args, kwargs))
+        except WriteNeeded:
+            return None
+        except Exception as error:
+            outcome = CommandOutcome(error=error)
+        return outcome if self.document.sequence == sequence else None
+
+    async def wait_until(self, condition: Callable[[Any], Any], timeout: float | None) -> Any:
+        """Return the first true result of a condition on the state. Raises TimeoutError."""
+        waiters = self.follower.waiters
+        deadline = math.inf if timeout is None else waiters.clock() + timeout
+
+        def has_changed() -> bool:
+            return self.document.stamp != tested
+
+        while True:
+            tested = self.document.stamp
+            if result := await self.read(condition, (), {}):
+                return result
+            # A read with a directory waits for the disk. If calls arrive during each read, there
+            # is always a change to test, and `wait` alone would never look at the deadline.
+            if waiters.clock() >= deadline or not await waiters.wait(has_changed, deadline):
+                raise TimeoutError(f"the condition on {self.log} was false for {timeout} seconds")
+
+    async def _finish(self) -> None:
+        if self.is_current and self.follower.is_loaded and self.log.core.is_connected:
+            if self._tentative is not None:
+                with contextlib.suppress(QuorateError):  # the next run commits them
+                    await self._tentative.drain()
+            await self._committer.leave_queue()
+        await super()._finish()
+        if self._journal is not None and self.is_current:
+            await self._journal.flush()
+
+    def _warn_about_contention(self, name: str) -> None:
+        if (field := self.runner.definition.fields.get(name)) is not None:
+            self.runner.warn_once(
+                ("conflicts", name),
+                f"most calls conflict with other processes on {field.label}, and are slow because "
+                "they take turns; spread the data over the items of a MutableMapping, or use "
+                "client.state_machine()",
+            )
+
+
+def _work_of(
+    command: CommandDefinition,
+    run: Callable[..., Any],
+    args: tuple[Any, ...],
+    kwargs: dict[str, Any],
+) -> Callable[[Workspace], Any]:
+    """Bind the arguments of a call. Raises UsageError if they cannot be copied."""
+    # Each attempt gets its own copy. A command may change an argument or exhaust an iterator, and
+    # then run again after a conflict. The caller, too, may change an argument while the call waits.
+    is_immutable = IMMUTABLE_TYPES.issuperset(map(type, (*args, *kwargs.values())))
+    original = (args, kwargs) if is_immutable else copied((args, kwargs), "an argument")
+
+    def work(workspace: Workspace) -> Any:
+        args, kwargs = original if is_immutable else copied(original, "an argument")
+        try:
+            return run(workspace=workspace, args=args, kwargs=kwargs)
+        except TypeError:
+            command.bind(args, kwargs)  # explains a wrong number of arguments
+            raise
+
+    return work

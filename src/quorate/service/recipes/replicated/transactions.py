@@ -1,0 +1,175 @@
+"""The records with which a process asks all copies of an object to commit its changes.
+
+An object is a set of named *fields*. A field whose JSON is an object is stored as a *table*, with
+the JSON of each *item* under its key; any other field is stored as one piece of JSON. This depends
+only on the data, so a `dict` and a `MutableMapping` are stored in the same way. The names of
+Quorate's own fields begin with "$".
+"""
+
+from __future__ import annotations
+
+import hashlib
+import secrets
+from typing import Annotated
+
+import msgspec
+from msgspec import Raw
+
+from quorate.service.recipes.replicated.deltas import Delta
+
+Table = dict[str, bytes]
+Footprint = dict[str, set[str] | None]
+"""Parts of an object: for each field, the keys of some items, or None for the whole field."""
+
+WHOLE_OBJECT = ""
+"""The name under which a transaction reads or claims all fields, including absent ones."""
+INTERNAL_PREFIX = "$"
+DIGEST_BYTES = 16
+
+
+class _Record(msgspec.Struct, array_like=True, forbid_unknown_fields=True, gc=False):
+    """A record of the log. A copy stops at an unknown field, because it cannot know the effect."""
+
+
+class FieldRead(_Record):
+    """What a transaction has seen of one field.
+
+    Attributes:
+        stamp: If the whole field was read, the stamp of its last writer; 0 if it was absent.
+        length: The number of items, if that was read.
+        items: The `fingerprint` of each item that was read.
+    """
+
+    stamp: int | None = None
+    length: int | None = None
+    items: dict[str, bytes] = {}
+
+
+class SetValue(_Record, tag=1):
+    """Gives a field a value that is not a table."""
+
+    value: Delta
+
+
+class UpdateTable(_Record, tag=2):
+    """Deletes items, and then sets items. As in a `dict`, a new key goes to the end."""
+
+    items: dict[str, Delta]
+    deleted: list[str] = []
+    clears: bool = False
+
+
+class DeleteField(_Record, tag=3):
+    """Deletes a field."""
+
+
+Write = SetValue | UpdateTable | DeleteField
+
+
+class ObjectTransaction(_Record, tag=1):
+    """The reads and writes of a batch of calls.
+
+    Attributes:
+        stamp: A random number, which the written fields keep. Unlike a revision, it cannot recur
+            with another meaning after the store has lost writes.
+        reads: What must be unchanged, by field.
+        writes: The changes, by field.
+    """
+
+    stamp: int
+    reads: dict[str, FieldRead]
+    writes: dict[str, Write]
+
+
+class TransactionPart(_Record, tag=2):
+    """A piece of an encoded `ObjectTransaction` that is too large for one entry."""
+
+    stamp: int
+    index: int
+    is_last: bool
+    data: bytes
+
+
+class Request(_Record):
+    """The only command of an object's state machine.
+
+    If the transaction is rejected or incomplete, its writer takes or keeps a place in the queue.
+    A request with neither a transaction nor a claim gives up that place.
+
+    Attributes:
+        writer: The random id of the sending copy.
+        transaction: What to commit, if anything.
+        claim: What the writer's place protects. By default, all that the transaction has read.
+        timeout_ms: How long others should wait for the writer to use its turn.
+        queues_again: Whether the writer goes to the end of the queue after a commit.
+        expired: Writers that have not used their turn in time, and lose their places.
+    """
+
+    writer: int
+    transaction: ObjectTransaction | TransactionPart | None
+    claim: Footprint | None = None
+    timeout_ms: Annotated[int, msgspec.Meta(ge=0, le=1 << 31)] = 0
+    queues_again: bool = False
+    expired: list[int] = []
+
+
+def new_stamp() -> int:
+    """Return a stamp for a transaction, or an id for a writer. It is never 0."""
+    return secrets.randbits(62) + 1
+
+
+def fingerprint(item: bytes | None) -> bytes:
+    """Return a short value that changes with an item. The fingerprint of an absent item is b""."""
+    if item is None:
+        return b""
+    if len(item) < DIGEST_BYTES:
+        return item
+    return hashlib.blake2b(item, digest_size=DIGEST_BYTES).digest()
+
+
+def read_footprint(reads: dict[str, FieldRead]) -> Footprint:
+    """Return the parts of an object whose change would invalidate these reads."""
+    return {
+        name: set(read.items) if read.stamp is None and read.length is None else None
+        for name, read in reads.items()
+    }
+
+
+def write_footprint(writes: dict[str, Write]) -> Footprint:
+    """Return the parts of an object that these writes change."""
+    return {
+        name: {*write.items, *write.deleted}
+        if isinstance(write, UpdateTable) and not write.clears
+        else None
+        for name, write in writes.items()
+    }
+
+
+def first_overlap(claim: Footprint, written: Footprint) -> str | None:
+    """Return the name of a field in which two footprints overlap, if there is one."""
+    for name, keys in written.items():
+        if WHOLE_OBJECT in claim:
+            return name
+        if name in claim:
+            claimed = claim[name]
+            if claimed is None or keys is None or not claimed.isdisjoint(keys):
+                return name
+    return None
+
+
+def as_json(value: bytes | Table) -> bytes:
+    """Return the JSON of a field."""
+    if isinstance(value, bytes):
+        return value
+    return msgspec.json.encode(dict(zip(value, map(Raw, value.values()), strict=True)))
+
+
+_decode_object = msgspec.json.Decoder(dict[str, Raw]).decode
+
+
+def as_stored(json: bytes) -> bytes | Table:
+    """Return the stored form of a field. This is the inverse of `as_json`."""
+    if not json.startswith(b"{"):
+        return json
+    items = _decode_object(json)
+    return dict(zip(items, map(bytes, items.values()), strict=True))

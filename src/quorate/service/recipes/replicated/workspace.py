@@ -1,0 +1,212 @@
+"""The reads and the uncommitted changes of a batch of calls."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from itertools import compress
+from operator import ne
+
+from quorate.service.recipes.replicated.deltas import delta_between
+from quorate.service.recipes.replicated.document import Document, item_size
+from quorate.service.recipes.replicated.transactions import (
+    INTERNAL_PREFIX,
+    WHOLE_OBJECT,
+    DeleteField,
+    FieldRead,
+    SetValue,
+    Table,
+    UpdateTable,
+    Write,
+    as_json,
+    as_stored,
+    fingerprint,
+)
+
+ITEM_READS_MAX = 5000
+"""After reading this many items of a table, a transaction depends on the whole table instead."""
+
+
+@dataclass(slots=True)
+class _Patch:
+    """Changes of single items. A key that is in both attributes has moved to the end."""
+
+    deleted: dict[str, None] = field(default_factory=dict)
+    items: Table = field(default_factory=dict)
+
+
+class Workspace:
+    """A view of a document with changes on top, which records everything that is read through it.
+
+    The document must not change between the first read and `writes`.
+
+    Attributes:
+        reads: What has been read of the document.
+    """
+
+    def __init__(self, document: Document) -> None:
+        self.reads: dict[str, FieldRead] = {}
+        self._document = document
+        self._replaced: dict[str, bytes | Table | None] = {}  # bytes are JSON, even of a table
+        self._patches: dict[str, _Patch] = {}
+
+    # Reading.
+
+    def names(self) -> list[str]:
+        """Return the names of the user's fields."""
+        self._read_whole(WHOLE_OBJECT)
+        names = dict.fromkeys([*self._document.fields, *self._replaced])
+        return [
+            name
+            for name in names
+            if not name.startswith(INTERNAL_PREFIX) and self._replaced.get(name, b"") is not None
+        ]
+
+    def json(self, name: str) -> bytes | None:
+        """Return the JSON of a whole field, or None if it is absent."""
+        if name in self._replaced:
+            value = self._replaced[name]
+            return None if value is None else as_json(value)
+        if name in self._patches:
+            return as_json(self.table(name))
+        self._read_whole(name)
+        return self._document.json(name)
+
+    def is_table(self, name: str) -> bool:
+        """Check whether a field exists and is a table."""
+        if name in self._replaced:
+            return self._replaced_table(name) is not None
+        return name in self._patches or self._document.is_table(name)
+
+    def table(self, name: str) -> Table:
+        """Return all items of a table, which the caller must not change."""
+        if name in self._replaced:
+            return self._replaced_table(name) or {}
+        self._read_whole(name)
+        table = self._document.table(name)
+        if (patch := self._patches.pop(name, None)) is not None:
+            table = self._replaced[name] = table.copy()
+            for key in patch.deleted:
+                table.pop(key, None)
+            table.update(patch.items)
+        return table
+
+    def item(self, name: str, key: str) -> bytes | None:
+        """Return the JSON of an item, or None if it is absent."""
+        if name in self._replaced:
+            return self.table(name).get(key)
+        if (patch := self._patches.get(name)) is not None:
+            if key in patch.items:
+                return patch.items[key]
+            if key in patch.deleted:
+                return None
+        item = self._document.item(name, key)
+        read = self._read_of(name)
+        if read.stamp is None:
+            read.items[key] = fingerprint(item)
+            if len(read.items) > ITEM_READS_MAX:
+                self._read_whole(name)
+        return item
+
+    def length(self, name: str) -> int:
+        """Return the number of items in a table."""
+        if name in self._replaced:
+            return len(self.table(name))
+        table = self._document.table(name)
+        length = self._read_of(name).length = len(table)
+        if (patch := self._patches.get(name)) is not None:
+            length -= sum(key in table for key in patch.deleted)
+            length += sum(key not in table or key in patch.deleted for key in patch.items)
+        return length
+
+    def _read_of(self, name: str) -> FieldRead:
+        if name not in self.reads:
+            self.reads[name] = FieldRead()
+        return self.reads[name]
+
+    def _read_whole(self, name: str) -> None:
+        self.reads[name] = FieldRead(self._document.stamp_of(name))
+
+    def _replaced_table(self, name: str) -> Table | None:
+        value = self._replaced[name]
+        if isinstance(value, bytes):
+            value = self._replaced[name] = as_stored(value)
+        return value if isinstance(value, dict) else None
+
+    # Changing. Each change also counts as a read, because it is logged as a difference.
+
+    def set_field(self, name: str, json: bytes | None) -> None:
+        """Replace a whole field, or delete it if `json` is None."""
+        self._read_whole(name)
+        self._patches.pop(name, None)
+        self._replaced[name] = json
+
+    def set_item(self, name: str, key: str, json: bytes | None) -> None:
+        """Set an item, or delete it if `json` is None. An absent field becomes a table."""
+        self.item(name, key)
+        if name in self._replaced:
+            items = self._replaced[name] = self.table(name)
+        else:
+            patch = self._patches.setdefault(name, _Patch())
+            items = patch.items
+            if json is None:
+                patch.deleted[key] = None
+        if json is None:
+            items.pop(key, None)
+        else:
+            items[key] = json
+
+    def writes(self) -> tuple[dict[str, Write], int]:
+        """Return the changes, and by how many bytes they make the document grow."""
+        writes: dict[str, Write] = {}
+        growth = 0
+        for name, replacement in self._replaced.items():
+            old = self._document.fields.get(name)
+            new = as_stored(replacement) if isinstance(replacement, bytes) else replacement
+            if isinstance(new, dict) and self._document.is_table(name):
+                self._patches[name] = _patch_between(self._document.table(name), new)
+                if len(self._patches[name].deleted) <= len(new):
+                    continue
+                del self._patches[name]
+            if new is None:
+                if old is not None:
+                    writes[name] = DeleteField()
+            elif isinstance(new, dict):
+                writes[name] = UpdateTable(dict(new), clears=True)
+                growth += sum(map(item_size, new, new.values()))
+            else:
+                base = old.value if old is not None and isinstance(old.value, bytes) else None
+                if base != new:
+                    writes[name] = SetValue(delta_between(base, new))
+                growth += len(new)
+            growth -= 0 if old is None else old.size
+        for name, patch in self._patches.items():
+            table = self._document.table(name)
+            update = UpdateTable({}, [key for key in patch.deleted if key in table])
+            growth -= sum(item_size(key, table[key]) for key in update.deleted)
+            for key, item in patch.items.items():
+                before = None if key in patch.deleted else table.get(key)
+                if item != before:
+                    update.items[key] = delta_between(before, item)
+                    growth += item_size(key, item) - item_size(key, before)
+            if update.items or update.deleted:
+                writes[name] = update
+        return writes, growth
+
+
+def _patch_between(old: Table, new: Table) -> _Patch:
+    """Return the changes of items that turn one table into another, including its order."""
+    old_keys, new_keys = list(old), list(new)
+    if new_keys[: len(old_keys)] == old_keys:  # the usual case needs no loop in Python
+        changed = [*compress(new_keys, map(ne, old.values(), new.values())), *new_keys[len(old) :]]
+        return _Patch({}, {key: new[key] for key in changed})
+    # A key can be added only at the end. So the longest beginning of the new order that occurs in
+    # the old order stays in place, and all other keys are deleted and added again.
+    remaining = iter(old_keys)
+    staying = set[str]()
+    for key in new_keys:
+        if key not in remaining:
+            break
+        staying.add(key)
+    deleted = dict.fromkeys(key for key in old_keys if key not in staying)
+    items = {key: item for key, item in new.items() if key not in staying or item != old[key]}
+    return _Patch(deleted, items)

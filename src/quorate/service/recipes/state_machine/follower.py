@@ -1,0 +1,498 @@
+"""Applies the log of an object to the copy of one process."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+import time
+from collections.abc import Callable, Iterable
+from typing import NamedTuple, Protocol, TypeVar
+
+import msgspec
+
+from quorate._util.backoff import Backoff
+from quorate._util.threads import THREADS
+from quorate.errors import BadMessage, InvalidType, QuorateError
+from quorate.service.api.errors import (
+    Diverged,
+    IncompatibleVersion,
+    ObjectDeleted,
+    ServiceError,
+    Unavailable,
+    WritesLost,
+)
+from quorate.service.api.items import Change
+from quorate.service.api.values import prefix_end
+from quorate.service.health.problems import HealthReason
+from quorate.service.recipes.state_machine import lag
+from quorate.service.recipes.state_machine.log import (
+    LogContents,
+    LogPosition,
+    Manifest,
+    ObjectEntry,
+    ObjectKind,
+    ObjectLog,
+    StoredEntry,
+    decode_entry,
+    digest_of,
+)
+from quorate.service.recipes.state_machine.machine import DrivenMachine
+from quorate.service.recipes.state_machine.submissions import (
+    CapturedState,
+    Submission,
+    Submissions,
+)
+from quorate.service.recipes.state_machine.waiters import Waiters
+from quorate.service.transports.watch import WatchBuffer
+
+T = TypeVar("T")
+logger = logging.getLogger("quorate")
+
+SLICE_S = 0.02
+"""How long commands are applied before the event loop may renew leases."""
+LARGE_ENTRY_BYTES = 500
+"""A snapshot empties the entries above this size that it covers and cannot delete yet."""
+
+
+class SavedLog(NamedTuple):
+    """What a copy had applied when it last ran."""
+
+    store_id: int
+    manifest: Manifest
+    snapshot: bytes
+    entries: list[StoredEntry]
+
+
+class LocalLog(Protocol):
+    """A record of the copy on the local disk, from which it can start without the store."""
+
+    def saved_log(self) -> SavedLog | None:
+        """Read the record, if there is one. Raises BadMessage."""
+
+    def bind(self, store_id: int, manifest: Manifest | None) -> None:
+        """Note what a store has under the object's name. Raises UsageError for another object."""
+
+    def save_snapshot(self, manifest: Manifest, chunks: Iterable[bytes]) -> None:
+        """Replace the whole record with a snapshot."""
+
+    def save_entry(self, entry: StoredEntry) -> None:
+        """Add an entry that the copy has applied."""
+
+
+class Checkpoint(NamedTuple):
+    """A checkpoint whose snapshot has not been stored yet.
+
+    Attributes:
+        id: The id of its entry.
+        position: The position after that entry.
+        began_at: The time of the entry, on the clock of `Waiters`.
+        attempt: How many checkpoints there have been since the latest snapshot.
+        digest: The digest of this copy's state, if this copy has computed one.
+        error: Why the user's machine could not be encoded.
+        state_bytes: The size of the state at the checkpoint.
+        did_not_fit: Whether the writer has abandoned the snapshot, because the store was full.
+    """
+
+    id: str
+    position: LogPosition
+    began_at: float
+    attempt: int
+    digest: bytes | None
+    error: Exception | None
+    state_bytes: int
+    did_not_fit: bool = False
+
+
+class _Resynchronize(Exception):
+    """The follower must read the whole log again."""
+
+
+class ObjectFollower:
+    """The position of one copy in the log, and the task that advances it.
+
+    Attributes:
+        machine: The state, once `is_loaded`.
+        manifest: The description of the latest snapshot; None if the object does not exist.
+        position: The point in the log that the machine has reached.
+        store_id: The store whose log the copy follows.
+        revision: The revision of that store that the copy has reached.
+        segment_began_at: The timestamp of the first entry that the copy has seen in its segment.
+        checkpoint: The latest checkpoint, until its snapshot is stored.
+        waiters: The tasks that wait for the copy.
+        submissions: The entries that this process is appending.
+    """
+
+    def __init__(self, log: ObjectLog, machine: DrivenMachine, local_log: LocalLog | None) -> None:
+        self.machine = machine
+        self.is_loaded = False
+        self.manifest: Manifest | None = None
+        self.position = LogPosition.first()
+        self.store_id = 0
+        self.revision = 0
+        self.segment_began_at: float | None = None
+        self.checkpoint: Checkpoint | None = None
+        self.waiters = Waiters()
+        self.submissions = Submissions()
+        self._log = log
+        self._local_log = local_log
+        self._health = log.core.health.indicator(str(log))
+        self._progress = log.core.health.indicator(str(log))
+        self._lag = lag.LagMonitor(log)
+        self._watch: WatchBuffer | None = None
+        self._listings = 0
+        self._large_entries: dict[str, int] = {}  # their positions, by their ids
+        self._unreported_loss: WritesLost | None = None
+        self._slice_ends_at = 0.0
+
+    # For callers.
+
+    @property
+    def is_serving(self) -> bool:
+        """Whether the machine can be read now, without waiting and without an error."""
+        waiters = self.waiters
+        return (
+            self.is_loaded
+            and waiters.error is None
+            and self._unreported_loss is None
+            and waiters.is_readable()
+        )
+
+    def check(self) -> None:
+        """Raise the error of a copy that does not serve, or WritesLost once after each loss."""
+        self.waiters.raise_error()
+        if (loss := self._unreported_loss) is not None:
+            self._unreported_loss = None
+            raise loss
+
+    async def catch_up(self) -> None:
+        """Wait until the copy has every command that has returned in any process."""
+        deadline = self.waiters.clock() + self._log.timeout
+        while not await self._reach_head(deadline):
+            pass
+
+    async def _reach_head(self, deadline: float) -> bool:
+        listings = self._listings
+        store_id, revision = await self._log.read_head()
+
+        def has_arrived() -> bool:
+            # The revisions of two stores cannot be compared. After a restore to revision 500, a
+            # copy at revision 900 would seem to be up to date, and would serve lost commands.
+            if store_id != self.store_id:
+                return False
+            return self.manifest is None if revision is None else self.revision >= revision
+
+        if not has_arrived() and (store_id != self.store_id or revision is None):
+            self.resynchronize()
+        if not await self.waiters.wait(
+            lambda: has_arrived() or self._listings > listings, deadline
+        ):
+            raise Unavailable(f"the copy of {self._log} has not caught up with the store in time")
+        return has_arrived()
+
+    def resynchronize(self) -> None:
+        """Read the whole log again, because the store is not the one that the copy has followed."""
+        if self._watch is not None:
+            self._log.core.end_watch(self._watch)
+            self._watch.fail(_Resynchronize())
+
+    def stop(self, error: QuorateError) -> None:
+        """Fail all waiting and later calls, because the copy is being closed."""
+        self._health.close()
+        self._lag.close()
+        self.waiters.fail(error)
+
+    # Following the log.
+
+    async def run(self) -> None:
+        """Follow the log until the task is cancelled, or the copy can never serve again."""
+        backoff = Backoff(0.1, 2.0)
+        try:
+            await self._resume()
+            while True:
+                listings = self._listings
+                try:
+                    await self._follow()
+                except _Resynchronize:
+                    pass
+                except (Diverged, ObjectDeleted):
+                    raise
+                except ServiceError as error:
+                    if not self.is_loaded or not isinstance(error, Unavailable):
+                        self._fail(error)
+                    if self._listings > listings:
+                        backoff.reset()
+                    await backoff.wait()
+        except BadMessage as error:
+            self._fail(damaged(self._log.name, error))
+        except QuorateError as error:
+            self._fail(error)
+        except asyncio.CancelledError:
+            raise
+        except BaseException as error:
+            # Ctrl-C or a lack of memory may have interrupted a command halfway. If the copy went
+            # on, it could store that half-changed state as the snapshot for everybody.
+            self._fail(Diverged(f"the copy of {self._log} was interrupted by {error!r}"))
+            if not isinstance(error, Exception):
+                raise
+
+    async def _resume(self) -> None:
+        """Start from the record on the local disk, without the store."""
+        local_log, self._local_log = self._local_log, None  # nothing needs to be saved again
+        try:
+            if local_log is not None and (saved := local_log.saved_log()) is not None:
+                await self._install(saved.manifest, saved.snapshot)
+                for entry in saved.entries:
+                    await self._apply(entry)
+                self.store_id, self.is_loaded = saved.store_id, True
+                self.waiters.notify()
+        except BadMessage as error:
+            logger.warning(
+                "%s needs the store, because its saved state is unusable: %s", self._log, error
+            )
+        self._local_log = local_log
+
+    async def _follow(self) -> None:
+        self._watch = None
+        store_id, head_revision = await self._log.read_head()
+        prefix = self._log.watched
+        with self._log.core.watching(prefix, prefix_end(prefix)) as watch:
+            change = await self._log.first_change(watch)
+            if change.store_id == store_id and change.revision < (head_revision or 0):
+                raise Unavailable("a replica that lags has sent the log")
+            while True:
+                await (self._adopt(change, watch) if change.is_snapshot else self._advance(change))
+                self._watch = watch
+                self.waiters.notify()
+                # A new listing begins at the latest snapshot, so a copy that lags skips what that
+                # covers. Its own entries would then have an unknown outcome, so it first tries to
+                # reach those.
+                lag_s = self._lag.measure(watch, self.revision)
+                if lag_s > max(lag.LAG_S, self._log.timeout if self.submissions else 0):
+                    self._lag.restart()
+                    return
+                change = await watch.next()
+
+    async def _advance(self, change: Change) -> None:
+        contents = self._parse(change)
+        if self.manifest is None:
+            if contents.head is not None:  # the object has been created
+                raise _Resynchronize
+            return
+        if contents.manifest is not None:
+            self._compare(contents.manifest)
+        for entry in contents.entries:
+            await self._apply(entry)
+        self.revision = change.revision
+
+    def _parse(self, change: Change) -> LogContents:
+        """Return what a revision has added to the log. Raises ObjectDeleted."""
+        items = []
+        for key, item, _ in change.events:
+            if item is None and key == self._log.head_key and self.manifest is not None:
+                raise self._deleted()
+            if item is not None and item.value:  # otherwise a snapshot has emptied an old entry
+                items.append(item)
+        return self._log.parse(items)
+
+    async def _adopt(self, change: Change, watch: WatchBuffer) -> None:
+        """Continue from a listing of the whole log, with the present state if that is possible."""
+        contents = self._log.parse(item for _, item, _ in change.events if item)
+        manifest = contents.manifest if contents.head else None
+        if contents.head and not manifest:
+            raise BadMessage("its manifest was deleted")
+        is_same_store = self.is_loaded and change.store_id == self.store_id
+        if is_same_store and change.revision < self.revision:
+            raise Unavailable("a replica that lags has sent the log")
+        if self._local_log is not None:
+            self._local_log.bind(change.store_id, manifest)
+        previous = self.manifest if self.is_loaded else None
+        if is_same_store and previous and previous.object_id != (manifest and manifest.object_id):
+            raise self._deleted()
+
+        revision = change.revision
+        entries = contents.entries_after(manifest.position) if manifest else []
+        if manifest and previous and manifest.position.leads_to(self.position, entries):
+            self._compare(manifest)
+            entries = entries[self.position.entries - manifest.position.entries :]
+        else:
+            has_only_lagged = (
+                is_same_store and manifest and manifest.position.entries > self.position.entries
+            )
+            if manifest is None:
+                await self._install(None, None)
+            else:
+                entries, revision = await self._load(manifest, entries, revision, watch)
+            if previous and not has_only_lagged:
+                self._report_loss()
+        self.store_id, self.revision = change.store_id, 0
+        for entry in entries:
+            await self._apply(entry)
+        self.revision, self.is_loaded = revision, True
+        self._listings += 1
+        self.waiters.error = None
+        self._health.recover()
+
+    async def _load(
+        self, listed: Manifest, entries: list[StoredEntry], revision: int, watch: WatchBuffer
+    ) -> tuple[list[StoredEntry], int]:
+        """Load the latest snapshot. Returns the entries after it, and the revision they reach."""
+        if listed.kind is not self.machine.kind:
+            method = "replicated" if listed.kind is ObjectKind.OBJECT else "state_machine"
+            raise InvalidType(
+                f"{self._log.name!r} is a replicated {listed.kind}; open it with {method}(), or "
+                "choose another name"
+            )
+        try:
+            manifest, snapshot = await self._log.read_snapshot()
+        except BadMessage:
+            if not await self._log.exists():  # the object has just been deleted
+                raise _Resynchronize from None
+            raise
+        # The snapshot may be newer than the listing. Starting again could go on forever beside fast
+        # writers, so the copy waits for the entries in between, which the watch delivers anyway.
+        covered = manifest.position.entries - listed.position.entries
+        while manifest.object_id == listed.object_id and len(entries) < covered:
+            change = await self._log.first_change(watch)
+            if change.is_snapshot:
+                raise _Resynchronize
+            entries += self._parse(change).entries
+            revision = change.revision
+        if not listed.position.leads_to(manifest.position, entries):
+            raise Unavailable(f"the snapshot and the log of {self._log} do not belong together")
+        await self._install(manifest, snapshot)
+        return entries[covered:], revision
+
+    async def _install(self, manifest: Manifest | None, snapshot: bytes | None) -> None:
+        await self._in_thread(lambda: self.machine.restore(snapshot))
+        if self._local_log is not None and manifest is not None and snapshot is not None:
+            self._local_log.save_snapshot(manifest, [snapshot])
+        self.submissions.lose_track()
+        self.manifest = manifest
+        self.position = manifest.position if manifest else LogPosition.first()
+        self.checkpoint, self.segment_began_at, self._large_entries = None, None, {}
+
+    def _deleted(self) -> ObjectDeleted:
+        return ObjectDeleted(f"{self._log} was deleted; close this copy, and open the object again")
+
+    def _report_loss(self) -> None:
+        self._unreported_loss = WritesLost(
+            f"calls of {self._log} may have been lost in a failover or a restore; this copy now "
+            "has the store's state, so read it again, and retry"
+        )
+        logger.warning("%s", self._unreported_loss)
+
+    # Applying entries.
+
+    async def _apply(self, stored: StoredEntry) -> None:
+        entry = decode_entry(stored, self.position)
+        results = await self._apply_commands(entry.commands)
+        if self._local_log is not None:
+            self._local_log.save_entry(stored)
+        self.position = self.position.after(stored, entry)
+        if entry.ends_segment:
+            self.segment_began_at, self._large_entries = None, {}
+        else:
+            self.segment_began_at = self.segment_began_at or entry.timestamp
+            if len(stored.value) > LARGE_ENTRY_BYTES:
+                self._large_entries[stored.id] = self.position.entries
+        own = self.submissions.get(stored.id)
+        if entry.is_checkpoint:
+            await self._begin_checkpoint(stored.id, entry, own)
+        elif entry.reports_full_store and self.checkpoint is not None:
+            self.checkpoint = self.checkpoint._replace(did_not_fit=True)
+        if entry.ends_segment:
+            self.submissions.end_segment(stored.segment)
+        if own is not None:
+            own.is_settled = True
+            if own.on_applied is not None:
+                own.on_applied(results)
+
+    async def _apply_commands(self, commands: list[bytes]) -> list[object]:
+        apply, now = self.machine.apply, asyncio.get_running_loop().time
+        results: list[object] = []
+        while len(results) < len(commands):
+            if now() > self._slice_ends_at:
+                await asyncio.sleep(0)
+                self._slice_ends_at = now() + SLICE_S
+            self._progress.expect_progress(
+                HealthReason.STALLED,
+                "apply() has not returned",
+                "correct the state machine, and restart this process",
+            )
+            with contextlib.closing(self._progress):
+                for command in commands[len(results) :]:
+                    results.append(apply(command))
+                    if now() > self._slice_ends_at:
+                        break
+        return results
+
+    async def _begin_checkpoint(
+        self, entry_id: str, entry: ObjectEntry, own: Submission | None
+    ) -> None:
+        assert self.manifest is not None
+        began_at = self.waiters.clock() - max(time.time() - entry.timestamp, 0)
+        attempt = self.checkpoint.attempt + 1 if self.checkpoint else 1
+        chunks = digest = error = None
+        if self.machine.kind is ObjectKind.STATE_MACHINE:
+            try:
+                chunks, digest = await self._in_thread(self._snapshot_with_digest)
+            except Exception as raised:  # the state is intact, and the snapshotter reports this
+                error = raised
+        elif own is not None:
+            chunks = self.machine.snapshot()
+        if own is not None and chunks is not None:
+            own.state = CapturedState(self.position, chunks, list(self._large_entries))
+        if self._local_log is not None:
+            manifest = msgspec.structs.replace(self.manifest, position=self.position)
+            self._local_log.save_snapshot(manifest, self.machine.snapshot())
+        self.checkpoint = Checkpoint(
+            entry_id, self.position, began_at, attempt, digest, error, self.machine.size
+        )
+
+    def _snapshot_with_digest(self) -> tuple[Iterable[bytes], bytes]:
+        snapshot = b"".join(self.machine.snapshot())
+        return [snapshot], digest_of(snapshot)
+
+    def _compare(self, manifest: Manifest) -> None:
+        """Adopt a new manifest. Raises Diverged if this copy had another state at that point."""
+        checkpoint = self.checkpoint
+        if checkpoint is not None and checkpoint.position == manifest.position:
+            if checkpoint.digest not in (None, manifest.digest):
+                raise Diverged(
+                    f"this copy of {self._log} differs from another after "
+                    f"{manifest.position.entries:,} entries. The usual causes: apply() uses a "
+                    "clock, random numbers, I/O or the order of a set; a read changes the state; "
+                    "or two releases differ in apply() or snapshot()"
+                )
+            self.checkpoint = None
+        # A copy that has just loaded the latest snapshot may still be sent the manifests before it.
+        if self.manifest is None or manifest.position.entries >= self.manifest.position.entries:
+            self.manifest = manifest
+            self._large_entries = {
+                entry_id: count
+                for entry_id, count in self._large_entries.items()
+                if count > manifest.position.entries
+            }
+
+    async def _in_thread(self, work: Callable[[], T]) -> T:
+        """Encode or decode a state, which can take seconds, while the event loop renews leases."""
+        with self.waiters.paused():
+            return await asyncio.get_running_loop().run_in_executor(THREADS, work)
+
+    def _fail(self, error: QuorateError) -> None:
+        # Before the copy is loaded, opening it raises the error. A deletion is an ordinary event,
+        # unless it strands the calls in a directory.
+        if self.is_loaded and (self._local_log or not isinstance(error, ObjectDeleted)):
+            remedy = "correct the cause, and restart this process"
+            self._health.report(HealthReason.OBJECT_STOPPED, str(error), remedy)
+        self.waiters.fail(error)
+
+
+def damaged(name: str, error: BadMessage) -> IncompatibleVersion:
+    """Return the error for an object whose keys cannot be decoded."""
+    return IncompatibleVersion(
+        f"cannot load object {name!r}, because {error}",
+        "if a newer version of Quorate has written it, upgrade this process; otherwise restore the "
+        "object from a backup, with `quorate objects export --backup` and `quorate objects import`",
+    )

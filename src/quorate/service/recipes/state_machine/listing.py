@@ -1,0 +1,43 @@
+"""Finds the names of objects without reading their data."""
+
+from __future__ import annotations
+
+from quorate.service.api.errors import PermissionDenied
+from quorate.service.api.messages import OBJECTS_PREFIX, Range
+from quorate.service.api.values import prefix_end
+from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.names import key_prefix, name_in
+from quorate.service.recipes.state_machine.log import ObjectLog
+
+
+async def existing_names(core: ClientCore, prefix: str, timeout: float | None) -> list[str]:
+    """Return the sorted names of the objects with this prefix that the client's user may read."""
+    names = await names_with_keys(core, prefix, timeout)
+    return [name for name in names if await ObjectLog(core, name, timeout).exists()]
+
+
+async def names_with_keys(core: ClientCore, prefix: str, timeout: float | None) -> list[str]:
+    """Like `existing_names`, but include the remains of an interrupted deletion."""
+    start = key_prefix(OBJECTS_PREFIX, prefix).removesuffix(b"/")
+    try:
+        names = await _names(core, start, timeout)
+    except PermissionDenied:
+        readable = await core.readable_below(start, timeout)
+        names = [name for below in readable for name in await _names(core, below, timeout)]
+    return sorted(set(names))
+
+
+async def _names(core: ClientCore, prefix: bytes, timeout: float | None) -> list[str]:
+    """Read only the first key of each object: the others may have gigabytes."""
+    names = []
+    start, end = prefix, prefix_end(prefix)
+    while start < end and (items := (await core.page(Range(start, end, limit=1), timeout)).items):
+        names.append(name_in(items[0].key))
+        start = key_after_object(items[0].key)
+    return names
+
+
+def key_after_object(key: bytes) -> bytes:
+    """Return the first key after all keys of the object to which this key belongs."""
+    quoted, slash, _ = key.removeprefix(OBJECTS_PREFIX).partition(b"/")
+    return prefix_end(OBJECTS_PREFIX + quoted + slash) if slash else key + b"\0"

@@ -1,0 +1,198 @@
+"""The copy of a state machine in one process, for as long as the client's connection is open."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable, Coroutine
+from typing import Any
+
+from quorate._util.tasks import TaskSet
+from quorate.errors import InvalidValue, QuorateError
+from quorate.service.api.errors import OutcomeUnknown, StoreFull, Unavailable
+from quorate.service.health.problems import HealthReason
+from quorate.service.recipes.state_machine.appender import Appender, Command
+from quorate.service.recipes.state_machine.follower import LocalLog, ObjectFollower
+from quorate.service.recipes.state_machine.log import (
+    VALUE_BYTES,
+    LogPosition,
+    Manifest,
+    ObjectLog,
+    new_id,
+)
+from quorate.service.recipes.state_machine.machine import CommandOutcome, DrivenMachine
+from quorate.service.recipes.state_machine.snapshotter import Snapshotter
+
+COMPACTIONS_MAX = 3
+"""How often a command waits for a snapshot in a full store. Other writers may take the new room."""
+
+
+class LocalCopy:
+    """Owns the tasks that follow the log, append to it and compact it.
+
+    Attributes:
+        log: The keys of the object.
+        follower: The machine, and its position in the log.
+        is_writer: Whether this copy has prepared to write. Only such copies store snapshots.
+    """
+
+    def __init__(
+        self, log: ObjectLog, machine: DrivenMachine, local_log: LocalLog | None = None
+    ) -> None:
+        self.log = log
+        self.follower = ObjectFollower(log, machine, local_log)
+        self.is_writer = False
+        self._transport_closed = log.core.when_closed()
+        self._appender = Appender(log, self.follower)
+        self._snapshotter = Snapshotter(log, self.follower)
+        self._is_stopped = False
+        self._on_stop: list[Callable[[QuorateError], None]] = []
+        self._tasks = TaskSet()
+        self.spawn(self.follower.run(), self.follower.stop)
+        self.spawn(self._appender.run(), self._appender.stop)
+        self._transport_closed.add_done_callback(self._stop)
+
+    @property
+    def is_current(self) -> bool:
+        """False after `close`, and in another process, event loop or use of the client."""
+        core = self.log.core
+        return (
+            not (self._is_stopped or core.closed) and core.when_closed() is self._transport_closed
+        )
+
+    @property
+    def is_readable_anywhere(self) -> bool:
+        """Whether the copy serves reads at once. Any thread of its own process may ask this."""
+        return self.follower.is_serving and not (
+            self.log.core.closed or self._transport_closed.done()
+        )
+
+    @property
+    def is_loaded(self) -> bool:
+        """Whether `load` has nothing left to wait for."""
+        return self.follower.is_loaded
+
+    def spawn(
+        self, work: Coroutine[Any, Any, None], on_stop: Callable[[QuorateError], None] | None = None
+    ) -> None:
+        """Run a task until the copy stops, and then call `on_stop` with the reason."""
+        self._tasks.spawn(work)
+        if on_stop is not None:
+            self._on_stop.append(on_stop)
+
+    async def load(self) -> None:
+        """Wait until the state is loaded. If that fails, the copy is closed."""
+        health = self.log.opening_health()
+        try:
+            await self._load()
+        except Exception as error:
+            if not isinstance(error, Unavailable):
+                remedy = "correct the cause, and open the object again"
+                health.report(HealthReason.OBJECT_STOPPED, str(error), remedy)
+            self._stop()
+            raise
+        health.recover()
+
+    async def _load(self) -> None:
+        await self.follower.waiters.wait(lambda: self.follower.is_loaded)
+
+    async def until_readable(self) -> None:
+        """Wait until the machine may be read. Raises the error of the copy, and WritesLost."""
+        await self.follower.waiters.wait(self.follower.waiters.is_readable)
+        self.follower.check()
+
+    async def prepare_to_write(self) -> None:
+        """Before the first command of this copy, store a snapshot if one is due."""
+        # A process may exit as soon as its command has returned, for example a forked job. If all
+        # writers are like that, no snapshot in the background would ever finish, and the log would
+        # fill the store. The copy has just loaded the state, which costs about as much.
+        if not self.is_writer:
+            self.is_writer = True
+            self.spawn(self._snapshotter.run())
+            if self.log.core.is_connected:
+                await self._snapshotter.store_if_due()
+
+    async def execute(self, data: bytes) -> Any:
+        """Append a command of the program, and return its result. Raises errors of the store."""
+        if len(data) > VALUE_BYTES:
+            raise InvalidValue(f"command must be at most {VALUE_BYTES} bytes long, got {len(data)}")
+        self.follower.check()
+        if not self.is_writer:
+            await self.prepare_to_write()
+        deadline = self.follower.waiters.clock() + self.log.timeout
+        return (await self.submit(Command(data, deadline))).unwrap()
+
+    async def submit(self, command: Command) -> CommandOutcome:
+        """Append a command to the log, and return its outcome once this copy has applied it."""
+        if self.follower.manifest is None:
+            try:
+                await self.create(command.deadline)
+            except QuorateError as error:
+                return CommandOutcome(error=error)
+        outcome = await self._append(command)
+        clock, delay_s = self.follower.waiters.clock, 0.0
+        for _ in range(COMPACTIONS_MAX):
+            if not isinstance(outcome.error, StoreFull):
+                break
+            began_at = clock()
+            has_compacted = await self._snapshotter.make_room(command.deadline)
+            delay_s += clock() - began_at
+            # Even without a new snapshot, another process may have freed space in the meantime.
+            outcome = await self._append(command._replace(deadline=command.deadline + delay_s))
+            if not has_compacted:
+                break
+        return outcome
+
+    async def _append(self, command: Command) -> CommandOutcome:
+        if self._is_stopped:  # nothing would send the command
+            return CommandOutcome(error=self.follower.waiters.error)
+        return await self._appender.submit(command)
+
+    async def create(self, deadline: float) -> None:
+        """Create the object with the initial state, unless it exists, and wait for its log."""
+        follower, waiters, machine = self.follower, self.follower.waiters, self.follower.machine
+        await waiters.wait(waiters.is_readable)
+        while follower.manifest is None:
+            waiters.raise_error()
+            if waiters.clock() >= deadline:
+                raise Unavailable(f"cannot create {self.log}: {self.log.core.timeout_message}")
+            manifest = Manifest(new_id(), machine.kind, machine.class_name, LogPosition.first())
+            with contextlib.suppress(OutcomeUnknown):  # the watch tells
+                await self.log.create(manifest, machine.snapshot())
+                await waiters.wait(lambda: follower.manifest, deadline)
+            await waiters.wait(waiters.is_readable)
+
+    async def close(self) -> None:
+        """Finish a snapshot that is due, and stop."""
+        try:
+            await self._finish()
+        finally:
+            self._stop()
+            await self._tasks.cancel()
+
+    def close_soon(self) -> None:
+        """Close the copy in the background. Any thread may call this."""
+
+        async def finish() -> None:
+            with contextlib.suppress(QuorateError):
+                await self._finish()
+            self._stop()
+
+        def begin() -> None:
+            if not self._is_stopped:
+                self._tasks.spawn(finish())
+
+        with contextlib.suppress(RuntimeError):  # the event loop is closed
+            self._transport_closed.get_loop().call_soon_threadsafe(begin)
+
+    async def _finish(self) -> None:
+        if self.is_writer and not self._is_stopped and self.log.core.is_connected:
+            await self._snapshotter.store_if_due()
+
+    def _stop(self, _closed: object = None) -> None:
+        self._is_stopped = True
+        self._transport_closed.remove_done_callback(self._stop)
+        closed = Unavailable(f"{self.log} or its client was closed", retryable=False)
+        error = self.follower.waiters.error or closed
+        self._tasks.cancel_soon()
+        while self._on_stop:
+            self._on_stop.pop()(error)

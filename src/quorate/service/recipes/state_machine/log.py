@@ -1,0 +1,543 @@
+"""How the store keeps a replicated state machine.
+
+    quorate/objects/NAME/
+        id                           written once, when the object is created
+        log/entries/SEGMENT/ID       a batch of commands; entries are ordered by their revisions
+        log/head                     the id of the open segment; rewritten with each entry
+        log/manifest                 describes the latest snapshot
+        snapshots/COUNT/N            a part of the state after that number of entries
+        snapshots/manifest           the manifest again, so that one request gets a whole snapshot
+        writer                       the id of the checkpoint whose snapshot is being written
+
+Copies watch `log/`. The log is divided into segments, and an entry can be added only to the open
+one. That bounds what must be remembered to recognize a retry, and lets one range delete remove a
+whole segment. No record contains a revision, so an object can move to another store.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import enum
+import hashlib
+import secrets
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Annotated, Any, NamedTuple, TypeVar
+
+import msgspec
+from msgspec import msgpack
+
+from quorate._util.decoding import DECODE_ERRORS
+from quorate.errors import BadMessage
+from quorate.service.api.errors import ServiceError
+from quorate.service.api.items import Change, Item
+from quorate.service.api.messages import (
+    OBJECTS_PREFIX,
+    Comparison,
+    Delete,
+    Operation,
+    Put,
+    Range,
+    Relation,
+    Target,
+    Txn,
+)
+from quorate.service.api.values import prefix_end
+from quorate.service.health.registry import HealthIndicator
+from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.names import key_prefix
+from quorate.service.transports.watch import WatchBuffer
+
+T = TypeVar("T")
+
+VALUE_BYTES = 256 << 10
+"""The size of a part of a snapshot, and the limit for the commands of an entry. It suits every kind
+of store, and a lease's renewal never queues behind more than this."""
+ENTRY_OVERHEAD_BYTES = 400
+"""The approximate memory of an entry in the store, besides its value."""
+PUTS_MAX = 100
+"""How many keys one transaction writes. By default, etcd accepts 128."""
+TIMESTAMP_MAX = 1 << 34
+"""A time in the year 2514. Some systems cannot convert much later ones to a `datetime`."""
+
+Count = Annotated[int, msgspec.Meta(ge=0, le=1 << 62)]
+
+
+class ObjectKind(enum.StrEnum):
+    """Which of the two layers a name belongs to."""
+
+    OBJECT = "object"
+    STATE_MACHINE = "state machine"
+
+
+class ObjectEntry(msgspec.Struct, array_like=True, gc=False, forbid_unknown_fields=True):
+    """The commands that one process has sent together.
+
+    Attributes:
+        timestamp: The writer's clock, in seconds since 1970.
+        applied: How many entries the writer had applied. This reveals deleted entries.
+        commands: The commands, in their order.
+        ends_segment: Whether the id of this entry becomes the id of the next segment.
+        is_checkpoint: Whether the writer stores a snapshot of the state after this entry.
+    """
+
+    timestamp: Annotated[float, msgspec.Meta(ge=0, le=TIMESTAMP_MAX)]
+    applied: Count
+    commands: list[bytes]
+    ends_segment: bool = False
+    is_checkpoint: bool = False
+
+    @property
+    def reports_full_store(self) -> bool:
+        """Whether the entry says that the latest snapshot did not fit. Nothing else is empty."""
+        return not (self.commands or self.is_checkpoint)
+
+
+class StoredEntry(NamedTuple):
+    """An encoded entry and the parts of its key. A later snapshot may empty the value."""
+
+    segment: int
+    id: str
+    value: bytes
+
+
+class Segment(NamedTuple):
+    """A part of the log. Its number can recur after lost writes or a deletion, but not its id."""
+
+    number: Count
+    id: str
+
+
+class LogPosition(NamedTuple):
+    """A point between two entries of a log.
+
+    Attributes:
+        segment: The segment of the next entry.
+        offset: The number of earlier entries in that segment.
+        entries: The number of earlier entries since the object was created.
+        size: The total size of those entries in the store, in bytes.
+        history: A hash of the ids of those entries, in their order.
+    """
+
+    segment: Segment
+    offset: Count
+    entries: Count
+    size: Count
+    history: bytes
+
+    @classmethod
+    def first(cls) -> LogPosition:
+        """Return the start of a new log."""
+        return cls(Segment(0, new_id()), 0, 0, 0, secrets.token_bytes(8))
+
+    def after(self, stored: StoredEntry, entry: ObjectEntry) -> LogPosition:
+        """Return the position after the next entry."""
+        segment, offset = self.segment, self.offset + 1
+        if entry.ends_segment:
+            segment, offset = Segment(segment.number + 1, stored.id), 0
+        size = self.size + len(stored.value) + ENTRY_OVERHEAD_BYTES
+        return LogPosition(segment, offset, self.entries + 1, size, _extend(self.history, stored))
+
+    def leads_to(self, other: LogPosition, entries: Sequence[StoredEntry]) -> bool:
+        """Check whether `other` is reached from here by a prefix of these entries."""
+        history = self.history
+        for stored in entries[: max(other.entries - self.entries, 0)]:
+            history = _extend(history, stored)
+        return history == other.history
+
+
+def _extend(history: bytes, stored: StoredEntry) -> bytes:
+    return hashlib.blake2b(history + stored.id.encode(), digest_size=8).digest()
+
+
+class Manifest(msgspec.Struct, frozen=True):
+    """The description of a snapshot.
+
+    Attributes:
+        object_id: Distinguishes the object from all others with the same name, in any store.
+        kind: The layer that has created the object.
+        class_name: The name of the user's class, for operators.
+        position: The point in the log at which the snapshot was taken.
+        size: The length of the snapshot, in bytes.
+        digest: The SHA-256 hash of the snapshot.
+    """
+
+    object_id: str
+    kind: ObjectKind
+    class_name: str
+    position: LogPosition
+    size: Count = 0
+    digest: bytes = b""
+
+
+class LogContents(NamedTuple):
+    """All keys below `log/`, or those that one revision has written. Entries are in their order."""
+
+    head: Item | None
+    manifest: Manifest | None
+    entries: list[StoredEntry]
+
+    def entries_after(self, position: LogPosition) -> list[StoredEntry]:
+        """Return the entries that a snapshot at this position does not cover."""
+        later = [entry for entry in self.entries if entry.segment >= position.segment.number]
+        return later[position.offset :]
+
+
+def new_id() -> str:
+    """Return an id for an entry or an object."""
+    return secrets.token_hex(8)
+
+
+def digest_of(snapshot: bytes) -> bytes:
+    """Return the hash of a snapshot."""
+    return hashlib.sha256(snapshot).digest()
+
+
+_decoders: dict[Any, msgpack.Decoder[Any]] = {}
+
+
+def decode(value: bytes | memoryview, kind: type[T]) -> T:
+    """Decode a stored record. Raises BadMessage."""
+    if kind not in _decoders:
+        _decoders[kind] = msgpack.Decoder(kind)
+    try:
+        record: T = _decoders[kind].decode(value)
+    except DECODE_ERRORS as error:
+        raise BadMessage(f"a stored {kind.__name__} cannot be decoded: {error}") from None
+    return record
+
+
+def decode_entry(stored: StoredEntry, position: LogPosition) -> ObjectEntry:
+    """Decode the entry that follows a position. Raises BadMessage."""
+    entry = decode(stored.value, ObjectEntry)
+    if entry.applied > position.entries or stored.segment != position.segment.number:
+        raise BadMessage(f"entries before {stored.id} were deleted from its log")
+    return entry
+
+
+class ObjectKeys:
+    """The keys of one object, and the meaning of their values.
+
+    Attributes:
+        name: The name of the object.
+        prefix: The prefix of all its keys.
+        watched: The prefix that copies watch.
+        head_key: The key whose revision is that of the latest entry.
+        entries: The prefix of the log's entries.
+        snapshots: The prefix of the snapshots.
+    """
+
+    def __init__(self, name: str) -> None:
+        self.name = name
+        self.prefix = key_prefix(OBJECTS_PREFIX, name)
+        self.watched = self.prefix + b"log/"
+        self.head_key = self.watched + b"head"
+        self._id_key = self.prefix + b"id"
+        self._manifest_key = self.watched + b"manifest"
+        self.entries = self.watched + b"entries/"
+        self.snapshots = self.prefix + b"snapshots/"
+        self._snapshot_manifest_key = self.snapshots + b"manifest"
+        self._writer_key = self.prefix + b"writer"
+
+    def __str__(self) -> str:
+        return f"object {self.name!r}"
+
+    def parse(self, items: Iterable[Item]) -> LogContents:
+        """Sort the items below `watched` by their meaning. Raises BadMessage."""
+        head, manifest, entries = None, None, []
+        for item in sorted(items, key=lambda item: item.create_revision):
+            if item.key == self.head_key:
+                head = item
+            elif item.key == self._manifest_key:
+                manifest = decode(item.value, Manifest)
+            else:
+                try:
+                    number, entry_id = item.key.removeprefix(self.entries).decode().split("/")
+                    entries.append(StoredEntry(int(number, 16), entry_id, item.value))
+                except ValueError:
+                    raise BadMessage(f"its log has the unknown key {item.key!r}") from None
+        return LogContents(head, manifest, entries)
+
+    def parse_snapshot(self, items: Iterable[Item]) -> tuple[Manifest, bytes]:
+        """Find the latest snapshot among the object's items. Raises BadMessage."""
+        values = {item.key: item.value for item in items}
+        if self._snapshot_manifest_key not in values:
+            raise BadMessage("its snapshot was deleted")
+        manifest = decode(values[self._snapshot_manifest_key], Manifest)
+        folder = self.parts_folder(manifest.position)
+        snapshot = b"".join(values[key] for key in sorted(values) if key.startswith(folder))
+        if digest_of(snapshot) != manifest.digest:
+            raise BadMessage("parts of its snapshot were changed or deleted")
+        return manifest, snapshot
+
+    def check_snapshot_size(self, manifest: Manifest, items: Sequence[Item]) -> None:
+        """Raise BadMessage unless the items have a snapshot of the size that a manifest gives."""
+        copies = [item.value for item in items if item.key == self._snapshot_manifest_key]
+        if not copies:
+            raise BadMessage("its snapshot was deleted")
+        if decode(copies[0], Manifest) != manifest:
+            raise BadMessage("its manifest was changed or deleted")
+        folder = self.parts_folder(manifest.position)
+        if sum(len(item.value) for item in items if item.key.startswith(folder)) != manifest.size:
+            raise BadMessage("parts of its snapshot were changed or deleted")
+
+    def is_snapshot_part(self, key: bytes) -> bool:
+        """Check whether a key holds a part of a snapshot, whether finished or not."""
+        return key.startswith(self.snapshots) and key != self._snapshot_manifest_key
+
+    def parts_folder(self, position: LogPosition) -> bytes:
+        """Return the prefix of the parts of the snapshot at a position."""
+        return b"%s%016x/" % (self.snapshots, position.entries)
+
+    def _segment_folder(self, number: int) -> bytes:
+        return b"%s%010x/" % (self.entries, number)
+
+
+class ObjectLog(ObjectKeys):
+    """The requests that read and change the keys of one object.
+
+    Attributes:
+        core: The store.
+        timeout: The timeout of each request, in seconds.
+    """
+
+    def __init__(self, core: ClientCore, name: str, timeout: float | None) -> None:
+        super().__init__(name)
+        self.core = core
+        self.timeout = core.timeout_s(timeout)
+
+    def opening_health(self) -> HealthIndicator:
+        """Return the indicator of a failed load, which lasts until a load or a deletion works."""
+        return self.core.health.shared_indicator(f"opening {self}")
+
+    # Reading.
+
+    async def read_head(self) -> tuple[int, int | None]:
+        """Read the store's id and the latest entry's revision, which is None without an object."""
+        page = await self.core.page(Range(self.head_key, self.head_key + b"\0"), self.timeout)
+        return page.store_id, page.items[0].mod_revision if page.items else None
+
+    async def exists(self) -> bool:
+        """Check whether the object exists."""
+        return (await self.read_head())[1] is not None
+
+    async def first_change(self, watch: WatchBuffer) -> Change:
+        """Wait for the listing with which a watch begins.
+
+        A long listing may take longer than the timeout. Only a silent store raises Unavailable.
+        """
+        while True:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(self.timeout):
+                    return await watch.next()
+            await self.read_head()
+
+    async def read_items(self, prefix: bytes) -> list[Item]:
+        """Read all keys with a prefix, at one revision."""
+        with self.core.watching(prefix, prefix_end(prefix)) as watch:
+            return [item for _, item, _ in (await self.first_change(watch)).events if item]
+
+    async def read_snapshot(self) -> tuple[Manifest, bytes]:
+        """Read the latest snapshot. Raises BadMessage if it is damaged or missing."""
+        # All parts are read at one revision. If they were read one by one, a distant process would
+        # never finish before the next snapshot had replaced them.
+        return self.parse_snapshot(await self.read_items(self.snapshots))
+
+    async def count_surplus_parts(self, manifest: Manifest) -> int:
+        """Count the parts beyond those of a snapshot. Missing keys make the result negative."""
+        query = Range(self.snapshots, prefix_end(self.snapshots), count_only=True)
+        parts = (await self.core.page(query, self.timeout)).count - 1  # without the manifest
+        return parts - (manifest.size + VALUE_BYTES - 1) // VALUE_BYTES
+
+    # Writing.
+
+    def first_puts(self, manifest: Manifest, chunks: Iterable[bytes]) -> list[Put]:
+        """Return all keys of a new object, whose first snapshot consists of these chunks."""
+        parts = _SnapshotParts(self.parts_folder(manifest.position), chunks)
+        return [
+            Put(self._id_key, manifest.object_id.encode()),
+            Put(self.head_key, manifest.position.segment.id.encode()),
+            *parts,
+            *self._manifest_puts(parts.describe(manifest)),
+        ]
+
+    async def create(self, manifest: Manifest, chunks: Iterable[bytes]) -> bool:
+        """Create the object with its first snapshot. Returns False if the object exists."""
+        writes = self.first_puts(manifest, chunks)
+        if await self._write_if(_absent(self._manifest_key), *writes):
+            return True
+        await self.finish_deletion()
+        return await self._write_if(_absent(self._manifest_key), *writes)
+
+    async def append(
+        self,
+        segment: Segment,
+        entry_id: str,
+        entry: ObjectEntry,
+        store_id: int,
+        timeout: float,
+        seen_revision: int = 0,
+    ) -> bool:
+        """Add an entry, unless the segment has it already or is closed. Returns whether it did.
+
+        A checkpoint is added only if no other was begun or finished after `seen_revision`.
+        """
+        # The two conditions make a retry harmless, also on etcd, which has no sessions. While the
+        # segment is open, its keys are never deleted, so the first condition finds the original.
+        # Once the segment is closed, the original may have been deleted, and the second one fails.
+        key = self._segment_folder(segment.number) + entry_id.encode()
+        conditions = [_absent(key), _holds(self.head_key, segment.id.encode())]
+        open_id = (entry_id if entry.ends_segment else segment.id).encode()
+        writes: list[Operation] = [Put(key, msgpack.encode(entry)), Put(self.head_key, open_id)]
+        if entry.is_checkpoint:
+            conditions += [
+                Comparison(watched, Target.MOD_REVISION, Relation.LESS, seen_revision + 1)
+                for watched in (self._writer_key, self._manifest_key)
+            ]
+            writes.append(Put(self._writer_key, entry_id.encode()))
+        return (await self.core.write(Txn(conditions, writes, [], store_id), timeout)).succeeded
+
+    async def restore(self, items: list[Item]) -> bool:
+        """Copy all keys of an object from another store. Returns False if the object exists."""
+        ordered = sorted(items, key=lambda item: item.create_revision)
+        values = {item.key: item.value for item in ordered}
+        if self.head_key not in values:  # the object was being deleted
+            return True
+        head, manifest = values.pop(self.head_key), values.pop(self._manifest_key)
+        await self.finish_deletion()
+        if not await self._write_if(_absent(self._manifest_key), Put(self._manifest_key, manifest)):
+            return False
+        # The head comes last. Until then the object counts as deleted, so that nobody can open it
+        # with only some of its entries.
+        for key, value in (*values.items(), (self.head_key, head)):
+            if not await self._write_if(_holds(self._manifest_key, manifest), Put(key, value)):
+                return False
+        return True
+
+    # Snapshots.
+
+    async def write_snapshot(
+        self, checkpoint_id: str, manifest: Manifest, chunks: Iterable[bytes], covered: list[str]
+    ) -> None:
+        """Store a snapshot and delete what it covers, unless another process has taken over.
+
+        Args:
+            checkpoint_id: The id of the entry after which the snapshot was taken.
+            manifest: The description, whose size and digest are filled in here.
+            chunks: The snapshot, in pieces of any size. They are consumed as they are sent.
+            covered: The ids of the large entries that precede the snapshot in its own segment.
+        """
+        # Only the writer of the latest checkpoint may write. Suppose that a writer is paused, and
+        # another process deletes its parts, stores a newer snapshot and deletes the entries before
+        # that. If the first could still store its manifest, the object would be lost.
+        is_writer = _holds(self._writer_key, checkpoint_id.encode())
+        folder = self.parts_folder(manifest.position)
+        parts = _SnapshotParts(folder, chunks)
+        unsent: list[Put] = []
+        for part in parts:
+            if unsent and not await self._write_if(is_writer, *unsent):
+                return
+            unsent = [part]
+        manifest = parts.describe(manifest)
+        puts = self._manifest_puts(manifest)
+        older = Delete(self.snapshots, folder)
+        await self._write_if(is_writer, *unsent, *puts, older, Delete(self._writer_key))
+        await self.delete_covered_segments(manifest)
+        is_latest = _holds(self._manifest_key, puts[0].value)
+        segment = self._segment_folder(manifest.position.segment.number)
+        # The keys of the open segment must stay, because `append` recognizes a retry by its key.
+        for start in range(0, len(covered), PUTS_MAX):
+            keys = (segment + entry_id.encode() for entry_id in covered[start : start + PUTS_MAX])
+            await self._write_if(is_latest, *(Put(key, b"") for key in keys))
+
+    async def delete_covered_segments(self, manifest: Manifest) -> None:
+        """Delete the segments before a stored snapshot, in case its writer has not done so yet."""
+        segment = self._segment_folder(manifest.position.segment.number)
+        await self._delete_segments(segment, _holds(self._manifest_key, msgpack.encode(manifest)))
+
+    async def abandon_snapshot(self, checkpoint_id: str, position: LogPosition) -> None:
+        """Delete the parts of a snapshot and stop its writer, unless the snapshot is complete."""
+        await self._write_if(
+            _holds(self._writer_key, checkpoint_id.encode()),
+            Delete(self._writer_key),
+            _delete_prefix(self.parts_folder(position)),
+        )
+
+    def _manifest_puts(self, manifest: Manifest) -> list[Put]:
+        value = msgpack.encode(manifest)
+        return [Put(self._manifest_key, value), Put(self._snapshot_manifest_key, value)]
+
+    # Deletion.
+
+    async def delete(self) -> bool:
+        """Delete the object. Returns whether it existed."""
+        writes: list[Operation] = [Delete(self.head_key), Delete(self._writer_key)]
+        exists = Comparison(self.head_key, Target.VERSION, Relation.GREATER, 0)
+        existed = await self._write_if(exists, *writes)
+        self.opening_health().recover()
+        # The object is gone, so the caller must not be told that the request had no effect. The
+        # next deletion or creation of this name removes the keys that are left.
+        with contextlib.suppress(ServiceError):
+            await self.finish_deletion()
+        return existed
+
+    async def finish_deletion(self) -> None:
+        """Delete the remaining keys of an object that has lost its head."""
+        # The manifest goes last, because it prevents `create`. A new object of the same name would
+        # otherwise replay the entries that an interrupted deletion has left.
+        is_deleted = _absent(self.head_key)
+        await self._delete_segments(prefix_end(self.entries), is_deleted)
+        await self._write_if(is_deleted, _delete_prefix(self.prefix))
+
+    async def _delete_segments(self, end: bytes, condition: Comparison) -> None:
+        first = Range(self.entries, end, limit=1)
+        while items := (await self.core.page(first, self.timeout)).items:
+            segment = items[0].key.rpartition(b"/")[0] + b"/"
+            if not await self._write_if(condition, _delete_prefix(segment)):
+                return
+
+    async def _write_if(self, condition: Comparison, *writes: Operation) -> bool:
+        return (await self.core.write(Txn([condition], list(writes)), self.timeout)).succeeded
+
+
+class _SnapshotParts:
+    """Cuts a stream of chunks into the values of a snapshot, and measures the stream."""
+
+    def __init__(self, folder: bytes, chunks: Iterable[bytes]) -> None:
+        self._folder = folder
+        self._chunks = chunks
+        self._size = 0
+        self._hash = hashlib.sha256()
+
+    def __iter__(self) -> Iterator[Put]:
+        rest = b""
+        for chunk in self._chunks:
+            data = rest + chunk
+            whole = len(data) - len(data) % VALUE_BYTES
+            for start in range(0, whole, VALUE_BYTES):
+                yield self._put(data[start : start + VALUE_BYTES])
+            rest = data[whole:]
+        if rest:
+            yield self._put(rest)
+
+    def describe(self, manifest: Manifest) -> Manifest:
+        """Return the manifest with the size and the digest of all parts."""
+        return msgspec.structs.replace(manifest, size=self._size, digest=self._hash.digest())
+
+    def _put(self, part: bytes) -> Put:
+        key = self._folder + b"%08x" % (self._size // VALUE_BYTES)
+        self._size += len(part)
+        self._hash.update(part)
+        return Put(key, part)
+
+
+def _delete_prefix(prefix: bytes) -> Delete:
+    return Delete(prefix, prefix_end(prefix))
+
+
+def _absent(key: bytes) -> Comparison:
+    return Comparison(key, Target.VERSION, Relation.EQUAL, 0)
+
+
+def _holds(key: bytes, value: bytes) -> Comparison:
+    return Comparison(key, Target.VALUE, Relation.EQUAL, value)

@@ -1,0 +1,219 @@
+"""Decides when this process stores a snapshot of an object, and stores it.
+
+A snapshot is due when it would free half the size of the state. That bounds the log, and keeps the
+cost of a command independent of the state. Whether a snapshot is due depends on the log alone, and
+any process that writes to the object may store it.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import math
+import random
+
+import msgspec
+
+from quorate._util.backoff import Backoff
+from quorate.errors import QuorateError
+from quorate.service.api.errors import ServiceError, StoreFull, WrongStore
+from quorate.service.api.messages import RESERVE_ENTRY_MARK
+from quorate.service.health.problems import HealthReason
+from quorate.service.recipes.state_machine.appender import is_segment_old, next_entry
+from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.log import ObjectLog, new_id
+from quorate.service.recipes.state_machine.submissions import Submission
+
+LOG_BYTES_MIN = 64 << 10
+"""The log may always grow to this size."""
+BUSY_LOG_BYTES_MIN = 512 << 10
+"""The log may grow to this size while its segment is new, so that a busy object is not slowed."""
+START_DELAY_S = 0.1
+"""The longest delay of a snapshot in the background. A process that exits after its call has then
+not begun a snapshot for which others would wait."""
+WRITER_S = 2.0
+WRITER_BYTES_PER_S = 1 << 20
+"""A writer is presumed dead after WRITER_S plus the time for its snapshot at this rate. Each
+further attempt gets twice as long."""
+DOUBLINGS_MAX = 6
+FULL_STORE_DOUBLINGS_MAX = 10
+"""A snapshot that did not fit is retried after the same delays, up to about half an hour, or as
+soon as the object has changed by an eighth of its size."""
+
+
+def allowed_log_bytes(state_bytes: int, *, is_busy: bool) -> int:
+    """Return the size of the log at which a snapshot is due."""
+    return max(state_bytes // 2, BUSY_LOG_BYTES_MIN if is_busy else LOG_BYTES_MIN)
+
+
+class Snapshotter:
+    """Stores snapshots in the background, and on request."""
+
+    def __init__(self, log: ObjectLog, follower: ObjectFollower) -> None:
+        self._log = log
+        self._follower = follower
+        self._health = log.core.health.indicator(str(log))
+        self._writing = asyncio.Lock()
+
+    async def run(self) -> None:
+        """Store snapshots until the task is cancelled."""
+        waiters = self._follower.waiters
+        backoff = Backoff(1.0, 30.0)
+        with contextlib.closing(self._health):
+            while True:
+                if not self._is_due():
+                    self._health.recover()
+                    backoff.reset()
+                try:
+                    await waiters.wait(self._is_due)
+                    await asyncio.sleep(random.uniform(0.5, 1) * START_DELAY_S)
+                    await self._await_next_attempt()
+                    await self._store_if_due()
+                except QuorateError as error:
+                    if waiters.error is None:
+                        self._health.report_error(error, "cannot store a snapshot")
+                    await backoff.wait()
+
+    async def store_if_due(self) -> None:
+        """Finish this process's snapshot, or store a due one that no other process is writing.
+
+        Errors of the store are ignored, because all commands are in the log.
+        """
+        with contextlib.suppress(ServiceError):
+            await self._store_if_due()
+
+    async def make_room(self, deadline: float) -> bool:
+        """Compact the log, because the store is full. Returns whether there is a new snapshot."""
+        follower = self._follower
+        manifest = follower.manifest
+        with contextlib.suppress(ServiceError):
+            await self._await_writer(deadline)
+            async with self._writing:
+                # The keys of the open segment take space even if a snapshot covers them.
+                has_log = self._reclaimable_bytes() or follower.position.offset
+                if follower.manifest is manifest and has_log and self._may_begin():
+                    await self._store(ends_segment=True)
+            await follower.catch_up()  # another process may have begun its snapshot first
+            await self._await_writer(deadline)
+            if follower.manifest is not None:
+                await self._log.delete_covered_segments(follower.manifest)
+        return follower.manifest is not manifest
+
+    def _reclaimable_bytes(self) -> int:
+        follower = self._follower
+        if follower.manifest is None:
+            return 0
+        log_bytes = follower.position.size - follower.manifest.position.size
+        return log_bytes and log_bytes + max(follower.manifest.size - follower.machine.size, 0)
+
+    def _is_due(self) -> bool:
+        follower = self._follower
+        reclaimable = self._reclaimable_bytes()
+        return reclaimable >= LOG_BYTES_MIN and reclaimable >= allowed_log_bytes(
+            follower.machine.size, is_busy=not is_segment_old(follower)
+        )
+
+    def _next_attempt_at(self) -> float:
+        """Return the time before which the latest checkpoint must not be replaced."""
+        follower, checkpoint = self._follower, self._follower.checkpoint
+        if checkpoint is None:
+            return -math.inf
+        doublings_max = DOUBLINGS_MAX
+        if checkpoint.did_not_fit:
+            # Each attempt writes the whole state, and leaves two entries in the store's reserve. If
+            # every rejected call made one, there would soon be no room for a call that shrinks.
+            logged_bytes = follower.position.size - checkpoint.position.size
+            freed_bytes = max(checkpoint.state_bytes - follower.machine.size, 0)
+            if logged_bytes + freed_bytes > max(checkpoint.state_bytes // 8, LOG_BYTES_MIN):
+                return -math.inf
+            doublings_max = FULL_STORE_DOUBLINGS_MAX
+        allowed_s = WRITER_S + follower.machine.size / WRITER_BYTES_PER_S
+        return checkpoint.began_at + allowed_s * (1 << min(checkpoint.attempt - 1, doublings_max))
+
+    def _may_begin(self) -> bool:
+        return self._follower.waiters.clock() >= self._next_attempt_at()
+
+    async def _await_next_attempt(self) -> None:
+        follower = self._follower
+        checkpoint = follower.checkpoint
+        await follower.waiters.wait(
+            lambda: follower.checkpoint is not checkpoint or self._may_begin(),
+            self._next_attempt_at(),
+        )
+
+    async def _await_writer(self, deadline: float) -> None:
+        """Wait until the writer of the latest checkpoint has stopped, or is presumed dead."""
+        follower = self._follower
+        checkpoint = follower.checkpoint
+        if checkpoint is not None and not checkpoint.did_not_fit:
+            await follower.waiters.wait(
+                lambda: follower.checkpoint is not checkpoint,
+                min(self._next_attempt_at(), deadline),
+            )
+
+    async def _store_if_due(self) -> None:
+        async with self._writing:
+            if self._is_due() and self._may_begin():
+                await self._store()
+
+    async def _store(self, *, ends_segment: bool = False) -> None:
+        log, follower, waiters = self._log, self._follower, self._follower.waiters
+        waiters.raise_error()
+        if follower.checkpoint is not None:
+            await log.abandon_snapshot(follower.checkpoint.id, follower.checkpoint.position)
+        manifest, checkpoint = follower.manifest, follower.checkpoint
+        submission = Submission(new_id() + RESERVE_ENTRY_MARK, follower.position.segment)
+        entry = next_entry(follower, [], is_checkpoint=True)
+        entry.ends_segment |= ends_segment
+        with follower.submissions.tracking(submission):
+            try:
+                is_added = await log.append(
+                    submission.segment,
+                    submission.id,
+                    entry,
+                    follower.store_id,
+                    log.timeout,
+                    follower.revision,
+                )
+            except WrongStore:
+                follower.resynchronize()
+                raise
+            if is_added:
+                await waiters.wait(submission.has_ended, waiters.clock() + log.timeout)
+        if submission.state is None or follower.manifest is None:
+            if follower.checkpoint is not checkpoint:
+                self._report_machine_error()
+            return
+        position, chunks, covered = submission.state
+        class_name = follower.machine.class_name or follower.manifest.class_name
+        described = msgspec.structs.replace(
+            follower.manifest, class_name=class_name, position=position
+        )
+        try:
+            await log.write_snapshot(submission.id, described, chunks, covered)
+        except StoreFull:
+            await log.abandon_snapshot(submission.id, position)  # its parts would fill the store
+            await self._report_full_store(submission.id)
+            raise
+        await waiters.wait(lambda: follower.manifest is not manifest, waiters.clock() + log.timeout)
+
+    async def _report_full_store(self, checkpoint_id: str) -> None:
+        """Tell all copies that a snapshot did not fit, so that none of them waits for it."""
+        log, follower, waiters = self._log, self._follower, self._follower.waiters
+        checkpoint = follower.checkpoint
+        if checkpoint is None or checkpoint.id != checkpoint_id:
+            return
+        entry_id, entry = new_id() + RESERVE_ENTRY_MARK, next_entry(follower, [])
+        segment, deadline = follower.position.segment, waiters.clock() + log.timeout
+        if await log.append(segment, entry_id, entry, follower.store_id, log.timeout):
+            await waiters.wait(lambda: follower.checkpoint is not checkpoint, deadline)
+
+    def _report_machine_error(self) -> None:
+        checkpoint = self._follower.checkpoint
+        if checkpoint is not None and checkpoint.error is not None:
+            self._health.report(
+                HealthReason.INVALID_VALUE,
+                f"the log cannot be compacted, because snapshot() raised {checkpoint.error!r}",
+                "correct the state machine, and restart this process",
+                checkpoint.error,
+            )

@@ -1,0 +1,184 @@
+"""Exports and imports of objects, beside open copies."""
+
+import json
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+from msgspec import Raw
+from msgspec.structs import replace
+
+from quorate import ObjectDeleted, StoreFull, UsageError
+from quorate.service.admin.object_export import (
+    ObjectExport,
+    encode_export,
+    export_object,
+    read_export,
+)
+from quorate.service.admin.object_import import ImportEffect, ImportResult, import_object
+from quorate.service.recipes.replicated.committer import Committer
+from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.recipes.bank import Bank, Counter
+from support.service.recipes.objects import Site, on_site
+
+EXPORT = ObjectExport(1, "bank", "Bank", "1", "id", "0", 0, {"balances": Raw(b'{"a":1}')}, {})
+
+
+async def exported(site: Site, balances: bytes | None = None) -> ObjectExport:
+    export = await export_object(site.log)
+    assert isinstance(export, ObjectExport)
+    return export if balances is None else replace(export, state={"balances": Raw(balances)})
+
+
+@on_site
+async def test_an_open_copy_sees_the_edited_state_and_keeps_serving(site: Site) -> None:
+    bank = await site.open()
+    await bank.call(Bank.deposit, "a", 1)
+    export = await exported(site, b'{\n "b": 2, "a": 7}')
+    for effect in (ImportEffect.UPDATED, ImportEffect.UNCHANGED):
+        assert await import_object(site.log, export, force=False) == ImportResult(effect)
+    assert await bank.call(Bank.deposit, "a", 1) == 8
+    assert list((await site.state())["balances"].items()) == [("b", 2), ("a", 8)]
+
+
+@on_site
+async def test_only_a_forced_import_overwrites_later_calls_and_it_keeps_their_keys(
+    site: Site,
+) -> None:
+    bank = await site.open()
+    await bank.call(Bank.deposit, "a", 1)
+    export = await exported(site)
+    await bank.call_idempotent("request", Bank.deposit, "a", 1)
+    with pytest.raises(UsageError, match="changed since the export"):
+        await import_object(site.log, export, force=False)
+    assert await site.state() == {"balances": {"a": 2}}
+    await import_object(site.log, export, force=True)
+    assert await bank.call_idempotent("request", Bank.deposit, "a", 1) == 2
+    assert await site.state() == {"balances": {"a": 1}}
+
+
+@on_site
+async def test_a_call_that_commits_during_the_import_is_not_overwritten(site: Site) -> None:
+    bank = await site.open()
+    await bank.call(Bank.deposit, "a", 1)
+    export = await exported(site, b'{"a":7}')
+
+    async def call_first(send: Callable[[], Awaitable[bool]]) -> bool:
+        await bank.call(Bank.deposit, "b", 2)
+        return await send()
+
+    site.intercept_once(Committer, "_send", call_first)
+    with pytest.raises(UsageError, match="changed since the export"):
+        await import_object(site.log, export, force=False)
+    assert await site.state() == {"balances": {"a": 1, "b": 2}}
+
+
+@on_site
+async def test_a_new_object_keeps_the_id_only_in_the_place_of_the_original(site: Site) -> None:
+    await (await site.open()).call_idempotent("request", Bank.deposit, "a", 1)
+    export = await exported(site)
+    changes: list[dict[str, Any]] = [{}, {"store_id": "1"}, {"name": "staging/bank"}]
+    for change in changes:
+        await site.log.delete()
+        result = await import_object(site.log, replace(export, **change), force=False)
+        assert result == ImportResult(ImportEffect.CREATED, bool(change))
+        assert ((await exported(site)).object_id != export.object_id) == bool(change)
+    assert await (await site.open()).call_idempotent("request", Bank.deposit, "a", 1) == 1
+
+
+@on_site
+async def test_an_object_that_a_program_creates_during_the_import_is_kept(site: Site) -> None:
+    async def create_first(restore: Callable[[], Awaitable[bool]]) -> bool:
+        await (await site.open()).call(Bank.deposit, "b", 2)
+        return await restore()
+
+    site.intercept_once(ObjectLog, "restore", create_first)
+    with pytest.raises(UsageError, match="during the import"):
+        await import_object(site.log, EXPORT, force=False)
+    assert await site.state() == {"balances": {"b": 2}}
+
+
+@on_site
+async def test_a_state_larger_than_a_request_is_created_and_updated(site: Site) -> None:
+    for letter in "ab":
+        balances = {letter * 3_000_000: 1}
+        export = replace(EXPORT, state={"balances": Raw(json.dumps(balances))})
+        await import_object(site.log, export, force=True)
+        assert await site.state() == {"balances": balances}
+
+
+@on_site
+async def test_only_a_forced_import_replaces_a_damaged_object(site: Site) -> None:
+    await (await site.open()).call(Bank.deposit, "a", 1)
+    export = await exported(site)
+    await site.client.delete("quorate/objects/bank/snapshots/manifest")
+    keys = await site.count()
+    with pytest.raises(UsageError, match=r"snapshot was deleted.*--force"):
+        await import_object(site.log, export, force=False)
+    assert await site.count() == keys
+    assert await import_object(site.log, export, force=True) == ImportResult(ImportEffect.REPLACED)
+    assert await (await site.open()).call(Bank.deposit, "a", 1) == 2
+
+
+@on_site
+async def test_a_failed_replacement_says_that_the_object_is_gone(site: Site) -> None:
+    await site.open()
+    await site.client.delete("quorate/objects/bank/snapshots/manifest")
+
+    async def fail(_restore: object) -> bool:
+        raise StoreFull("the store is full")
+
+    site.intercept_once(ObjectLog, "restore", fail)
+    with pytest.raises(UsageError, match=r"was deleted.*full.*import it again"):
+        await import_object(site.log, EXPORT, force=True)
+    assert (await import_object(site.log, EXPORT, force=False)).effect is ImportEffect.CREATED
+
+
+@on_site
+async def test_a_state_machine_is_restored_with_its_log(site: Site) -> None:
+    counter = await site.open_machine(Counter())
+    for number in range(1, 6):
+        await counter.submit(b"%d" % number)
+    export = await export_object(site.log)
+    assert (await import_object(site.log, export, force=False)).effect is ImportEffect.UNCHANGED
+    await counter.submit(b"100")
+    with pytest.raises(UsageError, match="changed since the export"):
+        await import_object(site.log, export, force=False)
+    with pytest.raises(UsageError, match="another name"):
+        await import_object(site.log, EXPORT, force=True)
+    assert (await import_object(site.log, export, force=True)).effect is ImportEffect.REPLACED
+    assert await (await site.open_machine(Counter())).submit(b"0") == b"15"
+    with pytest.raises(ObjectDeleted):
+        await counter.submit(b"0")
+
+
+def test_a_file_keeps_the_text_of_numbers_and_the_order_of_keys(tmp_path: Path) -> None:
+    value = '{"z":[1.0,1e400,-0.0,0.10000000000000000001],"a":123456789012345678901234567890,"é":1}'
+    file = tmp_path / "bank.json"
+    file.write_bytes(encode_export(replace(EXPORT, state={"data": Raw(value.encode())})))
+    export = read_export(file)
+    assert isinstance(export, ObjectExport)
+    assert export.all_fields() == {"$migrations": b"0", "data": value.encode()}
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "why"),
+    [
+        ('"a": 1', '"a": 1,', r"line \d+"),
+        ('"a": 1', '"a": 1, "a": 2', "'a' occurs twice"),
+        ('"a": 1', '"a": NaN', "malformed"),
+        pytest.param('"a": 1', '"a": ' + "[" * 100_000, "recursion", id="nested"),
+        ('"format": 1,', "", "not a file of"),
+        ('"format": 1', '"format": 2', "must be 1, got 2"),
+        ('"state"', '"sate"', "unknown field `sate`"),
+        ('"balances"', '"$directories"', "names of fields"),
+        ('"migrations": 0', '"migrations": null', "must be a number"),
+        ('"internal": {}', '"internal": {"balances": {}}', "must not be edited"),
+    ],
+)
+def test_a_mistake_in_a_file_is_explained(tmp_path: Path, old: str, new: str, why: str) -> None:
+    file = tmp_path / "bank.json"
+    file.write_text(encode_export(EXPORT).decode().replace(old, new))
+    with pytest.raises(UsageError, match=why):
+        read_export(file)

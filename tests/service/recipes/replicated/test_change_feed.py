@@ -1,0 +1,204 @@
+"""What `changes()` yields, and what it holds for a reader that is slow or gone."""
+
+import asyncio
+import gc
+from collections.abc import MutableMapping
+from dataclasses import dataclass, field
+from typing import Any
+
+import pytest
+
+import quorate
+from quorate import ObjectChange
+from quorate.service.recipes.replicated import change_feed
+from support.service.recipes.bank import Bank
+from support.service.recipes.object_faults import (
+    NewerBank,
+    back_up,
+    balance,
+    deposit,
+    deposit_and_snapshot,
+    restore,
+    without_watch,
+)
+from support.service.recipes.objects import Site, copy_of, on_site
+
+
+@dataclass
+class Board:
+    notes: MutableMapping[int, str] = field(default_factory=dict)
+    title: str = ""
+
+    @quorate.command
+    def edit(self, removed: list[int], added: dict[int, str], title: str = "") -> None:
+        for key in removed:
+            del self.notes[key]
+        self.notes.update(added)
+        self.title = title
+
+    @quorate.command
+    def clear(self) -> None:
+        self.notes.clear()
+
+
+def balance_of(amount: int) -> ObjectChange[Bank]:
+    return ObjectChange(items={"balances": {"a": amount}})
+
+
+def after_gap(amount: int) -> ObjectChange[Bank]:
+    return ObjectChange(Bank({"a": amount}), has_gap=True)
+
+
+async def following(site: Site) -> tuple[Any, Any]:
+    """Return a bank with a balance of 1, and a stream that has yielded that state."""
+    bank = await site.open()
+    await deposit(bank)
+    changes = bank.changes()
+    assert await anext(changes) == ObjectChange(Bank({"a": 1}))
+    return bank, changes
+
+
+@on_site
+async def test_each_change_names_the_fields_and_items_that_it_has_changed(site: Site) -> None:
+    changes = site.client.replicated("bank", Board).changes()
+    assert await anext(changes) == ObjectChange(Board())
+    assert not await site.client.object_exists("bank")
+    board = await site.open(Board)
+    await board.call(Board.edit, [], {1: "a", 2: "b", 3: "c"})
+    await board.call(Board.edit, [1], {2: "B", 4: "d"}, "new")
+    await board.call(Board.edit, [], {2: "B"}, "new")  # changes nothing
+    await board.call(Board.clear)
+    assert [await anext(changes) for _ in range(3)] == [
+        ObjectChange(fields={"notes": {1: "a", 2: "b", 3: "c"}, "title": ""}),
+        ObjectChange(
+            fields={"title": "new"}, deleted={"notes": [1]}, items={"notes": {2: "B", 4: "d"}}
+        ),
+        ObjectChange(fields={"notes": {}}),
+    ]
+
+
+@on_site
+async def test_a_stream_that_begins_under_load_misses_and_repeats_nothing(site: Site) -> None:
+    async def write(bank: Any) -> None:
+        for _ in range(15):
+            await deposit(bank)
+
+    reader, *writers = [await site.open() for _ in range(3)]
+    await deposit(reader)
+    writing = asyncio.gather(*map(write, writers))
+    await writers[0].wait_until(lambda bank: balance(bank) >= 5)
+    changes = reader.changes()
+    first = balance((await anext(changes)).state)
+    await writing
+    assert 5 <= first < 31
+    for amount in range(first + 1, 32):
+        assert await anext(changes) == balance_of(amount)
+
+
+@on_site
+async def test_the_first_state_has_every_call_that_has_returned(site: Site) -> None:
+    bank = await site.open()
+    async with without_watch(site, bank):
+        await deposit(await site.open())
+        first = asyncio.ensure_future(anext(bank.changes()))
+        await asyncio.sleep(0.1)
+    assert await first == ObjectChange(Bank({"a": 1}))
+
+
+@on_site
+async def test_a_slow_reader_gets_the_state_after_a_gap_and_nothing_is_kept(site: Site) -> None:
+    site.patch(change_feed, "BUFFER_BYTES_MAX", 2000)
+    bank, changes = await following(site)
+    for amount in range(2, 12):  # a reader that keeps up never reaches the limit
+        await deposit(bank)
+        assert await anext(changes) == balance_of(amount)
+    for _ in range(10):
+        await deposit(bank)
+    assert not changes._feed._buffer
+    assert await anext(changes) == after_gap(21)
+    await bank.call(Bank.deposit, "b" * 5000, 1)  # one change may exceed the limit
+    assert (await anext(changes)).items == {"balances": {"b" * 5000: 1}}
+
+
+@on_site
+async def test_a_copy_that_loads_a_snapshot_reports_a_gap(site: Site) -> None:
+    bank, changes = await following(site)
+    async with without_watch(site, bank):
+        await deposit_and_snapshot(site, 5)
+    assert await anext(changes) == after_gap(6)
+    await deposit(bank)
+    assert await anext(changes) == balance_of(7)
+
+
+@on_site
+async def test_lost_writes_are_a_gap_and_the_callers_still_get_their_error(site: Site) -> None:
+    bank, changes = await following(site)
+    backup = await back_up(site)
+    await deposit(bank)
+    assert await anext(changes) == balance_of(2)
+    async with without_watch(site, bank):
+        await restore(site, backup)
+    assert await anext(changes) == after_gap(1)
+    with pytest.raises(quorate.WritesLost):
+        await deposit(bank)
+
+
+@on_site
+async def test_a_migration_ends_the_stream_of_an_old_release(site: Site) -> None:
+    def double(data: dict[str, Any]) -> None:
+        data["balances"]["a"] *= 2
+
+    _, old = await following(site)
+    new = (await site.open(migrations=[double])).changes()
+    assert await anext(new) == ObjectChange(Bank({"a": 2}))
+    with pytest.raises(quorate.IncompatibleVersion):
+        await anext(old)
+
+
+@on_site
+async def test_changes_of_unknown_fields_and_idempotency_keys_are_left_out(site: Site) -> None:
+    bank, changes = await following(site)
+    await (await site.open(NewerBank)).call(NewerBank.set_motto, "save")
+    await bank.call_idempotent("key", Bank.deposit, "a", 0)
+    await deposit(bank)
+    assert await anext(changes) == balance_of(2)
+
+
+@on_site
+async def test_a_cancelled_wait_loses_no_change(site: Site) -> None:
+    bank, changes = await following(site)
+    waiting = asyncio.ensure_future(anext(changes))
+    await asyncio.sleep(0.1)
+
+    class Canceller:
+        def on_commit(self, _transaction: object) -> None:
+            waiting.cancel()
+
+    copy_of(bank).document.listeners.add(canceller := Canceller())
+    await deposit(bank)
+    assert waiting.cancelled(), canceller
+    assert await anext(changes) == balance_of(2)
+
+
+@on_site
+async def test_a_stream_that_is_closed_or_dropped_stops_listening(site: Site) -> None:
+    bank, changes = await following(site)
+    dropped, listeners = bank.changes(), copy_of(bank).document.listeners
+    await anext(dropped)
+    waiting = asyncio.ensure_future(anext(changes, "ended"))
+    await asyncio.sleep(0.1)
+    assert len(listeners) == 2
+    await changes.aclose()
+    del dropped
+    gc.collect()
+    assert (await waiting, len(listeners)) == ("ended", 0)
+
+
+@on_site
+async def test_a_deletion_is_raised_after_the_changes_before_it(site: Site) -> None:
+    bank, changes = await following(site)
+    await deposit(bank)
+    await site.client.delete_object("bank")
+    assert await anext(changes) == balance_of(2)
+    with pytest.raises(quorate.ObjectDeleted):
+        await anext(changes)

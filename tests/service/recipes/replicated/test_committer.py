@@ -1,0 +1,306 @@
+"""Calls are atomic, share entries, run again after a conflict, and end by their deadlines."""
+
+import asyncio
+import contextvars
+import time
+from collections.abc import Callable
+from typing import Any
+
+import msgspec
+import pytest
+
+import quorate
+from quorate import (
+    InvalidType,
+    OutcomeUnknown,
+    Unavailable,
+    UsageError,
+)
+from quorate.service.api.messages import RESERVE_ENTRY_MARK
+from quorate.service.recipes.replicated import (
+    committer,
+)
+from quorate.service.recipes.state_machine import log
+from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower
+from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.recipes.documents import Script
+from support.service.recipes.object_faults import (
+    back_up,
+    balance,
+    delayed,
+    deposit,
+    make_distant,
+    restore,
+    store_snapshot,
+    without_watch,
+)
+from support.service.recipes.objects import Site, copy_of, on_site
+
+
+def increment(state: Script) -> int:
+    state.count += 1
+    return state.count
+
+
+def start(handle: Any, function: Callable[..., Any] = increment, *args: Any) -> asyncio.Task[Any]:
+    return asyncio.create_task(handle.call(Script.run, function, *args))
+
+
+async def conflict_once(site: Site) -> None:
+    """Let another process increment the counter just before the next entry reaches the store."""
+
+    async def overtake(append: Any) -> bool:
+        await start(other)
+        return await append()
+
+    other = await site.open(Script)
+    site.intercept_once(ObjectLog, "append", overtake)
+
+
+@on_site
+async def test_concurrent_calls_share_an_entry_and_keep_their_order(site: Site) -> None:
+    site.patch(committer, "BATCH_CALLS_MAX", 30)
+    bank = await site.open()
+    assert await asyncio.gather(*(deposit(bank) for _ in range(50))) == list(range(1, 51))
+    assert await site.count("log/entries/") == 2
+
+
+@on_site
+async def test_a_call_that_fails_changes_nothing_and_disturbs_no_other(site: Site) -> None:
+    def failing(mistake: Callable[[Script], Any]) -> Callable[[Script], None]:
+        def command(state: Script) -> None:
+            state.notes.append("half")
+            state.items["half"] = state.items.pop("a")
+            mistake(state)
+
+        return command
+
+    mistakes = {
+        lambda it: 1 // 0: "division",
+        lambda it: setattr(it, "count", 1 / 2): r"Script\.count must be int",
+        lambda it: it.items.update(z=object()): r"items\['z'\]",
+        lambda it: it.items.update(z=msgspec.json.decode(b"[" * 200 + b"]" * 200)): "nested",
+        lambda it: it.items.update(z=it.notes): "stored elsewhere",
+        lambda it: setattr(it, "typo", 1): "typo",
+        lambda it: delattr(it, "notes"): "deleted",
+    }
+    script = await site.open(Script)
+    await start(script, lambda it: it.items.update(a=1))
+    first, *calls, last = (
+        start(script),
+        *(start(script, failing(it)) for it in mistakes),
+        start(script),
+    )
+    for call, message in zip(calls, mistakes.values(), strict=True):
+        with pytest.raises((ZeroDivisionError, UsageError), match=message):
+            await call
+    assert (await first, await last) == (1, 2)
+    await store_snapshot(script)
+    assert await (await site.open(Script)).read(lambda it: it) == Script(2, items={"a": 1})
+
+
+@on_site
+async def test_each_run_gets_fresh_arguments_and_the_callers_context(site: Site) -> None:
+    def command(state: Script, notes: list[str]) -> int:
+        runs.append((user.get(), notes.pop()))
+        user.set("changed")
+        return increment(state)
+
+    runs: list[tuple[str, str]] = []
+    user, notes = contextvars.ContextVar[str]("user"), ["only"]
+    script = await site.open(Script)
+    await conflict_once(site)
+    user.set("ada")
+    call = start(script, command, notes)
+    await asyncio.sleep(0)
+    notes.append("too late")
+    assert await call == 2
+    assert (runs, notes) == ([("ada", "only")] * 2, ["only", "too late"])
+    with pytest.raises(InvalidType, match="generator"):
+        await start(script, command, (note for note in notes))
+    with pytest.raises(InvalidType, match=r"Script\.run\(\): missing"):
+        await script.call(Script.run)
+
+
+@on_site
+async def test_an_exception_counts_only_if_the_transaction_of_its_batch_commits(site: Site) -> None:
+    script = await site.open(Script)
+    await conflict_once(site)
+    assert await asyncio.gather(start(script, lambda it: 1 // it.count), start(script)) == [1, 2]
+
+
+@on_site
+async def test_a_call_without_writes_sees_each_call_that_has_returned(site: Site) -> None:
+    script, other = await site.open(Script), await site.open(Script)
+    await start(other)
+    await script.read(repr)
+    follower = copy_of(script).follower
+
+    async def advance_late(change: Any) -> None:
+        await asyncio.sleep(1)
+        await ObjectFollower._advance(follower, change)
+
+    site.patch(follower, "_advance", advance_late)
+    for count, command in ((2, lambda it: it.count), (3, lambda it: {3: 3}[it.count])):
+        await start(other)
+        assert await start(script, command) == count
+    assert await site.count("log/entries/") == 3
+
+
+@on_site
+async def test_calls_time_out_and_are_told_whether_they_were_sent(site: Site) -> None:
+    bank = await site.open()
+    site.intercept_once(ObjectLog, "append", delayed(2 * site.log.timeout))
+    sent = deposit(bank, 1)
+    await asyncio.sleep(1)
+    queued = deposit(bank, 10)
+    with pytest.raises(Unavailable, match="no effect"):
+        await asyncio.wait_for(queued, site.log.timeout + 0.5)
+    await asyncio.wait([sent])
+    await asyncio.sleep(1)
+    assert await bank.read(balance) == 1
+
+
+@on_site
+async def test_a_call_in_doubt_does_not_run_again(site: Site) -> None:
+    async def lose_request(*args: Any) -> None:
+        held.append(args)
+        raise OutcomeUnknown("no response")
+
+    held, runs, append = [], [], ObjectLog.append
+    script = await site.open(Script)
+    site.patch(ObjectLog, "append", lose_request)
+    with pytest.raises(OutcomeUnknown):
+        await start(script, lambda it: runs.append(increment(it)))
+    site.patch(ObjectLog, "append", append)
+    assert await append(*held[0][:-1], 1)
+    assert (await start(script), runs) == (2, [1])
+
+
+@on_site
+async def test_a_cancelled_call_is_not_sent_or_run_again(site: Site) -> None:
+    bank, other = await site.open(), await site.open()
+    site.intercept_once(ObjectLog, "append", delayed(0.5))
+    sent, sent_too = deposit(bank, 1), deposit(bank, 2)
+    await asyncio.sleep(0.1)
+    queued, queued_too = deposit(bank, 4), deposit(bank, 8)
+    await deposit(other, 100)
+    sent.cancel()
+    queued.cancel()
+    assert (await sent_too, await queued_too) == (102, 110)
+
+
+@on_site
+async def test_the_event_loop_runs_between_slow_commands_whose_time_does_not_count(
+    site: Site,
+) -> None:
+    def work(state: Script, seconds: float) -> int:
+        events.append("command")
+        asyncio.get_running_loop().call_soon(events.append, "loop")
+        time.sleep(seconds)
+        return increment(state)
+
+    events: list[str] = []
+    script = await site.open(Script, timeout=1)
+    await asyncio.gather(*(start(script, work, 2 * SLICE_S) for _ in range(3)))
+    assert events == ["command", "loop"] * 3
+    assert await start(script, work, 1.5) == 4
+
+
+def fill(state: Script) -> None:
+    state.items.update(dict.fromkeys(map(str, range(100)), "item"))
+
+
+@on_site
+async def test_a_large_effect_is_sent_in_parts_and_seen_whole(site: Site) -> None:
+    site.patch(log, "VALUE_BYTES", 300)
+    script, other, seen = await site.open(Script, timeout=1), await site.open(Script), set()
+    make_distant(site, script, 0.6)
+    for command in (fill, lambda it: it.items.clear()):
+        call = start(script, command)
+        while not call.done():
+            seen.add(await other.read(lambda it: len(it.items)))
+            await asyncio.sleep(0.1)
+        await call
+    assert (seen, await other.read(lambda it: it.items)) == ({0, 100}, {})
+    assert await site.count("log/entries/") > 4
+
+
+@on_site
+async def test_a_large_call_that_is_cancelled_halfway_never_commits(site: Site) -> None:
+    site.patch(log, "VALUE_BYTES", 300)
+    script = await site.open(Script)
+    make_distant(site, script, 0.1)
+    call = start(script, fill)
+    await asyncio.sleep(0.15)
+    call.cancel()
+    await asyncio.sleep(2)
+    assert await script.read(lambda it: it.items) == {}
+    assert not copy_of(script).document.queue
+
+
+@on_site
+async def test_a_call_that_frees_space_does_not_fail_with_its_batch(site: Site) -> None:
+    async def accept_only_reserve(*args: Any) -> bool:
+        if not args[2].endswith(RESERVE_ENTRY_MARK):
+            raise quorate.StoreFull("full")
+        return await append(*args)
+
+    script, append = await site.open(Script), ObjectLog.append
+    await start(script, fill)
+    site.patch(ObjectLog, "append", accept_only_reserve)
+    grows = start(script, lambda it: it.notes.append("x" * 5000))
+    await start(script, lambda it: it.items.clear())
+    with pytest.raises(quorate.StoreFull):
+        await grows
+    assert await script.read(lambda it: it) == Script()
+
+
+@on_site
+async def test_a_large_call_whose_first_part_is_in_doubt_has_no_effect(site: Site) -> None:
+    async def lose_request(*_: Any) -> None:
+        raise OutcomeUnknown("no response")
+
+    script = await site.open(Script)
+    site.patch(log, "VALUE_BYTES", 300)
+    site.patch(ObjectLog, "append", lose_request)
+    site.patch(committer.Committer, "_expire_calls", lambda _: None)  # the entry expires first
+    with pytest.raises(Unavailable):
+        await start(script, fill)
+
+
+@on_site
+async def test_no_command_runs_during_an_outage(site: Site) -> None:
+    script, runs = await site.open(Script), []
+    site.world.host("n1").restart_s = None
+    site.world.host("n1").crash()
+    await asyncio.sleep(1)
+    with pytest.raises(Unavailable):
+        await start(script, lambda it: runs.append(increment(it)))
+    assert not runs
+
+
+@on_site
+async def test_a_call_without_writes_is_told_about_lost_writes(site: Site) -> None:
+    script = await site.open(Script)
+    await start(script)
+    backup = await back_up(site)
+    await start(script)
+    async with without_watch(site, script):
+        await restore(site, backup)
+    with pytest.raises(quorate.WritesLost):
+        await start(script, lambda it: it.count)
+
+
+@on_site
+async def test_a_call_without_writes_is_told_about_a_loss_that_it_discovers(site: Site) -> None:
+    script = await site.open(Script)
+    await start(script)
+    backup = await back_up(site)
+    await start(script, fill)
+    async with without_watch(site, script):
+        await restore(site, backup)
+        call = start(script, lambda it: len(it.items))
+        await asyncio.sleep(0.1)
+    with pytest.raises(quorate.WritesLost):
+        await call

@@ -1,0 +1,136 @@
+"""The check for conflicts, the queue of writers, large transactions and snapshots."""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from msgspec import msgpack
+
+from quorate.errors import BadMessage
+from quorate.service.recipes.replicated import (
+    document,
+    workspace,
+)
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.transactions import (
+    FieldRead,
+    ObjectTransaction,
+    SetValue,
+    TransactionPart,
+)
+from support.service.recipes.documents import Script, commit, prepare, run_on
+
+
+def filled() -> Document:
+    state = Document()
+    run_on(state, lambda it: it.items.update(a=1, b=1, long="x" * 100))
+    return state
+
+
+def setting(key: str, value: Any = 2) -> Callable[[Script], None]:
+    return lambda it: it.items.update({key: value})
+
+
+@pytest.mark.parametrize(
+    ("read", "other", "conflicts"),
+    [
+        (lambda it: it.items["a"], setting("a"), True),
+        (lambda it: it.items["a"], setting("b"), False),
+        (lambda it: it.items["a"], setting("new"), False),
+        (lambda it: it.items["a"], lambda it: it.items.pop("a"), True),
+        (lambda it: it.items["long"], setting("long", "x" * 99 + "y"), True),
+        (lambda it: "new" in it.items, setting("new"), True),
+        (lambda it: len(it.items), setting("new"), True),
+        (lambda it: len(it.items), setting("a"), False),
+        (lambda it: list(it.items), lambda it: it.items.update(a=it.items.pop("a")), True),
+        (lambda it: it.count, lambda it: setattr(it, "count", 1), True),
+        (lambda it: None, lambda it: it.items.clear(), False),
+        (lambda it: it.items.clear(), setting("new"), True),
+    ],
+)
+def test_a_transaction_conflicts_with_changes_of_what_it_has_read(
+    read: Callable[[Script], Any], other: Callable[[Script], Any], conflicts: bool
+) -> None:
+    state = filled()
+    transaction = prepare(state, read, setting("result"))
+    run_on(state, other)
+    assert commit(state, transaction) != conflicts
+    assert (state.item("items", "result") is None) == conflicts
+
+
+def test_an_absent_item_conflicts_with_a_field_that_is_no_longer_a_table() -> None:
+    state = filled()
+    transaction = prepare(state, setting("new"))
+    assert commit(state, ObjectTransaction(1, {}, {"items": SetValue(b"null")}))
+    assert not commit(state, transaction)
+
+
+def test_many_reads_of_items_become_one_read_of_the_table(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(workspace, "ITEM_READS_MAX", 2)
+    state = filled()
+    transaction = prepare(state, lambda it: [it.items.get(key) for key in "abcd"])
+    assert transaction.reads["items"] == FieldRead(state.stamp)
+
+
+def test_a_rejected_writer_keeps_later_ones_from_its_items_until_it_commits() -> None:
+    state = filled()
+    stale = prepare(state, setting("a", 3))
+    run_on(state, setting("a"))
+    assert not commit(state, stale, writer=1)
+    assert not commit(state, prepare(state, setting("a", 4)), writer=2)
+    assert commit(state, prepare(state, setting("b")), writer=3)
+    assert commit(state, prepare(state, setting("a", 3)), writer=1, queues_again=True)
+    assert list(state.queue) == [2, 1]
+    assert commit(state, prepare(state, setting("a", 4)), writer=2)
+    assert not commit(state, None, writer=1)
+    assert not state.queue
+
+
+def test_a_place_expires_on_request_or_after_many_requests(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(document, "PLACE_REQUESTS_MAX", 3)
+    state = filled()
+    commit(state, None, writer=1, claim={"items": None})
+    assert commit(state, prepare(state, setting("a")), expired=[1])
+    commit(state, None, writer=1, claim={"items": None})
+    assert [commit(state, prepare(state, setting("b"))) for _ in range(4)] == [False] * 3 + [True]
+
+
+def parts_of(transaction: ObjectTransaction) -> list[TransactionPart]:
+    data = msgpack.encode(transaction)
+    pieces = data[:10], data[10:20], data[20:]
+    return [TransactionPart(transaction.stamp, n, n == 2, piece) for n, piece in enumerate(pieces)]
+
+
+def test_only_consecutive_parts_of_one_transaction_are_joined() -> None:
+    state = filled()
+    one, other = (parts_of(prepare(state, setting(key))) for key in "ab")
+    assert not commit(state, one[1], writer=1)
+    assert commit(state, one[0], writer=1)
+    assert not commit(state, other[1], writer=1)
+    assert not commit(state, one[2], writer=1)
+    assert commit(state, one[1], writer=1)
+    assert state.item("items", "a") == b"1"
+    assert commit(state, one[2], writer=1)
+    assert (state.item("items", "a"), state.queue) == (b"2", {})
+
+
+def test_a_snapshot_has_the_state_and_the_queue_from_when_it_began(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(document, "FRAME_ITEMS", 2)
+    state, loaded = filled(), Document()
+    first, *rest = parts_of(prepare(state, setting("a")))
+    commit(state, first, writer=1)
+    chunks = state.snapshot()
+    assert all(commit(state, part, writer=1) for part in rest)
+    loaded.restore(b"".join(chunks))
+    assert loaded.item("items", "a") == b"1"
+    assert all(commit(loaded, part, writer=1) for part in rest)
+    assert (loaded.fields, loaded.size, loaded.requests) == (
+        state.fields,
+        state.size,
+        state.requests,
+    )
+    with pytest.raises(BadMessage):
+        loaded.restore(b"".join(state.snapshot())[:-1])
+    assert loaded.fields == state.fields

@@ -1,0 +1,147 @@
+"""Calls with idempotency keys."""
+
+import asyncio
+import types
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+
+import quorate
+from quorate.service.recipes.replicated import idempotency
+from quorate.service.recipes.replicated.idempotency import PERIOD_S
+from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.recipes.bank import Bank
+from support.service.recipes.object_faults import (
+    NewerBank,
+    balance,
+    deposit_and_snapshot,
+    without_watch,
+)
+from support.service.recipes.objects import Site, copy_of, on_site
+
+NOON = 500_000 * PERIOD_S
+
+
+@dataclass
+class CarelessBank(Bank):
+    @quorate.command
+    def misreport(self) -> int:
+        return str(self.deposit("a", 1))
+
+    @quorate.command
+    def withdraw(self) -> None:
+        if self.deposit("a", -1) < 0:
+            raise ValueError("too little money")
+
+
+async def pay(bank: Any, key: str = "key") -> int:
+    return await bank.call_idempotent(key, Bank.deposit, "a", 1)
+
+
+def set_clock(site: Site, seconds: float) -> None:
+    site.patch(idempotency, "time", types.SimpleNamespace(time=lambda: seconds))
+
+
+@on_site
+async def test_another_process_gets_the_result_of_a_call_with_an_unknown_outcome(
+    site: Site,
+) -> None:
+    first = await site.open(timeout=1)
+    async with without_watch(site, first):
+        with pytest.raises(quorate.OutcomeUnknown):
+            await pay(first)
+        await deposit_and_snapshot(site, 10)
+    second = await site.open()
+    assert (await pay(second), await second.read(balance)) == (1, 11)
+
+
+@on_site
+async def test_an_original_that_arrives_after_its_retry_has_no_effect(site: Site) -> None:
+    held = []
+
+    async def hold(append: Any) -> bool:
+        held.append(append)
+        return True
+
+    first, second = await site.open(timeout=1), await site.open()
+    await pay(first, "earlier")
+    site.intercept_once(ObjectLog, "append", hold)
+    with pytest.raises(quorate.OutcomeUnknown):
+        await pay(first)
+    assert await pay(second) == 2
+    await second.call(
+        Bank.deposit, "a", -1
+    )  # now only the key differs from what the first has read
+    assert await held[0]()
+    assert await second.read(balance) == 1
+
+
+@on_site
+async def test_concurrent_duplicates_take_effect_once(site: Site) -> None:
+    banks = [await site.open() for _ in range(3)]
+    await pay(banks[0], "earlier")
+    calls = (
+        bank.call_idempotent("key", Bank.deposit, str(amount), amount)
+        for amount, bank in enumerate(banks * 2, 1)
+    )
+    (amount,) = set(await asyncio.gather(*calls))
+    assert await banks[0].read(lambda bank: bank.balances) == {"a": 1, str(amount): amount}
+
+
+@on_site
+async def test_a_key_lasts_one_to_two_hours_and_is_then_deleted(site: Site) -> None:
+    bank = await site.open()
+    set_clock(site, NOON - 1)
+    await pay(bank)
+    set_clock(site, NOON - 1 + PERIOD_S)
+    assert [await pay(bank, "other"), await pay(bank)] == [2, 1]
+    set_clock(site, NOON + PERIOD_S)
+    assert [await pay(bank, "other"), await pay(bank)] == [2, 3]
+    set_clock(site, NOON + 5 * PERIOD_S)
+    await pay(bank)
+    fields = copy_of(bank).document.fields
+    assert sum(name.startswith(idempotency.TABLE_PREFIX) for name in fields) == 1
+
+
+@on_site
+async def test_a_retry_from_a_host_whose_clock_is_behind_finds_the_key(site: Site) -> None:
+    bank = await site.open()
+    set_clock(site, NOON)
+    await pay(bank)
+    set_clock(site, NOON - PERIOD_S)
+    assert await pay(bank) == 1
+
+
+@on_site
+async def test_a_call_that_fails_changes_nothing_and_leaves_its_key_unused(site: Site) -> None:
+    bank = await site.open(CarelessBank)
+    with pytest.raises(quorate.UsageError):
+        await bank.call_idempotent("key", CarelessBank.misreport)
+    with pytest.raises(ValueError, match="too little money"):
+        await bank.call_idempotent("key", CarelessBank.withdraw)
+    assert await pay(bank) == 1
+
+
+@on_site
+async def test_a_key_survives_a_migration(site: Site) -> None:
+    await pay(await site.open())
+    bank = await site.open(migrations=[lambda _data: {"balances": {"a": 100}}])
+    assert [await bank.read(balance), await pay(bank), await bank.read(balance)] == [100, 1, 100]
+
+
+@on_site
+async def test_a_key_belongs_to_one_command(site: Site) -> None:
+    bank = await site.open(NewerBank)
+    await pay(bank)
+    with pytest.raises(quorate.UsageError, match="belongs to a call of deposit"):
+        await bank.call_idempotent("key", NewerBank.set_motto, "save")
+
+
+@on_site
+async def test_an_invalid_key_does_not_fail_the_calls_beside_it(site: Site) -> None:
+    bank = await site.open()
+    calls = (pay(bank, key) for key in ("", "k" * 256, "\ud800", None, "k" * 255))
+    *errors, result = await asyncio.gather(*calls, return_exceptions=True)
+    assert [isinstance(error, quorate.UsageError) for error in errors] == [True] * 4
+    assert result == 1

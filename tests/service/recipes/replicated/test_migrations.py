@@ -1,0 +1,115 @@
+"""A migration commits once, atomically, and then locks the old release out."""
+
+import asyncio
+from collections.abc import MutableMapping
+from dataclasses import dataclass, field
+from typing import Any
+
+import pytest
+
+import quorate
+from quorate import (
+    IncompatibleVersion,
+    UsageError,
+)
+from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.recipes.bank import Bank
+from support.service.recipes.object_faults import (
+    NewerBank,
+    balance,
+    delayed,
+    deposit,
+)
+from support.service.recipes.objects import Site, on_site
+
+
+@dataclass
+class Ledger:
+    cents: MutableMapping[str, int] = field(default_factory=dict)
+
+    @quorate.command
+    def add(self, amount: int) -> int:
+        self.cents["a"] = self.cents.get("a", 0) + amount
+        return self.cents["a"]
+
+
+def to_cents(data: dict[str, Any]) -> None:
+    data["cents"] = {name: 100 * amount for name, amount in data.pop("balances").items()}
+
+
+def add_interest(data: dict[str, Any]) -> dict[str, Any]:
+    return {"cents": {name: cents + 5 for name, cents in data["cents"].items()}}
+
+
+def cents(ledger: Ledger) -> int:
+    return ledger.cents["a"]
+
+
+@on_site
+async def test_each_migration_commits_once_and_old_code_gets_a_clear_error(site: Site) -> None:
+    old = await site.open()
+    await deposit(old)
+    one, other = [await site.open(Ledger, migrations=[to_cents]) for _ in range(2)]
+    assert await old.read(balance) == 1
+    assert await asyncio.gather(one.read(cents), other.read(cents)) == [100, 100]
+    for work in (old.read(balance), deposit(old), site.open()):
+        with pytest.raises(
+            IncompatibleVersion, match="1 migrations, and this process knows only 0"
+        ):
+            await work
+    newest = await site.open(Ledger, migrations=[to_cents, add_interest])
+    assert await newest.call(Ledger.add, 1) == 106
+    assert await site.state() == {"cents": {"a": 106}}
+
+
+@on_site
+async def test_a_new_object_needs_no_migration(site: Site) -> None:
+    for count in (1, 2):
+        assert await (await site.open(Ledger, migrations=[to_cents])).call(Ledger.add, 1) == count
+
+
+@on_site
+async def test_a_call_from_before_a_migration_cannot_commit_after_it(site: Site) -> None:
+    old, new = await site.open(), await site.open(Bank, migrations=[lambda data: None])
+    await deposit(old)
+    site.intercept_once(ObjectLog, "append", delayed(1))
+    call = deposit(old)
+    await asyncio.sleep(0.1)
+    assert await new.read(balance) == 1
+    with pytest.raises(IncompatibleVersion):
+        await call
+    assert await new.read(balance) == 1
+
+
+@on_site
+async def test_a_migration_runs_again_for_a_field_that_is_added_in_the_meantime(site: Site) -> None:
+    def shout(data: dict[str, Any]) -> None:
+        data.update({name: value.upper() for name, value in data.items() if name == "motto"})
+
+    old, new = await site.open(NewerBank), await site.open(Bank, migrations=[shout])
+    await deposit(await site.open())
+    site.intercept_once(ObjectLog, "append", delayed(1))
+    read = asyncio.create_task(new.read(balance))
+    await asyncio.sleep(0.1)
+    await old.call(NewerBank.set_motto, "save")
+    await read
+    assert (await site.state())["motto"] == "SAVE"
+
+
+@on_site
+async def test_a_faulty_migration_changes_nothing(site: Site) -> None:
+    faults = {
+        lambda data: data.pop("missing"): "missing",
+        lambda data: []: "return a dict",
+        lambda data: {"cents": {"a": "1"}}: "not committed",
+        lambda data: {"other": (1, 2)}: "only dicts",
+        lambda data: {"other": object()}: "cannot be encoded",
+        lambda data: {"$migrations": 0}: "names of fields",
+    }
+    old = await site.open()
+    await deposit(old)
+    for fault, message in faults.items():
+        new = await site.open(Ledger, migrations=[to_cents, fault])
+        with pytest.raises((KeyError, UsageError), match=message):
+            await new.call(Ledger.add, 1)
+    assert await deposit(old) == 2

@@ -1,0 +1,193 @@
+"""Reads, results, warnings, and classes that change between releases."""
+
+from collections import defaultdict
+from collections.abc import Callable, MutableMapping
+from dataclasses import field, make_dataclass
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+
+from quorate import (
+    InvalidType,
+    UsageError,
+)
+from quorate.service.recipes.replicated import (
+    runner,
+)
+from quorate.service.recipes.replicated.definition import definition_of
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.runner import Runner
+from quorate.service.recipes.replicated.workspace import Workspace
+from support.service.recipes.documents import Script, run_on
+from support.service.recipes.object_faults import (
+    deposit,
+    store_snapshot,
+)
+from support.service.recipes.objects import Site, on_site
+
+
+def release(name: str = "Shop", **fields: tuple[Any, Callable[[], Any]]) -> Any:
+    """Return a class with these annotations and default factories, and the command `run`."""
+    specs = [(key, hint, field(default_factory=make)) for key, (hint, make) in fields.items()]
+    return make_dataclass(name, specs, namespace={"run": Script.run})
+
+
+def runner_of(kind: type = Script) -> Runner:
+    return Runner("test", definition_of(kind), ())
+
+
+LARGE = "x" * runner.CACHED_FIELD_BYTES
+
+
+@on_site
+async def test_results_and_exceptions_do_not_alias_the_state(site: Site) -> None:
+    def complain(state: Script) -> None:
+        raise ValueError(state.notes, state.items)
+
+    script = await site.open(Script)
+    await script.call(Script.run, lambda it: (it.notes.append(LARGE), it.items.update(a=[1])))
+    (await script.read(lambda it: it.notes)).clear()
+    (await script.read(lambda it: it.items["a"])).clear()
+    with pytest.raises(ValueError, match="xxx") as caught:
+        await script.read(complain)
+    caught.value.args[0].clear()
+    assert caught.value.args[1] == {"a": [1]}
+    with pytest.raises(InvalidType, match="dict_keys"):
+        await script.read(lambda it: it.plain.keys())
+    assert await script.read(lambda it: it) == Script(notes=[LARGE], items={"a": [1]})
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        lambda it: it.notes.pop(),
+        lambda it: setattr(it, "count", 1),
+        lambda it: it.items["a"].append(1),
+        lambda it: it.items.update(a=[2]),
+        lambda it: it.items.update(b=1),
+        lambda it: it.items.pop("a"),
+        lambda it: it.items.clear(),
+    ],
+)
+def test_a_read_that_changes_the_state_is_undone(change: Callable[[Script], Any]) -> None:
+    state, reader = Document(), runner_of()
+    run_on(state, lambda it: (it.notes.append(LARGE), it.items.update(a=[1])))
+    for _ in range(2):
+        with pytest.raises(UsageError, match="undone"):
+            reader.read(state, change, (), {})
+    assert reader.read(state, lambda it: it, (), {}) == Script(notes=[LARGE], items={"a": [1]})
+
+
+def test_a_read_may_look_up_a_missing_key_of_a_defaultdict() -> None:
+    kind, state = release(votes=(defaultdict[str, int], lambda: defaultdict(int))), Document()
+    run_on(state, lambda it: it.votes.update({LARGE: 1}), kind)
+    reader = runner_of(kind)
+    assert reader.read(state, lambda it: it.votes["nobody"], (), {}) == 0
+    assert reader.read(state, lambda it: len(it.votes), (), {}) == 1
+
+
+def test_reads_share_a_large_value_until_it_changes() -> None:
+    state, reader, seen = Document(), runner_of(), []
+    for _ in range(2):
+        run_on(state, lambda it: it.notes.append(LARGE))
+        for _ in range(2):
+            reader.read(state, lambda it: seen.append(it.notes), (), {})
+    assert seen[0] is seen[1]
+    assert list(map(len, seen)) == [1, 1, 2, 2]
+
+
+def test_a_value_that_changes_while_a_thread_decodes_it_is_not_shared() -> None:
+    def read_and_change(name: str) -> bytes | None:
+        json = Document.json(state, name)
+        if name == "notes":
+            del state.json
+            run_on(state, lambda it: it.notes.append("new"))
+        return json
+
+    state, reader = Document(), runner_of()
+    run_on(state, lambda it: it.notes.append(LARGE))
+    state.json = read_and_change
+    assert [reader.read(state, lambda it: len(it.notes), (), {}) for _ in range(2)] == [1, 2]
+
+
+def test_a_large_field_causes_one_warning_unless_it_is_lazy(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
+    state, caller, large = Document(), runner_of(), "x" * runner.LARGE_FIELD_BYTES
+    run_on(state, lambda it: (it.plain.update({large: 1}), it.items.update(a=large)))
+    for _ in range(2):
+        caller.call(Workspace(state), lambda it: it.items["a"], (), {})
+    (message,) = caplog.messages
+    assert "Script.plain" in message
+    assert "MutableMapping" in message
+
+
+@on_site
+async def test_an_old_release_keeps_the_fields_of_a_newer_one(site: Site) -> None:
+    old_item = make_dataclass("Item", [("count", int)])
+    new_item = make_dataclass("Article", [("count", int), ("colour", str, "")])
+    old_kind = release(items=(MutableMapping[str, old_item], dict))
+    new_kind = release("Store", items=(MutableMapping[str, new_item], dict), motto=(str, str))
+    old, new = await site.open(old_kind), await site.open(new_kind)
+    await new.call(Script.run, lambda it: it.items.update(a=new_item(1, "red")))
+    await new.call(Script.run, lambda it: setattr(it, "motto", "save"))
+    await old.call(Script.run, lambda it: it.items.update(a=old_item(2), b=old_item(3)))
+    await store_snapshot(old)
+    expected = new_kind({"a": new_item(2, "red"), "b": new_item(3)}, "save")
+    assert await (await site.open(new_kind)).read(lambda it: it) == expected
+
+
+@on_site
+async def test_a_stored_default_outlives_a_change_of_the_default(site: Site) -> None:
+    old = await site.open(release(limit=(int, lambda: 5), used=(int, int)))
+    await old.call(Script.run, lambda it: setattr(it, "used", 1))
+    new = await site.open(release(limit=(int, lambda: 9), used=(int, int)))
+    assert await new.read(lambda it: it.limit) == 5
+
+
+@on_site
+async def test_a_default_that_varies_is_stored_before_it_is_shown(site: Site) -> None:
+    old_order = make_dataclass("Order", [])
+    order = make_dataclass("Order", [("id", UUID, field(default_factory=uuid4))])
+    old = await site.open(release(orders=(MutableMapping[str, old_order], dict)))
+    await old.call(Script.run, lambda it: it.orders.update(a=old_order()))
+    kind = release(orders=(MutableMapping[str, order], dict), id=(UUID, uuid4))
+    one, other = await site.open(kind), await site.open(kind)
+    for read in (lambda it: it.id, lambda it: it.orders["a"].id):
+        assert await one.read_local(read) == await other.read(read) == await one.read(read)
+
+
+@on_site
+async def test_a_read_that_stores_a_default_stores_none_of_its_own_lookups(site: Site) -> None:
+    votes = (defaultdict[str, int], lambda: defaultdict(int))
+    await (await site.open(release(votes=votes))).call(Script.run, lambda it: it.votes.update(a=1))
+    new = await site.open(release(votes=votes, id=(UUID, uuid4)))
+    assert await new.read(lambda it: it.votes["nobody"]) == 0
+    assert await new.read(lambda it: dict(it.votes)) == {"a": 1}
+
+
+def test_a_probable_rename_causes_one_warning(caplog: pytest.LogCaptureFixture) -> None:
+    old_item, item = (make_dataclass("Item", [(name, int, 0)]) for name in ("count", "amount"))
+    state = Document()
+    run_on(state, repr, release(item=(old_item, old_item), owner=(str, str)))
+    reader = runner_of(release(item=(item, item), keeper=(str, str)))
+    for _ in range(2):
+        reader.compare_fields(state, "Shop")
+        reader.call(Workspace(state), repr, (), {})
+    top, nested = caplog.messages
+    assert "Shop has no field for the stored owner, and keeper" in top
+    assert "Item has no field for the stored count, and amount" in nested
+
+
+@on_site
+async def test_an_unrelated_class_cannot_open_an_object(site: Site) -> None:
+    await deposit(await site.open())
+    with pytest.raises(InvalidType, match="is a Bank, got Script"):
+        await site.open(Script)
+
+
+@on_site
+async def test_the_first_call_stores_the_default_that_its_process_has_shown(site: Site) -> None:
+    shop = await site.open(release(id=(UUID, uuid4)))
+    assert await shop.read(lambda it: it.id) == await shop.call(Script.run, lambda it: it.id)

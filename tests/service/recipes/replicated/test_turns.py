@@ -1,0 +1,161 @@
+"""Processes that conflict take turns, and nobody waits long for one that has stopped."""
+
+import asyncio
+import itertools
+from collections.abc import Callable
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from msgspec import msgpack
+
+from quorate import (
+    OutcomeUnknown,
+)
+from quorate.service.recipes.replicated import (
+    committer,
+    runner,
+    turns,
+)
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.transactions import (
+    FieldRead,
+    Request,
+)
+from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.recipes.bank import Bank
+from support.service.recipes.documents import Script
+from support.service.recipes.object_faults import (
+    balance,
+    delayed,
+    deposit,
+    make_distant,
+)
+from support.service.recipes.objects import Site, copy_of, on_site
+
+
+async def keep_calling(bank: Any, count: int) -> list[int]:
+    return [await bank.call(Bank.deposit, "a", 1) for _ in range(count)]
+
+
+async def take_place(
+    site: Site, bank: Any, other: Any, then: Callable[..., Any]
+) -> asyncio.Task[int]:
+    """Start a call that is rejected once, and pass its second entry to `then`."""
+
+    async def overtake(append: Any) -> bool:
+        await deposit(other)
+        site.intercept_once(ObjectLog, "append", then)
+        return await append()
+
+    await bank.call(Bank.deposit, "first", 1)
+    await other.read(balance)
+    site.intercept_once(ObjectLog, "append", overtake)
+    call = deposit(bank, 100)
+    await asyncio.sleep(0.1)
+    assert copy_of(other).document.queue
+    return call
+
+
+@on_site
+async def test_a_distant_writer_does_not_starve(site: Site) -> None:
+    async def call_until_done(bank: Any) -> None:
+        while not call.done():
+            await deposit(bank)
+            await asyncio.sleep(0.02)
+
+    distant, *near = [await site.open() for _ in range(3)]
+    make_distant(site, distant, 0.3)
+    call, began_at = deposit(distant, 1000), site.world.now
+    await asyncio.gather(*map(call_until_done, near))
+    assert await call > 1000
+    assert site.world.now - began_at < 2
+
+
+@on_site
+async def test_a_distant_writer_that_uses_another_item_in_each_run_does_not_starve(
+    site: Site,
+) -> None:
+    def copy_next(state: Script) -> None:
+        keys.append(str(len(keys)))
+        state.items["copy"] = state.items.get(keys[-1])
+
+    keys: list[str] = []
+    distant, near = await site.open(Script), await site.open(Script)
+    await near.call(Script.run, lambda it: it.items.update(copy=0))
+    await distant.read(repr)
+    make_distant(site, distant, 0.1)
+    call = asyncio.create_task(distant.call(Script.run, copy_next))
+    while not call.done():
+        await asyncio.sleep(0.02)
+        await near.call(Script.run, lambda it: it.items.update({keys[-1]: uuid4()}))
+    await call
+    assert len(keys) <= turns.EXACT_CLAIMS + 3
+
+
+@on_site
+async def test_a_paused_writer_loses_its_place_and_commits_later(site: Site) -> None:
+    paused, other = await site.open(), await site.open()
+    call = await take_place(site, paused, other, delayed(3))
+    assert await asyncio.wait_for(other.call(Bank.deposit, "b", 1), turns.TIMEOUT_MIN_S / 2) == 1
+    assert await asyncio.wait_for(deposit(other), 1) == 2
+    assert await call == 102
+
+
+@on_site
+async def test_a_dead_writer_with_a_long_timeout_expires_within_one_call(site: Site) -> None:
+    site.patch(turns, "TIMEOUT_MIN_S", 100)
+    dead, other = await site.open(Bank, site.client), await site.open()
+    call = await take_place(site, dead, other, delayed(1000))
+    await site.client.close()
+    with pytest.raises(OutcomeUnknown):
+        await call
+    assert await deposit(other) == 2
+
+
+@on_site
+async def test_a_writer_that_has_lost_its_place_asks_for_more_time(site: Site) -> None:
+    state = Document()
+    mine = turns.Turns(state, copy_of(await site.open()).follower.waiters, 5)
+    timeouts = []
+    for _ in range(3):
+        request = mine.request(None, {"count": FieldRead(0)})
+        timeouts.append(request.timeout_ms)
+        state.apply(msgpack.encode(request))
+        mine.note_response(0)
+        state.queue.clear()
+    assert timeouts == [200, 400, 800]
+
+
+@on_site
+async def test_busy_writers_need_one_entry_for_each_call_and_leave_the_queue(site: Site) -> None:
+    banks = [await site.open() for _ in range(3)]
+    results = await asyncio.gather(*(keep_calling(bank, 20) for bank in banks))
+    assert sorted(itertools.chain(*results)) == list(range(1, 61))
+    assert min(own[-1] for own in results) > 50
+    assert await site.count("log/entries/") < 75
+    await asyncio.sleep(0.1)
+    assert not copy_of(banks[0]).document.queue
+
+
+@on_site
+async def test_constant_conflicts_cause_one_warning(site: Site) -> None:
+    warnings: list[str] = []
+    site.patch(runner.logger, "warning", lambda text, *args: warnings.append(text % args))
+    site.patch(committer, "CONFLICT_WINDOW", 6)
+    banks = [await site.open() for _ in range(3)]
+    await keep_calling(banks[0], 12)
+    assert not warnings
+    await asyncio.gather(*(keep_calling(bank, 15) for bank in banks))
+    assert ["other processes on Bank.balances" in text for text in warnings] == [True] * 3
+
+
+@on_site
+async def test_only_a_near_writer_takes_its_next_place_in_advance(site: Site) -> None:
+    state = Document()
+    state.apply(msgpack.encode(Request(1, None, claim={"count": None})))
+    mine = turns.Turns(state, copy_of(await site.open()).follower.waiters, 5)
+    assert mine.contested_field({"count": None}) == "count"
+    assert mine.should_queue_again()
+    mine.note_response(2 * turns.NEAR_S)
+    assert not mine.should_queue_again()

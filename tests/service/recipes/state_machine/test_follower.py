@@ -1,0 +1,388 @@
+"""A copy that misses changes, meets another store, or is slow, still shows the log's state."""
+
+import asyncio
+import contextlib
+import time
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+import quorate
+from quorate import IncompatibleVersion, Unavailable, WritesLost
+from quorate.service.api.items import Change
+from quorate.service.recipes.prefix_snapshot import snapshot
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.state_machine import appender
+from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower
+from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.recipes.bank import Bank, Counter
+from support.service.recipes.object_faults import (
+    back_up,
+    balance,
+    change_store_id,
+    delayed,
+    deposit,
+    deposit_and_snapshot,
+    offline,
+    raising,
+    restore,
+    store_snapshot,
+    with_directory,
+    without_watch,
+)
+from support.service.recipes.objects import Site, copy_of, on_site
+
+
+def before_each(site: Site, method: str, step: Callable[[], object]) -> None:
+    real = getattr(Document, method)
+
+    def patched(*args: Any, **kwargs: Any) -> Any:
+        step()
+        return real(*args, **kwargs)
+
+    site.patch(Document, method, patched)
+
+
+async def listing(site: Site) -> Change:
+    return await snapshot(site.log.core, site.log.watched, None)
+
+
+# Reading the whole log again.
+
+
+@on_site
+async def test_calls_and_reads_do_not_list_the_log_and_leave_no_waiters(site: Site) -> None:
+    bank = await site.open()
+    site.patch(ObjectFollower, "_adopt", None)
+    for count in range(1, 4):
+        assert await deposit(bank) == await bank.read(balance) == count
+    assert len(copy_of(bank).follower.waiters._conditions) == 1  # the snapshotter
+
+
+@on_site
+async def test_a_copy_that_is_segments_ahead_of_the_snapshot_keeps_its_state(site: Site) -> None:
+    site.patch(appender, "SEGMENT_ENTRIES_MAX", 1)
+    bank, other = await site.open(), await site.open()
+    for _ in range(3):
+        await deposit(bank)
+    async with without_watch(site, bank):
+        await deposit(other)
+    assert await bank.read(balance) == 4
+
+
+@on_site
+async def test_a_listing_during_a_snapshot_is_no_divergence(site: Site) -> None:
+    bank = await site.open()
+    site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+    closing = asyncio.create_task(deposit_and_snapshot(site, 1))
+    await asyncio.sleep(0.5)
+    copy_of(bank).follower.resynchronize()
+    await closing
+    assert await bank.read(balance) == 1
+
+
+@on_site
+async def test_a_read_is_not_satisfied_by_a_listing_from_before_its_start(site: Site) -> None:
+    bank = await site.open()
+    site.intercept_once(ObjectFollower, "_adopt", delayed(1))
+    copy_of(bank).follower.resynchronize()
+    await asyncio.sleep(0.1)
+    await deposit(await site.open())
+    site.intercept_once(ObjectFollower, "_advance", delayed(0.5))
+    assert await bank.read(balance) == 1
+
+
+@on_site
+async def test_a_listing_from_a_replica_that_lags_is_not_adopted(site: Site) -> None:
+    async def respond_with_stale(_first_listing: Any) -> Change:
+        return stale
+
+    bank = await site.open()
+    stale = await listing(site)
+    await deposit(bank)
+    copy_of(bank).follower._watch._append(stale)
+    await asyncio.sleep(0.01)
+    assert await bank.read_local(balance) == 1
+    await asyncio.sleep(0.5)
+    site.intercept_once(ObjectLog, "first_change", respond_with_stale)
+    with pytest.raises(Unavailable, match="lags"):
+        await site.open()
+
+
+@on_site
+async def test_a_denied_watch_stops_a_copy_until_it_works_but_an_outage_does_not(
+    site: Site,
+) -> None:
+    bank = await site.open(Bank, site.client)
+    follower = copy_of(bank).follower
+    follower._watch.fail(Unavailable("no leader"))
+    await asyncio.sleep(0.01)
+    assert await bank.read_local(balance) == 0
+    await asyncio.sleep(0.5)
+    follower._watch.fail(quorate.PermissionDenied("denied"))
+    await asyncio.sleep(0.01)
+    with pytest.raises(quorate.PermissionDenied):
+        await bank.read_local(balance)
+    await asyncio.sleep(3)
+    assert await bank.read_local(balance) == 0
+    assert site.client.health().ok
+
+
+# Another store.
+
+
+@on_site
+async def test_a_read_after_a_restore_does_not_compare_the_revisions_of_two_stores(
+    site: Site,
+) -> None:
+    bank = await site.open()
+    backup = await back_up(site)
+    await deposit(bank)
+    async with without_watch(site, bank):
+        await restore(site, backup)
+        copy_of(bank).follower.revision = 1 << 60  # the old store had come much further
+        read = asyncio.create_task(bank.read(balance))
+        await asyncio.sleep(0.1)
+    with pytest.raises(WritesLost):
+        await read
+    assert await bank.read(balance) == 0
+
+
+@on_site
+async def test_a_response_from_the_previous_store_does_not_block_a_copy(site: Site) -> None:
+    async def respond_as_previous_store(read_head: Any) -> tuple[int, int]:
+        store_id, _ = await read_head()
+        return store_id - 1, 1 << 60
+
+    site.intercept_once(ObjectLog, "read_head", respond_as_previous_store)
+    bank = await site.open()
+    site.intercept_once(ObjectLog, "read_head", respond_as_previous_store)
+    assert await bank.read(balance) == 0
+
+
+@on_site
+async def test_reads_notice_a_new_store_id_without_any_write(site: Site) -> None:
+    bank = await site.open()
+    await change_store_id(site)
+    site.intercept_once(ObjectFollower, "_adopt", delayed(1))
+    first = asyncio.create_task(bank.read(balance))
+    await asyncio.sleep(0.5)
+    assert await bank.read(balance) == await first == 0
+
+
+@on_site
+async def test_a_later_snapshot_in_another_store_may_lack_a_copys_calls(site: Site) -> None:
+    bank = await site.open()
+    backup = await back_up(site)
+    await deposit(bank)
+    async with without_watch(site, bank):
+        await restore(site, backup)
+        await deposit_and_snapshot(site, 10)
+    with pytest.raises(WritesLost):
+        await bank.read_local(balance)
+    assert await bank.read_local(balance) == 10
+
+
+# Deletion.
+
+
+@on_site
+async def test_a_copy_notices_a_deletion_that_its_watch_has_missed(site: Site) -> None:
+    async def replace() -> None:
+        await site.log.delete()
+        await site.open()
+
+    for delete, keys in ((site.log.delete, 0), (replace, 5)):
+        bank = await site.open()
+        async with without_watch(site, bank):
+            await delete()
+            read = asyncio.create_task(bank.read(balance))
+            await asyncio.sleep(0.1)
+        with pytest.raises(quorate.ObjectDeleted, match="deleted"):
+            await read
+        assert await site.count() == keys
+    bank = await site.open()
+    async with without_watch(site, bank):
+        await site.client.delete("quorate/objects/bank/log/manifest")
+    with pytest.raises(IncompatibleVersion, match="deleted"):
+        await bank.read(balance)
+
+
+# The user's code.
+
+
+@on_site
+async def test_a_copy_that_is_interrupted_serves_nothing(site: Site) -> None:
+    for error in (MemoryError(), SystemExit()):
+        follower = ObjectFollower(site.log, Document(), None)
+        site.intercept_once(ObjectFollower, "_follow", raising(error))
+        with pytest.raises(SystemExit) if type(error) is SystemExit else contextlib.nullcontext():
+            await follower.run()
+        with pytest.raises(quorate.Diverged, match=type(error).__name__):
+            follower.check()
+
+
+@on_site
+async def test_the_event_loop_runs_between_the_slow_commands_of_one_entry(site: Site) -> None:
+    def work() -> None:
+        events.append("command")
+        asyncio.get_running_loop().call_soon(events.append, "loop")
+        time.sleep(2 * SLICE_S)
+
+    events: list[str] = []
+    counter = await site.open_machine(Counter())
+    await asyncio.gather(*(counter.submit(b"1") for _ in range(3)))
+    site.patch(Counter, "apply", lambda *_: work())
+    await site.open_machine(Counter())
+    assert events == ["command", "loop"] * 3
+
+
+@on_site
+async def test_a_command_that_hangs_is_a_problem_of_health(site: Site) -> None:
+    def hang() -> None:
+        time.sleep(11)
+        problems.extend(site.client.health().problems)  # as another thread would
+
+    problems: list[quorate.HealthProblem] = []
+    await deposit(await site.open())
+    before_each(site, "apply", hang)
+    await site.open(Bank, site.client)
+    assert [problem.reason for problem in problems] == ["stalled"]
+    assert site.client.health().ok
+
+
+@on_site
+async def test_a_command_waits_for_a_slow_snapshot_and_is_applied_once(
+    site: Site,
+) -> None:
+    class Large(Counter):
+        def snapshot(self) -> bytes:
+            time.sleep(3 * site.log.timeout * self.total)
+            return super().snapshot()
+
+    counter, other = await site.open_machine(Large()), await site.open_machine(Counter())
+    await counter.submit(b"1")
+    await store_snapshot(other)
+    await asyncio.sleep(0.1)
+    call = asyncio.create_task(counter.submit(b"1"))
+    read = asyncio.create_task(counter.read_local(lambda state: state.total))
+    await asyncio.sleep(2 * site.log.timeout)
+    assert not read.done()
+    assert (await read, await call) == (1, b"2")
+
+
+# Snapshots that overtake a copy.
+
+
+@on_site
+async def test_a_copy_loads_a_snapshot_that_is_newer_than_its_listing(site: Site) -> None:
+    async def overtake(read_snapshot: Any) -> Any:
+        for _ in range(2):
+            await deposit(writer)
+            await store_snapshot(writer)
+        await deposit(writer)
+        return await read_snapshot()
+
+    writer = await site.open()
+    await deposit(writer)
+    site.intercept_once(ObjectLog, "read_snapshot", overtake)
+    follower = copy_of(bank := await site.open()).follower
+    latest = await site.manifest()
+    assert await bank.read(balance) == 4
+    assert (follower._listings, follower.manifest) == (1, latest)
+
+
+@on_site
+async def test_an_earlier_manifest_does_not_replace_a_later_one(site: Site) -> None:
+    bank = await site.open()
+    first = await site.manifest()
+    await deposit_and_snapshot(site, 1)
+    await bank.read(balance)
+    copy_of(bank).follower._compare(first)
+    assert copy_of(bank).follower.manifest == await site.manifest() != first
+
+
+@on_site
+async def test_a_copy_that_lags_reports_that_and_skips_to_a_snapshot(site: Site) -> None:
+    class Slow(Counter):
+        applied = 0
+
+        def apply(self, command: bytes) -> bytes:
+            self.applied += 1
+            return super().apply(command)
+
+    async def advance_slowly(change: Change) -> None:
+        await asyncio.sleep(1)
+        reasons.update(problem.reason for problem in site.client.health().problems)
+        await ObjectFollower._advance(follower, change)
+
+    reasons: set[str] = set()
+    writer, slow = await site.open_machine(Counter()), await site.open_machine(Slow(), site.client)
+    follower = copy_of(slow).follower
+    site.patch(follower, "_advance", advance_slowly)
+    site.intercept_once(ObjectLog, "read_snapshot", delayed(1))
+    for _ in range(20):
+        await writer.submit(b"1")
+    await store_snapshot(writer)
+    while follower.machine.instance.total < 20:
+        reasons.update(problem.reason for problem in site.client.health().problems)
+        await asyncio.sleep(0.2)
+        assert site.world.now < 15
+    assert await slow.read(lambda state: (state.total, state.applied < 10)) == (20, True)
+    assert reasons == {quorate.HealthReason.OBJECT_LAGGING}
+
+
+@on_site
+async def test_a_copy_that_lags_waits_for_its_own_entry(site: Site) -> None:
+    async def advance_slowly(change: Change) -> None:
+        await asyncio.sleep(0.5)
+        await ObjectFollower._advance(follower, change)
+
+    writer, slow = await site.open_machine(Counter()), await site.open_machine(Counter())
+    follower = copy_of(slow).follower
+    site.patch(follower, "_advance", advance_slowly)
+    for _ in range(7):
+        await writer.submit(b"1")
+    call = asyncio.create_task(slow.submit(b"1"))
+    await asyncio.sleep(0.1)
+    await store_snapshot(writer)
+    assert await call == b"8"
+
+
+@on_site
+async def test_a_snapshot_of_another_object_is_not_joined_with_the_listed_log(site: Site) -> None:
+    async def replace(read_snapshot: Any) -> Any:
+        await site.log.delete()
+        await site.open()
+        return await read_snapshot()
+
+    await deposit(await site.open())
+    site.intercept_once(ObjectLog, "read_snapshot", replace)
+    with pytest.raises(Unavailable, match="do not belong together"):
+        await site.open()
+
+
+# The state in a directory.
+
+
+@on_site
+async def test_a_directory_forgets_the_calls_that_the_store_has_lost(site: Site) -> None:
+    other = await site.open()
+    backup = await back_up(site)
+    await deposit(other)
+    async with with_directory(site, site.client) as bank, without_watch(site, bank):
+        await restore(site, backup)
+    async with offline(site) as bank:
+        assert await bank.read_local(balance) == 0
+
+
+@on_site
+async def test_a_directory_may_end_between_a_checkpoint_and_its_snapshot(site: Site) -> None:
+    async with with_directory(site, site.client):
+        site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+        closing = asyncio.create_task(deposit_and_snapshot(site, 1))
+        await asyncio.sleep(0.5)
+    await closing
+    async with with_directory(site, site.client) as bank:
+        assert await bank.read(balance) == 1

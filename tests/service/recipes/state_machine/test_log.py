@@ -1,0 +1,137 @@
+"""The keys of an object, when they are damaged or an operation on them is interrupted."""
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from quorate import IncompatibleVersion
+from quorate.service.recipes.state_machine import appender
+from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.store import transaction
+from support.service.recipes.bank import Counter
+from support.service.recipes.object_faults import (
+    back_up,
+    balance,
+    deposit,
+    deposit_and_snapshot,
+    store_snapshot,
+)
+from support.service.recipes.objects import Site, on_site
+
+PREFIX = "quorate/objects/bank/"
+
+
+@on_site
+async def test_damaged_keys_are_an_error_and_never_a_state(site: Site) -> None:
+    for key, message in {
+        "log/manifest": "Manifest",
+        "log/other": "log/other",
+        "snapshots/0000000000000000/00000000": "backup",
+    }.items():
+        await (await site.open()).close()
+        await site.client.put(PREFIX + key, "damaged")
+        with pytest.raises(IncompatibleVersion, match=message):
+            await site.open()
+        await site.log.delete()
+
+
+@on_site
+async def test_a_snapshot_that_disappears_while_it_is_loaded_is_no_damage(site: Site) -> None:
+    async def replace_first(read_snapshot: Any) -> Any:
+        await deposit_and_snapshot(site, 1)
+        return await read_snapshot()
+
+    async def delete_first(read_snapshot: Any) -> Any:
+        await site.log.delete()
+        return await read_snapshot()
+
+    await site.open()
+    site.intercept_once(ObjectLog, "read_snapshot", replace_first)
+    assert await (await site.open()).read_local(balance) == 1
+    site.intercept_once(ObjectLog, "read_snapshot", delete_first)
+    assert await (await site.open()).read_local(balance) == 0
+
+
+@on_site
+async def test_entries_that_a_writer_has_left_behind_are_not_applied_again(site: Site) -> None:
+    await site.open()
+    site.intercept_once(ObjectLog, "_delete_segments", lambda _delete: asyncio.sleep(0))
+    await deposit_and_snapshot(site, 1)
+    assert await site.count("log/entries/") == 2
+    assert await (await site.open()).read(balance) == 1
+    assert await site.state() == {"balances": {"a": 1}}
+
+
+@on_site
+async def test_a_deletion_that_was_interrupted_is_finished_and_never_restored(site: Site) -> None:
+    await deposit(await site.open())
+    whole = await back_up(site)
+    await site.client.delete(site.log.head_key)
+    headless = await back_up(site)
+    assert await site.log.restore(whole)
+    assert await (await site.open()).read(balance) == 1
+    await site.client.delete(site.log.head_key)
+    assert await (await site.open()).read(balance) == 0
+    await site.log.delete()
+    assert await site.log.restore(headless)
+    assert await site.count() == 0
+
+
+@on_site
+async def test_a_restore_fails_if_a_program_creates_the_object_halfway(site: Site) -> None:
+    async def write_and_open(*args: Any) -> bool:
+        succeeded = await write_if(*args)
+        if await site.manifest():
+            site.patch(site.log, "_write_if", write_if)
+            await site.open()
+        return succeeded
+
+    await deposit(await site.open())
+    backup = await back_up(site)
+    await site.log.delete()
+    write_if = site.log._write_if
+    site.patch(site.log, "_write_if", write_and_open)
+    assert not await site.log.restore(backup)
+    assert await (await site.open()).read(balance) == 0
+
+
+@on_site
+async def test_a_log_with_more_keys_than_one_command_may_delete_is_deleted(site: Site) -> None:
+    site.patch(appender, "SEGMENT_ENTRIES_MAX", 2)
+    bank = await site.open()
+    for _ in range(12):
+        await deposit(bank)
+    site.patch(transaction, "KEYS_MAX", 10)
+    assert await site.log.delete()
+    assert await site.count() == 0
+
+
+@on_site
+async def test_a_log_that_lacks_an_entry_is_an_error(site: Site) -> None:
+    counter = await site.open_machine(Counter())
+    await counter.submit(b"1")
+    (first,) = await site.client.range(prefix=PREFIX + "log/entries/")
+    await counter.submit(b"2")
+    await site.client.delete(first.key)
+    with pytest.raises(IncompatibleVersion, match="deleted from its log"):
+        await site.open_machine(Counter())
+
+
+@on_site
+async def test_a_snapshot_empties_the_large_entries_of_an_open_segment(site: Site) -> None:
+    async def keep(append: Any) -> bool:
+        originals.append(append)
+        return await append()
+
+    originals: list[Any] = []
+    counter, reader = await site.open_machine(Counter()), await site.open_machine(Counter())
+    site.intercept_once(ObjectLog, "append", keep)
+    await counter.submit(b"1".zfill(1000))
+    await store_snapshot(counter, ends_segment=False)
+    await counter.submit(b"2".zfill(1000))
+    entries = site.log.parse(await site.log.read_items(site.log.watched)).entries
+    assert [len(entry.value) // 1000 if entry.value else None for entry in entries] == [None, 0, 1]
+    assert not await originals[0]()
+    for copy in (reader, await site.open_machine(Counter())):
+        assert await copy.read(lambda state: state.total) == 3

@@ -1,0 +1,258 @@
+"""When a snapshot is stored, by which process, and what happens if that fails."""
+
+import asyncio
+from typing import Any
+
+import pytest
+
+import quorate
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.state_machine import appender, log, snapshotter
+from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.recipes.bank import Bank, Counter
+from support.service.recipes.object_faults import (
+    balance,
+    change_store_id,
+    delayed,
+    deposit,
+    make_distant,
+    raising,
+    store_snapshot,
+)
+from support.service.recipes.objects import Site, copy_of, on_site
+
+
+def allow_entries(site: Site, count: int) -> None:
+    """Make a snapshot due after about this many small entries."""
+    for name in ("LOG_BYTES_MIN", "BUSY_LOG_BYTES_MIN"):
+        site.patch(snapshotter, name, count * log.ENTRY_OVERHEAD_BYTES)
+
+
+async def covered_entries(site: Site) -> int:
+    return (await site.manifest()).position.entries
+
+
+@on_site
+async def test_a_snapshot_is_stored_each_time_that_the_log_has_grown_long(site: Site) -> None:
+    allow_entries(site, 3)
+    counter, covered = await site.open_machine(Counter()), []
+    for _ in range(7):
+        await counter.submit(b"1")
+        await asyncio.sleep(0.3)
+        covered.append(await covered_entries(site))
+    assert covered == [0, 0, 4, 4, 4, 8, 8]  # each checkpoint is an entry, too
+
+
+@on_site
+async def test_neither_time_nor_closing_nor_a_reader_causes_a_snapshot(site: Site) -> None:
+    reader, writer = await site.open(), await site.open()
+    await deposit(writer)
+    await asyncio.sleep(60)
+    await writer.close()
+    allow_entries(site, 1)
+    await reader.read(balance)
+    await asyncio.sleep(10)
+    await reader.close()
+    assert await covered_entries(site) == 0
+
+
+@on_site
+async def test_a_larger_state_is_stored_less_often(site: Site) -> None:
+    bank = await site.open()
+    await bank.call(Bank.deposit, "b" * 20_000, 1)
+    await store_snapshot(bank)
+    allow_entries(site, 1)
+    for calls, is_stored in ((10, False), (20, True)):
+        for _ in range(calls):
+            await deposit(bank)
+        await asyncio.sleep(1)
+        assert (await covered_entries(site) > 2) == is_stored
+
+
+@on_site
+async def test_processes_that_exit_after_one_call_keep_the_log_short(site: Site) -> None:
+    allow_entries(site, 3)
+    for count in range(1, 10):
+        client = site.new_client()
+        counter = await site.open_machine(Counter(), client)
+        assert await counter.submit(b"1") == b"%d" % count
+        await client.close()
+    assert await covered_entries(site) == 8
+
+
+@on_site
+async def test_short_jobs_do_not_lock_out_a_distant_copy(site: Site) -> None:
+    allow_entries(site, 1)
+    distant = await site.open_machine(Counter())
+    make_distant(site, distant, 0.5)
+    call = asyncio.create_task(distant.submit(b"100"))
+    while not call.done():
+        async with site.client.state_machine("bank", Counter()) as job:
+            await job.submit(b"1")
+        await asyncio.sleep(0.1)
+    assert int(await call) > 100
+
+
+@on_site
+async def test_the_log_stays_short_under_load(site: Site) -> None:
+    allow_entries(site, 5)
+    site.patch(appender, "SEGMENT_S", 0.5)
+    copies = [await site.open_machine(Counter()) for _ in range(3)]
+    for _ in range(20):
+        await asyncio.gather(*(counter.submit(b"1") for counter in copies))
+        await asyncio.sleep(0.2)
+        assert await site.count() < 35
+    assert await (await site.open_machine(Counter())).read(lambda state: state.total) == 60
+
+
+@on_site
+async def test_a_paused_writer_is_replaced_and_cannot_finish_later(site: Site) -> None:
+    one, other = await site.open(), await site.open()
+    await deposit(one)
+    await deposit(other)
+    site.intercept_once(ObjectLog, "write_snapshot", delayed(10))
+    paused = asyncio.create_task(store_snapshot(one))
+    await asyncio.sleep(0.1)
+    allow_entries(site, 1)
+    await deposit(other)
+    await asyncio.sleep(snapshotter.WRITER_S / 2)
+    assert await covered_entries(site) == 0
+    await asyncio.sleep(snapshotter.WRITER_S)
+    assert await covered_entries(site) == 5
+    await paused
+    assert await covered_entries(site) == 5
+    assert await (await site.open()).read(balance) == 3
+
+
+@on_site
+async def test_only_one_of_two_simultaneous_checkpoints_is_added(site: Site) -> None:
+    one, other = await site.open(), await site.open()
+    await deposit(one)
+    await other.read(balance)
+    await asyncio.gather(*(copy_of(bank)._snapshotter._store() for bank in (one, other)))
+    assert await site.count("log/entries/") == await covered_entries(site) == 2
+
+
+@on_site
+async def test_writers_that_are_all_slow_get_more_time_until_one_succeeds(site: Site) -> None:
+    async def write_slowly(*args: Any) -> None:
+        await asyncio.sleep(1.5 * snapshotter.WRITER_S)
+        await write_snapshot(*args)
+
+    write_snapshot = ObjectLog.write_snapshot
+    site.patch(ObjectLog, "write_snapshot", write_slowly)
+    allow_entries(site, 2)
+    for counter in [await site.open_machine(Counter()) for _ in range(2)]:
+        await counter.submit(b"1")
+    await asyncio.sleep(5 * snapshotter.WRITER_S)
+    assert await covered_entries(site) == 4
+
+
+@on_site
+async def test_the_parts_of_a_failed_snapshot_do_not_stay_in_the_store(site: Site) -> None:
+    async def fail_after_one_part(error: quorate.QuorateError) -> None:
+        async def write(write_part: Any) -> None:
+            await write_part()
+            raise error
+
+        async def begin(write_snapshot: Any) -> None:
+            site.intercept_once(ObjectLog, "_write_if", write)
+            await write_snapshot()
+
+        site.intercept_once(ObjectLog, "write_snapshot", begin)
+        with pytest.raises(type(error)):
+            await store_snapshot(bank)
+
+    bank = await site.open()
+    await bank.call(Bank.deposit, "a" * 200, 1)
+    site.patch(log, "VALUE_BYTES", 40)
+    keys = await site.count("snapshots/")
+    await fail_after_one_part(quorate.StoreFull("full"))
+    assert await site.count("snapshots/") == keys
+    await fail_after_one_part(quorate.Unavailable("no leader"))
+    assert await site.count("snapshots/") == keys + 1
+    await fail_after_one_part(quorate.Unavailable("no leader"))
+    assert await site.count("snapshots/") == keys + 1
+    await store_snapshot(bank)
+    assert await (await site.open()).read(Bank.balance, "a" * 200) == 1
+
+
+@on_site
+async def test_a_failed_snapshot_is_reported_until_one_succeeds(site: Site) -> None:
+    allow_entries(site, 1)
+    site.intercept_once(ObjectLog, "write_snapshot", raising(quorate.StoreFull("full")))
+    await deposit(await site.open(Bank, site.client))
+    await asyncio.sleep(0.3)
+    assert [problem.reason for problem in site.client.health().problems] == ["store_full"]
+    await asyncio.sleep(5)
+    assert site.client.health().ok
+    assert await covered_entries(site) == 4
+
+
+@on_site
+async def test_a_call_that_a_full_store_rejects_compacts_the_log_and_is_retried(site: Site) -> None:
+    bank = await site.open()
+    await deposit(bank)
+    site.intercept_once(ObjectLog, "append", raising(quorate.StoreFull("full")))
+    assert await deposit(bank) == 2
+    assert await covered_entries(site) == 2
+
+
+@on_site
+async def test_a_snapshot_that_does_not_fit_is_not_written_again_for_each_call(site: Site) -> None:
+    async def reject_commands(*args: Any) -> bool:
+        if args[3].commands:
+            raise quorate.StoreFull("full")
+        return await append(*args)
+
+    bank, append = await site.open(), ObjectLog.append
+    await deposit(bank)
+    site.patch(ObjectLog, "append", reject_commands)
+    site.intercept_once(ObjectLog, "write_snapshot", raising(quorate.StoreFull("full")))
+    for _ in range(2):
+        with pytest.raises(quorate.StoreFull):
+            await deposit(bank)
+    assert await site.count("log/entries/") == 3  # a call, a checkpoint and its failure
+
+
+@on_site
+async def test_a_snapshot_is_stored_after_the_id_of_the_store_has_changed(site: Site) -> None:
+    allow_entries(site, 1)
+    await deposit(await site.open())
+    await change_store_id(site)
+    await asyncio.sleep(5)
+    assert await covered_entries(site) == 2
+
+
+@on_site
+async def test_closing_finishes_a_due_snapshot_but_does_not_wait_for_the_store(site: Site) -> None:
+    allow_entries(site, 1)
+    bank = await site.open()
+    await deposit(bank)
+    await bank.close()
+    assert await covered_entries(site) == 2
+    await deposit(bank := await site.open())
+    site.world.host("n1").restart_s = None
+    site.world.host("n1").crash()
+    await asyncio.sleep(0.5)
+    began_at = site.world.now
+    await bank.close()
+    assert site.world.now - began_at < 1
+
+
+@on_site
+async def test_during_a_snapshot_of_an_object_all_copies_serve_and_only_one_encodes(
+    site: Site,
+) -> None:
+    encoders, snapshot = [], Document.snapshot
+    reader, writer = await site.open(), await site.open()
+    site.patch(Document, "snapshot", lambda self: encoders.append(self) or snapshot(self))
+    site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+    await deposit(writer)
+    storing = asyncio.create_task(store_snapshot(writer))
+    await asyncio.sleep(0.1)
+    assert [await deposit(writer), await reader.read(balance)] == [2, 2]
+    assert not storing.done()
+    await storing
+    assert encoders == [copy_of(writer).document]
+    assert await (await site.open()).read(balance) == 2
