@@ -90,7 +90,7 @@ def _start(stack: contextlib.ExitStack, scratch: Path, etcd: Path | None) -> lis
 def _new_user(cluster: LocalCluster) -> str:
     """The token of a user whose rights must be checked, unlike those of root."""
     with cluster.client(timeout=30) as client:
-        client.users.set_role("caller", read=["key-"], write=["key-"])
+        client.users.set_role("caller", read=["key-*"], write=["key-*"])
         client.users.set("caller", roles=["caller"])
         return client.users.create_token("caller").secret
 

@@ -63,7 +63,7 @@ ENOUGH_THROUGH_ETCD = Counter(
 NODES = ("n1", "n2", "n3")
 SPARE = "n4"
 """The replica that is a member only now and then."""
-WRITABLE = ("bank/", "leased/", "register/", "nothing")
+WRITABLE = ("bank/*", "leased/*", "register/*", "nothing*")
 
 Fault = Callable[[str], contextlib.AbstractAsyncContextManager[None]]
 Observer = Callable[[], Coroutine[Any, Any, None]]
@@ -306,7 +306,7 @@ async def _set_up(cluster: FaultyCluster, plan: Plan) -> str:
     root = ConnectionString.parse(cluster.connection_string)
     async with AsyncClient(root, timeout=WAIT_MAX_S) as client:
         await client.set_limits(history_bytes=plan.history_bytes)
-        await client.users.set_role("workload", read=[""], write=WRITABLE, lock=["it"])
+        await client.users.set_role("workload", read=["*"], write=WRITABLE, lock=["it"])
         await client.users.set("worker", roles=["workload"])
         token = await client.users.create_token("worker")
     return replace(root, credentials=replace(root.credentials, token=token.secret)).reveal()

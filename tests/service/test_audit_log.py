@@ -22,6 +22,7 @@ from quorate.service.replication.audit_log import AuditLog, LoginPort, Origin
 from quorate.testing import World, run_seed
 from support.prerequisites import require_linux
 from support.service.audit_events import AuditEvents
+from support.service.recipes.bank import Bank
 from support.service.secured import ROOT, SecuredReplica
 from support.waiting import HANG_S, wait_until
 
@@ -206,3 +207,29 @@ def test_a_user_without_permissions_cannot_write_to_the_audit_log(
     asyncio.run(main())
     assert [event["user"] for event in audit_events.find("lease.revoked")] == ["root"]
     assert [event["user"] for event in audit_events.find("lock.broken")] == ["alice"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
+def test_deleting_and_importing_an_object_are_written(tmp_path: Path, protocol: Any) -> None:
+    nodes = 4 if protocol == "pbft" else 1
+    with LocalCluster(tmp_path / "c", nodes, 0, protocol=protocol, secure=True) as cluster:
+        name, file = "shop/50%", str(tmp_path / "export.json")
+
+        def quorate(*arguments: str) -> None:
+            assert run([*arguments, "--endpoints", cluster.connection_string]) == 0
+
+        with cluster.client(timeout=HANG_S) as root, root.replicated(name, Bank) as bank:
+            bank.call(Bank.deposit, "ada", 1)
+            quorate("objects", "export", name, file)
+            quorate("objects", "import", name, file)  # changes nothing
+            bank.call(Bank.deposit, "ada", 1)
+        quorate("objects", "import", name, file, "--force")
+        quorate("objects", "delete", name, "--yes")
+        quorate("objects", "import", name, file)
+        quorate("del", "--prefix", "", "--yes")
+        expected = ["object.imported", "object.deleted"] * 2
+        wait_until(lambda: len(events(cluster, "n1", name=name)) >= len(expected))
+        assert [
+            event["audit"] for event in events(cluster, "n1", name=name, user="root")
+        ] == expected

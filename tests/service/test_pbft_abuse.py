@@ -126,12 +126,12 @@ def test_watches_that_begin_in_the_future_need_permissions_and_are_few() -> None
 def test_a_watch_ends_with_its_permission_or_its_token_although_nothing_is_written() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         token = await new_user(root, ttl=2)
-        await root.users.set_role("app", read=["app/", "shared/"])
+        await root.users.set_role("app", read=["app/*", "shared/*"])
         async with AsyncClient(cluster.connection(token.secret)) as app, asyncio.timeout(15):
             own, shared = app.watch("app/"), app.watch("shared/")
             await anext(own)
             await anext(shared)
-            await root.users.set_role("app", read=["app/"])
+            await root.users.set_role("app", read=["app/*"])
             with pytest.raises(PermissionDenied):
                 await anext(shared)
             with pytest.raises(Unauthenticated):

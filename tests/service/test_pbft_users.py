@@ -43,7 +43,7 @@ def in_cluster(
 
 
 async def new_user(root: AsyncClient, ttl: float | None = None) -> Any:
-    await root.users.set_role("app", read=["app/"], write=["app/"], lock=["app"])
+    await root.users.set_role("app", read=["app/*"], write=["app/*"], lock=["app"])
     await root.users.set("app", roles=["app"])
     return await root.users.create_token("app", ttl=ttl)
 

@@ -139,7 +139,7 @@ def test_an_operator_finds_and_frees_what_a_user_holds(protocol: str, tmp_path: 
         LocalCluster(tmp_path / "cluster", nodes, 0, protocol=protocol, secure=True) as cluster,
         cluster.client(timeout=HANG_S) as root,
     ):
-        root.users.set_role("web", write=["web/"], lock=["web/"])
+        root.users.set_role("web", write=["web/*"], lock=["web/*"])
         root.users.set("web", roles=["web"])
         quorate("role", "quota", "web", "--size", "20kB")
         token = root.users.create_token("web").secret

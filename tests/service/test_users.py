@@ -9,12 +9,14 @@ import re
 import subprocess
 import sys
 from pathlib import Path
+from unittest import mock
 
 import pytest
 from msgspec.structs import replace
 
 import quorate
 from quorate import AsyncClient, PermissionDenied, Unauthenticated
+from quorate.cli.service import users
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.messages import RevokeToken
 from quorate.service.config.files import Auth, Members, Replica
@@ -45,7 +47,7 @@ def start_secured(world: World) -> AsyncClient:
 
 
 async def add_user(root: AsyncClient, name: str, ttl: float | None = None) -> quorate.NewToken:
-    own = [f"{name}/"]
+    own = [f"{name}/*"]
     await root.users.set_role(name, read=own, write=own, lock=own)
     await root.users.set(name, roles=[name])
     return await root.users.create_token(name, ttl=ttl)
@@ -102,7 +104,7 @@ async def test_a_user_sends_to_a_group_only_as_its_own_member(world: World) -> N
 async def test_the_lock_permission_is_enough_for_recipes_and_limits_lists(world: World) -> None:
     async with start_secured(world) as root:
         token = await add_user(root, "shop")
-        await root.users.set_role("shop", lock=["shop/"])
+        await root.users.set_role("shop", lock=["shop/*"])
         async with connect(token.secret) as shop, root.lock("bank/close"):
             ran = asyncio.Event()
 
@@ -249,7 +251,7 @@ def test_the_guide_works_on_real_replicas(tmp_path: Path) -> None:
         assert root.users.whoami().admin
         done = shell("".join(re.findall(r"^```sh .*?\n(.*?)^```", guide, re.M | re.S)))
         assert done.returncode == 0, done.stderr
-        assert done.stdout.startswith("user: web\nread: shop/…\n")
+        assert done.stdout.startswith("user: web\nread: shop/*\n")
         assert [token.user for token in root.users.tokens()] == ["root", "web"]
         refused = shell("QUORATE=./web.quorate quorate get shop/colour")
         assert "was revoked" in refused.stderr
@@ -267,3 +269,10 @@ def test_a_token_that_would_never_be_valid_is_not_created(ttl: int) -> None:
     users = AsyncClient("127.0.0.1:1", timeout=0).users
     with pytest.raises(quorate.InvalidArgument, match="ttl"):
         asyncio.run(users.create_token("app", ttl=ttl))
+
+
+def test_a_name_that_looks_like_a_prefix_gets_a_warning(capsys: pytest.CaptureFixture[str]) -> None:
+    with mock.patch.object(users, "connect"):
+        users.set_role_command("shop", read=["shop/*"], write=["bank/"])
+    warning = capsys.readouterr().err
+    assert ("'bank/*'" in warning, "shop" in warning) == (True, False)

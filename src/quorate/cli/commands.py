@@ -344,8 +344,9 @@ SECTIONS: dict[str, dict[str, Command]] = {
             f"{SERVICE}.users:set_role_command",
             "Create a role, or replace its permissions.",
             [
-                "quorate role set shop --read shop/ --write shop/ --lock shop/",
-                "quorate role set viewer --read ''",
+                "quorate role set shop --read 'shop/*' --write 'shop/*' --lock 'shop/*'",
+                "quorate role set deploy --lock deploy",
+                "quorate role set viewer --read '*'",
             ],
         ),
         "role quota": Command(

@@ -16,7 +16,7 @@ from campaigns.two_phase.bank import ACCOUNTS, Answer, Audit, Bank, Order, Told
 from campaigns.two_phase.steps import Step
 from campaigns.two_phase.teller import Addresses, Method, Settings, Teller
 from campaigns.two_phase.transfers import Style, Urls
-from quorate.service.sql.two_phase.decision_log import PREFIX
+from quorate.service.sql.two_phase.decision_log import log_prefix
 from quorate.service.sql.two_phase.ids import is_key_id
 from support.servers.mariadb import MariaDB
 from support.servers.ports import HOST
@@ -134,7 +134,9 @@ class Site:
         """Wait until all counters and commit markers have been deleted."""
 
         def is_forgotten() -> bool:
-            return not self._client.count(prefix=PREFIX) and not self.bank.has_commit_markers()
+            return (
+                not self._client.count(prefix=log_prefix()) and not self.bank.has_commit_markers()
+            )
 
         wait_until(is_forgotten)
 

@@ -12,7 +12,7 @@ from datetime import timedelta
 import pytest
 
 from quorate import AsyncClient, Key
-from quorate.cli import run
+from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service.keys import UpdateFilter, item_to_json
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.items import Change, Item, KeyEvent
@@ -155,3 +155,21 @@ def test_the_blocking_client_has_transactions_and_leases(client: Client) -> None
         assert client.txn(key.lease == lease.id).succeeded
         assert 0 < (lease.time_to_live() or 0) <= 300
     assert client.pop("blocking") is None
+
+
+@pytest.mark.parametrize("kind", ["objects", "proposals", "decisions"])
+def test_named_data_is_deleted_only_with_confirmation(
+    client: Client, kind: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    key = f"quorate/{kind}/shop%2Fbank/log/head"
+    client.put(key, "")
+    client.put("shop/colour", "")
+    for prefix in "", "q", f"quorate/{kind}/", f"quorate/{kind}/shop":
+        assert run(["del", "--prefix", prefix]) == BAD_ARGUMENTS
+        assert "--yes" in capsys.readouterr().err
+    assert run(["del", key]) == BAD_ARGUMENTS
+    assert client.get("shop/colour") is not None
+    assert run(["del", "--prefix", "", "--namespace", "shop"]) == 0  # covers only plain keys
+    assert client.get(key) is not None
+    assert run(["del", "--prefix", "q", "--yes"]) == 0
+    assert client.get(key) is None

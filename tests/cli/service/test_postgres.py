@@ -201,7 +201,7 @@ def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
     with LocalCluster(cluster, 1):
         assert use(cluster / "connection") == 3
         as_root = "--endpoints", cluster / "connection"
-        assert quorate("role", "set", "shop", "--read", "shop/", *as_root)[0] == 0
+        assert quorate("role", "set", "shop", "--read", "shop/*", *as_root)[0] == 0
         assert quorate("user", "set", "web", "--role", "shop", *as_root)[0] == 0
         as_web = "--endpoints", quorate("token", "create", "web", *as_root)[1].strip()
         assert quorate("status", *as_root)[0] == quorate("status", *as_web)[0] == 0

@@ -357,7 +357,7 @@ def test_init_users_doctor_and_recover_on_real_processes(
     assert not [it for it in secrets for file in loot.iterdir() if it in file.read_text()]
 
     with supervised(directory), Client(root, timeout=HANG_S) as admin:
-        admin.users.set_role("app", read=["app/"], write=["app/"])
+        admin.users.set_role("app", read=["app/*"], write=["app/*"])
         admin.users.set("app", roles=["app"])
         user = command("token", "create", "app", "--endpoints", root, "--timeout", str(HANG_S))
         with Client(user["connection"], timeout=HANG_S) as app:

@@ -240,10 +240,10 @@ def test_a_new_cluster_may_have_any_names(tmp_path: Path) -> None:
     assert len(list(tmp_path.glob("new/quorate-?.toml"))) == 3
 
 
-@pytest.mark.parametrize("prefix", [b"", b"quorate/", b"quorate/backups"])
-def test_no_other_read_permission_allows_a_backup(prefix: bytes) -> None:
+@pytest.mark.parametrize("pattern", [b"*", b"quorate/*", b"quorate/backup*", b"quorate/backups"])
+def test_no_other_read_permission_allows_a_backup(pattern: bytes) -> None:
     with pytest.raises(PermissionDenied):
-        Permissions(Identity("viewer", read=(prefix,))).check(messages.ReadSnapshot())
+        Permissions(Identity("viewer", read=(pattern,))).check(messages.ReadSnapshot())
 
 
 def test_keep_deletes_only_the_oldest_dated_backups_and_only_after_a_success(

@@ -176,7 +176,7 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
     root.start()
     root.put("shop/colour", "green")
     root.put("vault/key", "hunter2")
-    root.users.set_role("shop", read=["shop/", "quorate/jobs/audit/"], lock=["shop-"])
+    root.users.set_role("shop", read=["shop/*", "quorate/jobs/audit/*"], lock=["shop-*"])
     root.users.set("ada", roles=["shop"])
     token = root.users.create_token("ada")
     where = re.sub("//.*@", f"//{token.secret}@", cluster.connection_string)

@@ -37,8 +37,8 @@ def small_reserve(monkeypatch: pytest.MonkeyPatch) -> None:
 
 async def with_users(directory: Path) -> tuple[SecuredReplica, Any, Any]:
     replica = await SecuredReplica(directory).start()
-    alice = await replica.add_user("alice", read=(b"",))
-    bob = await replica.add_user("bob", read=(b"",))
+    alice = await replica.add_user("alice", read=(b"*",))
+    bob = await replica.add_user("bob", read=(b"*",))
     await replica.write(ROOT, m.SetQuota("alice", QUOTA))
     return replica, alice, bob
 
@@ -73,7 +73,7 @@ def test_the_requests_of_all_connections_of_a_user_share_its_quota(
 def test_the_keys_of_a_user_count_against_its_watches(tmp_path: Path) -> None:
     async def main() -> None:
         replica = await SecuredReplica(tmp_path).start()
-        alice = await replica.add_user("alice", read=(b"",), write=(b"",))
+        alice = await replica.add_user("alice", read=(b"*",), write=(b"*",))
         await replica.write(ROOT, m.SetQuota("alice", QUOTA))
         assert (await replica.write(alice, m.Put(b"key", bytes(QUOTA // 2)))).succeeded
         watch, code = REQUESTS["watches"]

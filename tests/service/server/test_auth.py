@@ -51,7 +51,7 @@ def losses(alice: Principal) -> list[m.Command]:
 
 
 async def add_alice(replica: SecuredReplica) -> Principal:
-    return await replica.add_user("alice", read=(b"",), write=(b"",))
+    return await replica.add_user("alice", read=(b"*",), write=(b"*",))
 
 
 @check
@@ -92,7 +92,7 @@ async def rotating_a_token_spares_the_others(replica: SecuredReplica, alice: Pri
 
 @check
 async def a_lease_is_its_users(replica: SecuredReplica, alice: Principal) -> None:
-    bob = await replica.add_user("bob", read=(b"",), write=(b"",))
+    bob = await replica.add_user("bob", read=(b"*",), write=(b"*",))
     for grant in (m.Grant(9_000), m.Put(b"k", b"", ttl_ms=9_000)):
         lease = (await replica.write(alice, grant)).lease
         attach = m.Txn([], [m.Put(b"bound", b"", lease)])
@@ -266,7 +266,7 @@ def test_installing_a_snapshot_drops_cached_permissions(tmp_path: Path) -> None:
         lagging = await SecuredReplica(tmp_path).start()
         current = await SecuredReplica(tmp_path).start()
         for replica in lagging, current:
-            alice = await replica.add_user("alice", read=(b"",))
+            alice = await replica.add_user("alice", read=(b"*",))
         assert isinstance(await lagging.ask(alice, READ), m.ReadResponse)
         await current.write(ROOT, m.SetRole(Role("alice")))
         lagging.replicator._install(current.machine)

@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 
 from quorate import Code, Identity, PermissionDenied, Role, User
 from quorate.service.api import messages as m
+from quorate.service.api import permitted_keys
 from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.etcd_queue_keys import QueueKey
 from quorate.service.server.auth import ANONYMOUS, Principal
@@ -22,13 +23,13 @@ from support.service.secured import ROOT, SecuredReplica
 
 ROLES: dict[str, dict[str, Any]] = {
     "nothing": {},
-    "reader": {"read": (b"app/",)},
-    "writer": {"write": (b"app/",)},
-    "editor": {"read": (b"app/",), "write": (b"app/",)},
-    "locker": {"lock": ("app/",)},
-    "neighbour": {"read": (b"other/",), "write": (b"other/",), "lock": ("other/",)},
-    "reads-all": {"read": (b"",)},
-    "writes-all": {"write": (b"",)},
+    "reader": {"read": (b"app/*",)},
+    "writer": {"write": (b"app/*",)},
+    "editor": {"read": (b"app/*",), "write": (b"app/*",)},
+    "locker": {"lock": ("app/*",)},
+    "neighbour": {"read": (b"other/*",), "write": (b"other/*",), "lock": ("other/*",)},
+    "reads-all": {"read": (b"*",)},
+    "writes-all": {"write": (b"*",)},
 }
 ALL = {*ROLES, "admin"}
 ADMIN = {"admin"}
@@ -190,7 +191,7 @@ def test_each_user_may_send_exactly_what_its_permissions_allow(tmp_path: Path) -
 def test_a_bad_credential_may_send_nothing(tmp_path: Path) -> None:
     async def body() -> None:
         replica, _ = await populated(tmp_path)
-        everything = {"read": (b"",), "write": (b"",), "lock": ("",)}
+        everything = {"read": (b"*",), "write": (b"*",), "lock": ("*",)}
         revoked = await replica.add_user("revoked", **everything)
         removed = await replica.add_user("removed", **everything)
         await replica.write(
@@ -224,7 +225,7 @@ def removals() -> Iterator[Any]:
             yield pytest.param(patch, kind, id=kind.__name__)
     for name in ("_require_read", "_require_write"):
         yield pytest.param(mock.patch.object(permissions.Permissions, name), m.Delete, id=name)
-    patch = mock.patch.object(permissions, "_without_reserved", lambda span: [span])
+    patch = mock.patch.object(permitted_keys, "_without_reserved", lambda span: [span])
     yield pytest.param(patch, m.Put, id="reserved keys")
 
 
@@ -243,7 +244,7 @@ KEYS = st.lists(st.sampled_from([b"\0", b"a", b"b", b"\xff"]), max_size=3).map(b
 def test_a_permitted_range_has_only_permitted_keys(
     prefixes: list[bytes], start: bytes, end: bytes, key: bytes
 ) -> None:
-    keys = permissions.KeySet(map(permissions._span, prefixes))
+    keys = permissions.KeySet(map(permitted_keys._span, prefixes))
     assert keys.covers(key) == key.startswith(tuple(prefixes))
     if keys.covers(start, end) and start <= key and (key < end or not end):
         assert keys.covers(key)

@@ -6,10 +6,17 @@ from typing import Any
 
 import pytest
 
+from quorate import InvalidArgument
 from quorate.service.api import messages as m
 from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.service.api.users import User
-from quorate.service.store.audited_changes import LeaseRevoked, LockKeyRemoved, Retirement
+from quorate.service.store.audited_changes import (
+    LeaseRevoked,
+    LockKeyRemoved,
+    ObjectDeletion,
+    ObjectImport,
+    Retirement,
+)
 from quorate.service.store.log_entry import Entry
 from quorate.service.store.state_machine import StateMachine
 from support.service.fakes import first_write
@@ -100,3 +107,35 @@ def test_taking_the_plain_key_of_another_users_etcd_lock_is_reported(
     run(store, command, user=user, on_change=lambda *report: reported.append(report))
     is_broken = is_lock and user == "bob"
     assert reported == [("bob", LockKeyRemoved(queue_key, "alice"))] * is_broken
+
+
+HEAD = b"quorate/objects/a/log/head"
+MARKER = b"quorate/objects/a/imported"
+
+
+@pytest.mark.parametrize(
+    ("command", "changes"),
+    [
+        (m.Delete(HEAD), [ObjectDeletion(HEAD)]),
+        (m.Delete(b"", b""), [ObjectDeletion(HEAD)]),
+        (m.Txn([], [m.Delete(MARKER)]), [ObjectImport(MARKER)]),
+        (m.Txn([], [], [m.Delete(MARKER), m.Delete(HEAD)]), []),
+        (m.Delete(MARKER, MARKER + b"s"), []),
+        (m.Delete(b"quorate/objects/absent/log/head"), []),
+        (m.Delete(b"plain/log/head"), []),
+    ],
+)
+def test_the_deletion_and_the_import_of_an_object_are_reported(
+    command: m.Command, changes: list[Any]
+) -> None:
+    store = with_users()
+    run(store, m.Put(HEAD, b""), m.Put(b"plain/log/head", b""), user="alice")
+    reported: list[Any] = []
+    run(store, command, user="alice", on_change=lambda _, change: reported.append(change))
+    assert [(type(it), it) for it in reported] == [(type(it), it) for it in changes]
+
+
+@pytest.mark.parametrize("put", [m.Put(HEAD, b"", LEASE), m.Put(HEAD, b"", ttl_ms=100)])
+def test_an_object_cannot_be_deleted_by_the_expiry_of_a_lease(put: m.Put) -> None:
+    with pytest.raises(InvalidArgument, match="keys of an object"):
+        m.validate(put)

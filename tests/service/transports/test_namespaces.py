@@ -45,10 +45,9 @@ def test_a_range_covers_the_same_keys_and_none_of_another_namespace(
         assert not first <= foreign < after
 
 
-def test_all_namespaces_share_the_decisions_of_two_phase_commit() -> None:
-    """Otherwise recovery would roll back a branch that another namespace has decided to commit."""
-    key = messages.DECISION_LOG_PREFIX + b"transactions/1.2"
-    assert KeyMapping("billing").to_store(key) == key
+def test_each_namespace_has_its_own_decision_logs() -> None:
+    kind = messages.DECISION_LOG_PREFIX
+    assert KeyMapping("billing").to_store(kind + b"a/1.2") == kind + b"billing%2Fa/1.2"
 
 
 @pytest.mark.parametrize("namespace", ["a/b", "a b", "ä", "quorate", "x" * 65, "a\n", "-a"])

@@ -226,7 +226,7 @@ def derived_values() -> dict[str, Any]:
         "keys of a job": [job.state, job.versions, job.record(123)],
         "id of a run": DueRun(90.0, "trigger").id("a job"),
         "row of a lock": storage_name("a lock"),
-        "key of a decision counter": decision_log.PREFIX + transaction.counter_name,
+        "key of a decision counter": decision_log.log_prefix() + transaction.counter_name,
         "name of a branch": transaction.branch_name(1),
         "id of an idempotency key": key_id("order 7"),
         "key of a status": status_key(OutboxStatus("an outbox")),

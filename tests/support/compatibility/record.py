@@ -103,7 +103,7 @@ async def fill(
     )
 
     if await has_users(client):
-        await client.users.set_role(name, read=[f"{name}/"], write=["shared/"], lock=[name])
+        await client.users.set_role(name, read=[f"{name}/*"], write=["shared/*"], lock=[name])
         await client.users.set(name, roles=[name])
         with mock.patch.object(async_users, "new_token", return_value=f"the token of {name}"):
             await client.users.create_token(name)

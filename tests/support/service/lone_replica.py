@@ -97,7 +97,7 @@ class LoneReplica:
     def add_alice(self, expires: float | None = None) -> None:
         """Add the user of the client ALICE, whose role "reader" may read the keys under "a"."""
         self.write(
-            messages.SetRole(Role("reader", read=(b"a",))),
+            messages.SetRole(Role("reader", read=(b"a*",))),
             messages.SetUser(User("alice", ("reader",))),
             messages.AddToken(hash_token("alice"), "alice", expires),
         )

@@ -25,13 +25,14 @@ from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import Compacted, ResultTruncated
 from quorate.service.api.items import Change, Item
-from quorate.service.api.messages import Operation
+from quorate.service.api.messages import NAMED_DATA_PREFIXES, Operation
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.client import operations
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.blocking.client import Client
 from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.recipes.names import name_in
 from quorate.service.transports.target import StoreAccess
 from quorate.service.transports.watch import AsyncChangeStream
 
@@ -113,6 +114,9 @@ def del_command(
         int, Option(min=0, help="With --prefix, delete at most N keys (0: no limit).")
     ] = 0,
     previous: Previous = False,
+    yes: Annotated[
+        bool, Option(help="Confirm the deletion of objects, proposals and commit decisions.")
+    ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
@@ -121,12 +125,21 @@ def del_command(
 
     With --prefix, up to 10,000 keys are deleted atomically. To delete more, repeat the command
     with --limit 10000 until it exits with 1.
+
+    If the keys include those of a replicated object, a state machine, a proposal or a decision log,
+    nothing is deleted without --yes.
     """
     if prefix:
         delete = operations.KeyRange(prefix=_to_bytes(key)).delete(limit=limit, previous=previous)
     else:
         delete = operations.Key(_to_bytes(key)).delete(previous=previous)
     with connect(endpoints, timeout, namespace) as client:
+        if not yes and (found := _find_named_data(client, _to_bytes(key), is_prefix=prefix)):
+            kind = found.key.split(b"/")[1].decode()
+            raise UsageError(
+                f"nothing was deleted, because that would destroy {kind} such as "
+                f"{name_in(found.key)!r}, which cannot be undone; confirm with --yes"
+            )
         result = _apply(client, delete)
     if not result.succeeded:
         problem = "no keys found with prefix" if prefix else "key not found:"
@@ -134,6 +147,17 @@ def del_command(
     write_bytes(b"%d\n" % result.revision)
     _print_items(result.previous)
     return 0
+
+
+def _find_named_data(client: Client, key: bytes, *, is_prefix: bool) -> Item | None:
+    """Find a key of an object, a proposal or a decision log among those that are to be deleted."""
+    if key.startswith(NAMED_DATA_PREFIXES):
+        ranges = [(key, prefix_end(key) if is_prefix else key + b"\0")]
+    elif is_prefix and not client.namespace:  # in a namespace, a short prefix has only plain keys
+        ranges = [(kind, prefix_end(kind)) for kind in NAMED_DATA_PREFIXES if kind.startswith(key)]
+    else:
+        ranges = []
+    return next((item for start, end in ranges for item in client.range(start, end, limit=1)), None)
 
 
 def _apply(client: Client, operation: Operation) -> WriteResult:

@@ -25,19 +25,21 @@ from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.sql.status import InDoubtStatus, decode_statuses
 from quorate.service.sql.two_phase.coordinator import Coordinator
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable, ParticipantError
-from quorate.service.sql.two_phase.ids import TransactionId
+from quorate.service.sql.two_phase.ids import DEFAULT_LOG, TransactionId
 from quorate.service.sql.two_phase.participant import AnyParticipant
 from quorate.service.sql.two_phase.recovery import PreparedBranch
 
 CANNOT_RESOLVE = 1
 
 Id = Annotated[str, Argument(help="The id of the transaction, or the name of a branch.")]
+LogName = Annotated[str, Option(metavar="NAME", help="The decision log of the coordinators.")]
 
 
 def list_command(
     databases: NamedUrls = None,
     directories: NamedDirectories = None,
     participants: NamedParticipants = None,
+    decision_log: LogName = DEFAULT_LOG,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
@@ -56,7 +58,9 @@ def list_command(
     if not (urls or others):
         _list_reports(endpoints, namespace, timeout, json)
         return
-    with _coordinator(urls, others, endpoints, timeout, writes=False) as coordinator:
+    with _coordinator(
+        urls, others, decision_log, endpoints, namespace, timeout, writes=False
+    ) as coordinator:
         branches = coordinator.in_doubt()
     if json:
         terminal.print_json([_data(branch) for branch in branches])
@@ -71,7 +75,9 @@ def show_command(
     databases: NamedUrls = None,
     directories: NamedDirectories = None,
     participants: NamedParticipants = None,
+    decision_log: LogName = DEFAULT_LOG,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
@@ -83,7 +89,9 @@ def show_command(
     transaction = TransactionId.parse(id)
     id = str(transaction or id)
     others = read_participants(directories, participants)
-    with _coordinator(read_named_urls(databases), others, endpoints, timeout) as coordinator:
+    with _coordinator(
+        read_named_urls(databases), others, decision_log, endpoints, namespace, timeout
+    ) as coordinator:
         branches = [branch for branch in coordinator.in_doubt() if branch.id == id]
         outcome = branches[0].outcome if branches else coordinator.outcome(id)
     if json:
@@ -109,17 +117,22 @@ def resolve_command(
     databases: NamedUrls = None,
     directories: NamedDirectories = None,
     participants: NamedParticipants = None,
+    decision_log: LogName = DEFAULT_LOG,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> int:
     """Finish a transaction as the store has decided, or abort it if it is undecided.
 
     Any running program with a coordinator does this automatically. Use this command if none is
-    running. The exit code is 1 if the transaction cannot be resolved.
+    running, with the namespace and the decision log of that program. The exit code is 1 if the
+    transaction cannot be resolved.
     """
     others = read_participants(directories, participants)
-    with _coordinator(read_named_urls(databases), others, endpoints, timeout) as coordinator:
+    with _coordinator(
+        read_named_urls(databases), others, decision_log, endpoints, namespace, timeout
+    ) as coordinator:
         try:
             outcome = coordinator.resolve(id, adopt=adopt)
         except DatabaseUnsuitable as error:
@@ -135,7 +148,9 @@ def resolve_command(
 def _coordinator(
     urls: Mapping[str, str],
     participants: Mapping[str, AnyParticipant],
+    decision_log: str,
     endpoints: str,
+    namespace: str | None,
     timeout: float,
     *,
     writes: bool = True,
@@ -147,11 +162,13 @@ def _coordinator(
         )
     with (
         exit_on_database_error(urls.values()),
-        connect(endpoints, timeout, writes=writes) as client,
+        connect(endpoints, timeout, namespace, writes=writes) as client,
     ):
 
         async def create() -> Coordinator:  # an AsyncParticipant needs an event loop
-            return Coordinator(client, urls, participants=participants, recover=False)
+            return Coordinator(
+                client, urls, participants=participants, decision_log=decision_log, recover=False
+            )
 
         try:
             with loop_of(client).call(create()) as coordinator:
@@ -188,8 +205,8 @@ def _print_branches(branches: Sequence[PreparedBranch]) -> None:
     if any(branch.foreign for branch in branches):
         print()
         terminal.say(
-            "A foreign transaction began with another store. Use that store or, if it is "
-            "permanently lost, see `quorate tx resolve --help`."
+            "A foreign transaction began with another store, namespace or decision log. Use "
+            "those or, if the store is permanently lost, see `quorate tx resolve --help`."
         )
 
 

@@ -37,8 +37,8 @@ def whoami_command(
         print(f"user: {me.user}, an administrator")
     else:
         print(f"user: {me.user}")
-        for permission, prefixes in _permissions(me).items():
-            print(f"{permission}: {_patterns(prefixes)}")
+        for permission, patterns in _permissions(me).items():
+            print(f"{permission}: {_patterns(patterns)}")
 
 
 # Roles.
@@ -48,31 +48,41 @@ def set_role_command(
     name: RoleName,
     namespace: Annotated[
         str,
-        Option(metavar="NAME", help="A namespace whose keys, locks and jobs may all be used."),
+        Option(metavar="NAME", help="A namespace in which everything may be used."),
     ] = "",
     read: Annotated[
         list[str] | None,
-        Option(metavar="PREFIX", help="Keys that may be read, compared and watched."),
+        Option(metavar="PATTERN", help="Keys, objects, proposals and decision logs to read."),
     ] = None,
     write: Annotated[
-        list[str] | None, Option(metavar="PREFIX", help="Keys that may be put and deleted.")
+        list[str] | None,
+        Option(metavar="PATTERN", help="Keys, objects, proposals and decision logs to change."),
     ] = None,
     lock: Annotated[
         list[str] | None,
-        Option(metavar="PREFIX", help="Names of locks, groups and jobs that may be used."),
+        Option(metavar="PATTERN", help="Locks, semaphores, groups and jobs to use."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:
     """Create a role, or replace all its permissions.
 
-    Each prefix option can be repeated. The empty prefix, '', matches everything. Write permission
-    does not imply read permission.
+    A PATTERN is exactly one name, such as shop, or a prefix followed by an asterisk, such as
+    'shop/*'. The pattern '*' matches all names. Quote the asterisk, so that the shell does not
+    expand it. If a name contains an asterisk or a backslash, put a backslash before that character.
+
+    --read, --write and --lock can be repeated. Write permission does not imply read permission,
+    and a program needs both to call an object.
     """
+    read, write, lock = read or [], write or [], lock or []
     with connect(endpoints, timeout) as client:
-        client.users.set_role(
-            name, namespace=namespace, read=read or (), write=write or (), lock=lock or ()
-        )
+        client.users.set_role(name, namespace=namespace, read=read, write=write, lock=lock)
+    for pattern in dict.fromkeys((*read, *write, *lock)):
+        if pattern.endswith("/"):
+            terminal.warn(
+                f"{pattern!r} matches only that one name. For all names that begin with it, "
+                f"pass {pattern + '*'!r}."
+            )
 
 
 def set_quota_command(
@@ -244,14 +254,14 @@ def list_tokens_command(
 
 def _permissions(holder: Role | Identity) -> dict[str, list[str]]:
     return {
-        "read": [prefix.decode(errors="backslashreplace") for prefix in holder.read],
-        "write": [prefix.decode(errors="backslashreplace") for prefix in holder.write],
+        "read": [pattern.decode(errors="backslashreplace") for pattern in holder.read],
+        "write": [pattern.decode(errors="backslashreplace") for pattern in holder.write],
         "lock": list(holder.lock),
     }
 
 
-def _patterns(prefixes: list[str]) -> str:
-    return " ".join(f"{prefix}…" if prefix else "(all)" for prefix in prefixes) or "–"
+def _patterns(patterns: list[str]) -> str:
+    return " ".join(patterns) or "–"
 
 
 def _expiry(expires: float | None) -> str:

@@ -124,6 +124,14 @@ async def _update(log: ObjectLog, export: ObjectExport, force: bool) -> ImportEf
     finally:
         await copy.close()
     effect: ImportEffect = outcome.unwrap()
+    if effect is ImportEffect.UPDATED:
+        try:
+            await log.mark_imported()
+        except ServiceError as error:
+            # The error alone would tell the operator that nothing has happened.
+            raise UsageError(
+                f"{log} was imported, but the audit log may lack the import: {error}"
+            ) from error
     return effect
 
 

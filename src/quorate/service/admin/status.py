@@ -18,6 +18,7 @@ from quorate.service.api.messages import (
     SnapshotTransfer,
     WhoAmI,
 )
+from quorate.service.api.name_patterns import NamePattern
 from quorate.service.api.store_format import FORMAT
 from quorate.service.api.users import Identity
 from quorate.service.transports.etcd.url import EtcdUrl
@@ -97,8 +98,8 @@ async def check_retired(target: StoreTarget) -> StoreRetired | None:
     try:
         user = msgspec.convert(await transport.read(WhoAmI(), READ_TIMEOUT_S), Identity)
         if user.admin or user.read:
-            prefix = b"" if user.admin else user.read[0]
-            await transport.read(Get(prefix or RETIRED_KEY), READ_TIMEOUT_S)
+            key = b"" if user.admin else NamePattern.parse(user.read[0]).text
+            await transport.read(Get(key or RETIRED_KEY), READ_TIMEOUT_S)
     except StoreRetired as error:
         return error
     except QuorateError:  # the reports of the replicas are all that is known

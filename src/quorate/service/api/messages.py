@@ -10,7 +10,6 @@ import enum
 import re
 from collections.abc import Iterator
 from typing import Annotated, Any
-from urllib.parse import quote
 
 import msgspec
 
@@ -19,6 +18,7 @@ from quorate.errors import BadMessage
 from quorate.service.api import users
 from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
 from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX, QueueKey, is_queue
+from quorate.service.api.name_patterns import NamePattern
 from quorate.service.api.results import WriteResult
 from quorate.service.api.store_ids import RAISED_TOKEN_MAX
 from quorate.service.config.token_format import HASH_PATTERN
@@ -77,7 +77,7 @@ RUNS_PREFIX = b"quorate/runs/"
 LEASED_PREFIXES = LOCKS_PREFIX, GROUPS_PREFIX
 """The prefixes of keys that must have a lease. Without one, a lock might never be released."""
 BACKUP_PERMISSION = b"quorate/backup"
-"""A role that has exactly this prefix among its read permissions may take backups."""
+"""A role that has exactly this name among its read permissions may take backups."""
 RETIRED_KEY = b"quorate/retired"
 """A store that has this key rejects all reads and writes of keys and leases; see `StoreRetired`."""
 STATUS_PREFIX = b"quorate/status/"
@@ -85,18 +85,24 @@ STATUS_PREFIX = b"quorate/status/"
 DECISION_LOG_PREFIX = b"quorate/decisions/"
 """The prefix of the decision log of two-phase commit."""
 OBJECTS_PREFIX = b"quorate/objects/"
+OBJECT_HEAD_PATH = b"log/head"
+"""Follows an object's prefix in the key whose deletion deletes the object."""
+IMPORT_MARKER_PATH = b"imported"
+"""Follows an object's prefix in a key that never exists. An import sends a delete of this key, so
+that the store audits the import. Unlike a put, a delete leaves nothing, and fits a full store."""
 RESERVE_ENTRY_MARK = "-"
 """Ends the key of an object's entry that frees space: a checkpoint, or a call that shrinks."""
 PROPOSALS_PREFIX = b"quorate/proposals/"
 DATA_PREFIXES = OBJECTS_PREFIX, PROPOSALS_PREFIX
 """The prefixes of reserved keys that hold a program's own data."""
+NAMED_DATA_PREFIXES = *DATA_PREFIXES, DECISION_LOG_PREFIX
+"""The prefixes of reserved keys that follow the read and write permissions for their names."""
 NAMED_PREFIXES = (
     *LEASED_PREFIXES,
-    *DATA_PREFIXES,
+    *NAMED_DATA_PREFIXES,
     JOBS_PREFIX,
     RUNS_PREFIX,
     STATUS_PREFIX,
-    DECISION_LOG_PREFIX,
 )
 """The prefixes that are followed by the quoted name of a lock, group, job or object."""
 NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
@@ -114,18 +120,23 @@ def is_coordination_key(key: bytes) -> bool:
     )
 
 
+def object_path(key: bytes) -> bytes:
+    """Return what follows the object's prefix in a key, or b"" for a key of no object."""
+    if not key.startswith(OBJECTS_PREFIX):
+        return b""
+    return key.removeprefix(OBJECTS_PREFIX).partition(b"/")[2]
+
+
 def is_compaction_put(key: bytes, value: bytes) -> bool:
     """Check whether a put is one of those with which a replicated object frees space.
 
     An object can delete its log only after it has written a snapshot, so a full store accepts these
     puts. It still rejects the key `id` and ordinary entries, so no object is created or grows.
     """
-    if not key.startswith(OBJECTS_PREFIX):
-        return False
-    _name, _, path = key.removeprefix(OBJECTS_PREFIX).partition(b"/")
+    path = object_path(key)
     if path.startswith(b"log/entries/"):
         return not value or path.endswith(RESERVE_ENTRY_MARK.encode())
-    return path.startswith(b"snapshots/") or path in (b"log/head", b"log/manifest", b"writer")
+    return path.startswith(b"snapshots/") or path in (OBJECT_HEAD_PATH, b"log/manifest", b"writer")
 
 
 def batch_suffix(lease: int) -> bytes:
@@ -136,12 +147,6 @@ def batch_suffix(lease: int) -> bytes:
 def is_batch_key(key: bytes) -> bool:
     """Whether a key holds messages to a group."""
     return key.startswith(GROUPS_PREFIX) and key.endswith(_BATCH_END)
-
-
-def lock_permission_prefixes(name_prefix: str) -> list[bytes]:
-    """The key prefixes of all locks, groups and jobs whose names start with `name_prefix`."""
-    quoted = quote(name_prefix, safe="").encode()
-    return [prefix + quoted for prefix in NAMED_PREFIXES]
 
 
 class StrictStruct(
@@ -616,9 +621,12 @@ def _validate_role(role: users.Role) -> None:
     if role.name == users.ADMIN_ROLE:
         raise InvalidArgument(f"cannot change the built-in role {role.name!r}")
     validate_bound(max(map(len, (*role.read, *role.write, *role.lock)), default=0))
-    if any(prefix.startswith(RESERVED_PREFIX) for prefix in role.write):
+    for pattern in (*role.read, *role.write, *map(str.encode, role.lock)):
+        NamePattern.parse(pattern)
+    if any(pattern.startswith(RESERVED_PREFIX) for pattern in role.write):
         raise InvalidArgument(
-            "cannot grant write permission for keys under 'quorate/': grant lock permission instead"
+            "cannot grant write permission for keys under 'quorate/': grant write permission for "
+            "the name of the object, or lock permission for the name of the lock or job"
         )
 
 
@@ -640,6 +648,10 @@ def _validate_put(put: Put) -> None:
         raise _value_too_long(put.value)
     if put.keep_lease and (put.lease or put.ttl_ms):
         raise InvalidArgument("keep_lease cannot be combined with lease or ttl")
+    # A user could otherwise attach an object's head to a lease, and let the lease expire. That
+    # would delete the object without a command, and so without a line in the audit log.
+    if (put.lease or put.ttl_ms) and put.key.startswith(OBJECTS_PREFIX):
+        raise InvalidArgument("the keys of an object cannot have a lease or a ttl")
     if put.ttl_ms:
         _validate_ttl(put.ttl_ms)
         if put.lease:

@@ -11,15 +11,15 @@ ADMIN_ROLE = "admin"
 
 
 class Role(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):
-    """A named set of permissions. An empty prefix matches everything.
+    """A named set of permissions. Each is a name such as `shop`, or a prefix such as `shop/*`.
 
     Created by the store; see `AsyncUsers.roles`.
 
     Attributes:
         name: The name of the role.
-        read: The prefixes of the keys that may be read, compared and watched.
-        write: The prefixes of the keys that may be put and deleted.
-        lock: The prefixes of the names of the locks, semaphores, groups and jobs that may be used.
+        read: The keys, objects, proposals and decision logs that may be read and watched.
+        write: The keys, objects, proposals and decision logs that may be changed and deleted.
+        lock: The locks, semaphores, groups and jobs that may be used.
     """
 
     name: str
@@ -66,9 +66,9 @@ class Identity(msgspec.Struct, frozen=True, array_like=True):
     Attributes:
         user: The user's name; "" if authentication is disabled.
         admin: Whether the user has all permissions, regardless of the other attributes.
-        read: The prefixes of the keys that the user may read, compare and watch.
-        write: The prefixes of the keys that the user may put and delete.
-        lock: The name prefixes of the locks, semaphores, groups and jobs that the user may use.
+        read: The names and prefixes that the user may read, as in `Role`.
+        write: The names and prefixes that the user may write.
+        lock: The names and prefixes of the locks, groups and jobs that the user may use.
     """
 
     user: str

@@ -76,23 +76,28 @@ class AsyncUsers:
         write: Iterable[str | bytes] = (),
         lock: Iterable[str] = (),
     ) -> None:
-        """Create a role, or replace all its permissions. The empty prefix matches everything.
+        """Create a role, or replace all its permissions.
+
+        Each permission is exactly one name, such as `"shop"`, or a prefix that is followed by an
+        asterisk, such as `"shop/*"`. `"*"` matches all names. If a name itself contains an asterisk
+        or a backslash, put a backslash before that character.
 
         Args:
             name: The name of the role.
-            namespace: A namespace in which its users may use all keys, locks, groups and jobs. The
-                other prefixes add to that, and are never relative to a namespace.
-            read: The prefixes of the keys that its users may read, compare and watch.
-            write: The prefixes of the keys that they may put and delete.
-            lock: The prefixes of the names of the locks, semaphores, groups and jobs that they may
-                use.
+            namespace: A namespace in which its users have all three permissions for all names. The
+                other arguments add to that, and are never relative to a namespace.
+            read: The keys, objects, state machines, proposals and decision logs that its users may
+                read and watch.
+            write: Those that they may change and delete. Except for a plain put or delete of a key,
+                that also requires the read permission.
+            lock: The locks, semaphores, groups and jobs that they may use.
 
         Raises:
-            InvalidArgument: If the name is malformed or is `admin`, or a prefix in `write` is
-                reserved for locks.
+            InvalidArgument: If the name is malformed or is `admin`, a permission is malformed, or
+                one in `write` begins with `quorate/`.
         """
-        everything = [qualified_name(namespace, "")] if checked_namespace(namespace) else []
-        keys = [prefix.encode() for prefix in everything]
+        everything = [qualified_name(namespace, "*")] if checked_namespace(namespace) else []
+        keys = [pattern.encode() for pattern in everything]
         role = Role(
             as_str(name, "name"),
             read=(*keys, *_each(read, "read", as_bytes)),

@@ -17,6 +17,7 @@ from quorate.errors import UsageError
 from quorate.service.admin.doctor.objects import diagnose_objects, read_usages
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.items import Item
+from quorate.service.api.name_patterns import NamePattern
 from quorate.service.api.values import prefix_end, qualified_name
 from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.async_jobs import AsyncJobs
@@ -44,7 +45,9 @@ async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
     me = await client.users.whoami()
     root = qualified_name(client.namespace, "").encode()
     prefixes = [
-        readable[len(root) :] for readable in me.read if readable.startswith(root) and not me.admin
+        pattern.text[len(root) :]
+        for pattern in map(NamePattern.parse, () if me.admin else me.read)
+        if pattern.is_prefix and pattern.text.startswith(root)
     ]
     readable = [_key(prefix) for prefix in prefixes if prefix]
     return {"name": me.user, "admin": me.admin, "readable": readable, "namespace": client.namespace}
@@ -56,7 +59,8 @@ async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
     histories = await JobControl(core_of(client), None).histories(RUNS_SHOWN)
 
     def may_control(job: str) -> bool:
-        return me.admin or qualified_name(client.namespace, job).startswith(me.lock)
+        name = qualified_name(client.namespace, job)
+        return me.admin or any(NamePattern.parse(pattern).matches(name) for pattern in me.lock)
 
     return [
         {"status": status, "runs": runs, "may_control": may_control(status.name)}

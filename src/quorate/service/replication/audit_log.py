@@ -1,4 +1,4 @@
-"""The audit log: who changed users, limits, members or credentials, and whose login failed.
+"""The audit log: who changed users, limits, members, credentials or objects, and failed logins.
 
 Each event is one JSON object in the logger `quorate.audit`. Its fields are named one by one, and a
 command is never logged whole, so that no token, hash or secret can get into the log.
@@ -23,6 +23,8 @@ from quorate.service.store.audited_changes import (
     AuditedChange,
     LeaseRevoked,
     LockKeyRemoved,
+    ObjectDeletion,
+    ObjectImport,
     Retirement,
 )
 
@@ -52,6 +54,8 @@ class AuditEvent(enum.StrEnum):
     FORMAT_RAISED = "format.raised"
     LOCK_BROKEN = "lock.broken"
     LEASE_REVOKED = "lease.revoked"
+    OBJECT_DELETED = "object.deleted"
+    OBJECT_IMPORTED = "object.imported"
     BACKUP_STARTED = "backup.started"
     BACKUP_RESTORED = "backup.restored"
     STORE_RETIRED = "store.retired"
@@ -210,16 +214,21 @@ def _describe(change: AuditedChange) -> tuple[AuditEvent, dict[str, object]]:
             return AuditEvent.FORMAT_RAISED, {"format": format}
         case Retirement():
             return AuditEvent.STORE_RETIRED, {}
+        case ObjectDeletion(key):
+            return AuditEvent.OBJECT_DELETED, {"name": _name_in(key)}
+        case ObjectImport(key):
+            return AuditEvent.OBJECT_IMPORTED, {"name": _name_in(key)}
         case LockKeyRemoved(key, owner):
-            return AuditEvent.LOCK_BROKEN, {"locks": [_lock_name(key)], "owner": owner or None}
+            return AuditEvent.LOCK_BROKEN, {"locks": [_name_in(key)], "owner": owner or None}
         case LeaseRevoked(lease, owner, lock_keys):
             # Ids are text, because many readers of JSON round numbers of 64 bits.
             details: dict[str, object] = {"lease": str(lease), "owner": owner or None}
             if not lock_keys:
                 return AuditEvent.LEASE_REVOKED, details
-            return AuditEvent.LOCK_BROKEN, {"locks": list(map(_lock_name, lock_keys)), **details}
+            return AuditEvent.LOCK_BROKEN, {"locks": list(map(_name_in, lock_keys)), **details}
 
 
-def _lock_name(key: bytes) -> str:
-    quoted = key.removeprefix(messages.LOCKS_PREFIX).partition(b"/")[0]
+def _name_in(key: bytes) -> str:
+    """Return the name in the key of a lock or an object, such as quorate/locks/NAME/…"""
+    quoted = key.split(b"/")[2]
     return unquote_to_bytes(quoted).decode(errors="backslashreplace")[:TEXT_MAX]

@@ -23,6 +23,18 @@ class LockKeyRemoved(NamedTuple):
     owner: str
 
 
+class ObjectDeletion(NamedTuple):
+    """The head of an object or a state machine was deleted. `key` is that of the head."""
+
+    key: bytes
+
+
+class ObjectImport(NamedTuple):
+    """An import has marked an object or a state machine. `key` is that of the marker."""
+
+    key: bytes
+
+
 class Retirement(NamedTuple):
     """The key that retires the store was written."""
 
@@ -34,6 +46,8 @@ AuditedChange = (
     | messages.RaiseFormat
     | LeaseRevoked
     | LockKeyRemoved
+    | ObjectDeletion
+    | ObjectImport
     | Retirement
 )
 

@@ -12,30 +12,18 @@ from typing import Any, TypeVar, cast
 
 from quorate.service.api import messages
 from quorate.service.api.errors import PermissionDenied
-from quorate.service.api.messages import LEASED_PREFIXES, NAMED_PREFIXES, RESERVED_PREFIX
+from quorate.service.api.messages import NAMED_DATA_PREFIXES, NAMED_PREFIXES
+from quorate.service.api.permitted_keys import AFTER_ALL_KEYS, PermittedKeys, Span
 from quorate.service.api.users import Identity
 from quorate.service.api.values import prefix_end
 
-_AFTER_ALL_KEYS = b"\xff" * (messages.KEY_BYTES_MAX + 2)
 RequestT = TypeVar("RequestT", bound=messages.Request)
-_Span = tuple[bytes, bytes]
-"""The first key of a range, and the key after it."""
-
-
-def _span(prefix: bytes) -> _Span:
-    return prefix, prefix_end(prefix) or _AFTER_ALL_KEYS
-
-
-def _without_reserved(span: _Span) -> list[_Span]:
-    start, end = span
-    reserved_start, reserved_end = _span(RESERVED_PREFIX)
-    return [(start, min(end, reserved_start)), (max(start, reserved_end), end)]
 
 
 class KeySet:
     """A union of ranges of keys."""
 
-    def __init__(self, spans: Iterable[_Span]) -> None:
+    def __init__(self, spans: Iterable[Span]) -> None:
         self._starts: list[bytes] = []
         self._ends: list[bytes] = []
         for start, end in sorted(span for span in spans if span[0] < span[1]):
@@ -50,7 +38,7 @@ class KeySet:
         index = bisect_right(self._starts, key) - 1
         if index < 0 or key >= self._ends[index]:
             return False
-        return end is None or (end or _AFTER_ALL_KEYS) <= self._ends[index]
+        return end is None or (end or AFTER_ALL_KEYS) <= self._ends[index]
 
 
 class Permissions:
@@ -58,21 +46,16 @@ class Permissions:
 
     def __init__(self, identity: Identity) -> None:
         self.identity = identity
-        named = [
-            prefix for name in identity.lock for prefix in messages.lock_permission_prefixes(name)
-        ]
-        queues = [prefix for prefix in named if prefix.startswith(LEASED_PREFIXES)]
-        records = [prefix for prefix in named if not prefix.startswith(LEASED_PREFIXES)]
-        plain = [part for prefix in identity.write for part in _without_reserved(_span(prefix))]
-        # The prefix must be named exactly. A backup also has the users and the stored results of
+        keys = PermittedKeys(identity)
+        # No prefix includes this permission. A backup also has the users and the stored results of
         # their writes, which a role that may read all keys is not meant to see.
         self._may_back_up = messages.BACKUP_PERMISSION in identity.read
-        self._readable = KeySet(map(_span, (*identity.read, *named)))
-        self._writable = KeySet((*plain, *map(_span, records)))
+        self._readable = KeySet(keys.readable)
+        self._writable = KeySet(keys.writable)
         # A user can only append to the queue of a lock or group, and a key leaves the queue only
         # with its lease. If Bob could delete Alice's key, he would get the lock immediately, while
         # Alice, whose lease is still valid, goes on using it.
-        self._joinable = KeySet(map(_span, queues))
+        self._joinable = KeySet(keys.joinable)
 
     def check(self, request: Any) -> None:
         """Raise PermissionDenied unless the user may make this request, or part of a request."""
@@ -128,11 +111,20 @@ class Permissions:
     # Keys.
 
     def _put(self, put: messages.Put) -> None:
-        if put.sequential or _is_own_batch(put):
+        if put.sequential:
+            # The store appends hexadecimal digits to the key. If only the key itself were checked,
+            # a user who may write exactly "a" could create any number of keys that begin with "a".
+            after_digits = put.key + b"g"
+            if put.key.startswith(messages.LEASED_PREFIXES):
+                self._require_lock(put.key)
+            else:
+                self._require_write(put.key + b"0", after_digits)
+            self._require_read(put.key, after_digits)  # the position reveals the earlier keys
+        elif _is_own_batch(put):
             self._require_lock(put.key)
         else:
             self._require_write(put.key, None)
-        if put.previous or put.sequential:  # the position in a queue reveals other keys
+        if put.previous:
             self._require_read(put.key, None)
 
     def _delete(self, delete: messages.Delete) -> None:
@@ -177,8 +169,13 @@ class Permissions:
             what = f"keys with prefix {_shown(key)}" if key else "all keys"
         else:
             what = f"keys from {_shown(key)} to {_shown(end) if end else 'the end'}"
-        if key.startswith(NAMED_PREFIXES):
-            what += ": locks, groups, jobs and objects require the lock permission for their names"
+        if key.startswith(NAMED_DATA_PREFIXES):
+            what += (
+                f": objects, proposals and decision logs require the {verb} permission for their "
+                "names"
+            )
+        elif key.startswith(NAMED_PREFIXES):
+            what += ": locks, groups and jobs require the lock permission for their names"
         return self._denied(f"{verb} {what}")
 
     def _denied(self, action: str) -> PermissionDenied:

@@ -519,7 +519,8 @@ class StateMachine:
             return Code.STORE_RETIRED
         return _EXECUTORS[type(command)](self, command)
 
-    def _report(self, change: AuditedChange) -> None:
+    def report(self, change: AuditedChange) -> None:
+        """Report a change that belongs in the audit log."""
         if self._on_change is not None:
             self._on_change(self.user, change)
 
@@ -529,18 +530,14 @@ class StateMachine:
         owner = self.leases[old[LEASE]].owner
         if key.startswith(LOCKS_PREFIX):
             if (key, owner) != (self._released_key, self.user):
-                self._report(LockKeyRemoved(key, owner))
+                self.report(LockKeyRemoved(key, owner))
         elif owner != self.user:
             # Go's Mutex releases a lock by deleting its plain key. As in etcd, that needs only the
             # permission to write the key, so Bob can pass Alice's lock on. He can also overwrite
             # the key first, after which nothing shows that it belonged to a lock.
             queue_key = queue_key_of(Item(key, *old))
             if queue_key is not None and self.keyspace.get(queue_key) is not None:
-                self._report(LockKeyRemoved(queue_key, owner))
-
-    def note_retired(self) -> None:
-        """Report that a command retires the store."""
-        self._report(Retirement())
+                self.report(LockKeyRemoved(queue_key, owner))
 
     def _result(self, succeeded: bool = True, *, lease: int = 0) -> Result:
         return WriteResult(succeeded, self.keyspace.revision, self.store_id, lease)
@@ -562,7 +559,7 @@ class StateMachine:
         # Fast path: a plain put, the most frequent command, cannot fail and needs no planning.
         old = keyspace.put(put.key, put.value)
         if put.key == messages.RETIRED_KEY:
-            self.note_retired()
+            self.report(Retirement())
         if old is not None and old[LEASE]:
             self.note_detached(put.key, old)
             self.leases.detach(put.key, old[LEASE])
@@ -669,13 +666,13 @@ class StateMachine:
             lock_keys = [
                 key for key in self.leases.keys(command.lease) if key.startswith(LOCKS_PREFIX)
             ]
-            self._report(LeaseRevoked(command.lease, owner, lock_keys))
+            self.report(LeaseRevoked(command.lease, owner, lock_keys))
         self._end_lease(command.lease, self._budget)
         return self._result()
 
     def _raise_tokens(self, command: messages.RaiseTokens) -> Result:
         self._set_store_id(store_ids.id_above(self.store_id, command.above))
-        self._report(command)
+        self.report(command)
         return self._result()
 
     def _raise_format(self, command: messages.RaiseFormat) -> Result:
@@ -690,7 +687,7 @@ class StateMachine:
         is_raised = command.format > self.format
         if is_raised:
             self.format = command.format
-            self._report(command)
+            self.report(command)
         return self._result(is_raised)
 
     def _unknown(self, placeholder: messages.Unknown) -> Code:
@@ -723,7 +720,7 @@ class StateMachine:
         if command.history_bytes is not None:
             history.bytes_max = command.history_bytes
         self._fit_into_memory()
-        self._report(command)
+        self.report(command)
         return self._result()
 
     def _change_users(self, command: messages.UserCommand) -> Result:
@@ -739,7 +736,7 @@ class StateMachine:
         if isinstance(outcome, Code):
             return outcome
         if outcome:
-            self._report(command)
+            self.report(command)
             if isinstance(command, messages.RemoveUser):
                 self._removed_users.append(command.name)
         return self._result(outcome)

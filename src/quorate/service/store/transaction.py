@@ -17,6 +17,12 @@ from quorate.service.api.etcd_queue_keys import QueueKey, name_in_plain_key, que
 from quorate.service.api.items import Item
 from quorate.service.api.messages import KEYS_MAX, Comparison, Delete, Put, Range, Relation, Txn
 from quorate.service.api.results import RangeResult, WriteResult
+from quorate.service.store.audited_changes import (
+    AuditedChange,
+    ObjectDeletion,
+    ObjectImport,
+    Retirement,
+)
 from quorate.service.store.cursor import (
     LEASE,
     VALUE,
@@ -66,8 +72,8 @@ class Machine(Protocol):
     def note_detached(self, key: bytes, old: StoredItem) -> None:
         """Note that a key is taken from its lease."""
 
-    def note_retired(self) -> None:
-        """Note that the key that retires the store is written."""
+    def report(self, change: AuditedChange) -> None:
+        """Report a change that belongs in the audit log."""
 
     def check_room(self, tier: Tier) -> Code | None:
         """Why the user may not make the store grow, or None if that is allowed."""
@@ -238,7 +244,7 @@ class TxnExecution:
             lease = kept[LEASE] if put.keep_lease else lease
         old = self._keyspace.put(key, value, lease)
         if key == messages.RETIRED_KEY:
-            self._machine.note_retired()
+            self._machine.report(Retirement())
         if old is not None and old[LEASE]:
             if old[LEASE] != lease:
                 self._machine.note_detached(key, old)
@@ -252,7 +258,11 @@ class TxnExecution:
     def _delete(self, delete: Delete) -> WriteResult:
         keys = self._keyspace.keys(delete.key, delete.end, delete.limit or len(self._keyspace))
         removed = [(key, self._keyspace.delete(key)) for key in keys]
+        if messages.object_path(delete.key) == messages.IMPORT_MARKER_PATH and delete.end is None:
+            self._machine.report(ObjectImport(delete.key))
         for key, old in removed:
+            if messages.object_path(key) == messages.OBJECT_HEAD_PATH:
+                self._machine.report(ObjectDeletion(key))
             if old[LEASE]:
                 self._machine.note_detached(key, old)
                 self._leases.detach(key, old[LEASE])

@@ -152,9 +152,9 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return Identity(
             name,
             admin=ADMIN_ROLE in user.roles,
-            read=tuple(sorted({prefix for role in roles for prefix in role.read})),
-            write=tuple(sorted({prefix for role in roles for prefix in role.write})),
-            lock=tuple(sorted({prefix for role in roles for prefix in role.lock})),
+            read=tuple(sorted({pattern for role in roles for pattern in role.read})),
+            write=tuple(sorted({pattern for role in roles for pattern in role.write})),
+            lock=tuple(sorted({pattern for role in roles for pattern in role.lock})),
         )
 
     def directory(self) -> Directory:

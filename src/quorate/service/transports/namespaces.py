@@ -77,11 +77,6 @@ class KeyMapping:
         prefix = qualified_name(namespace, "")
         quoted = quote(prefix, safe="").encode()
         self._regions = {kind: kind + quoted for kind in messages.NAMED_PREFIXES}
-        # All namespaces share the decisions of two-phase commit. Suppose that billing and search
-        # use one database server, and billing crashes after it has decided to commit and has
-        # prepared, but not committed, its branches. The recovery of search finds one of them. If
-        # search had its own log, it would find no decision, and would roll that branch back.
-        self._regions[messages.DECISION_LOG_PREFIX] = messages.DECISION_LOG_PREFIX
         self._regions[b""] = prefix.encode()  # last, because it matches every key
 
     def to_store(self, key: bytes) -> bytes:

@@ -147,7 +147,7 @@ async def test_a_bad_state_is_reported_and_stops_no_other_job(world: World, stat
 
 async def token_for(root: AsyncClient, *prefixes: str) -> str:
     name = "".join(prefixes)
-    await root.users.set_role(name, lock=prefixes)
+    await root.users.set_role(name, lock=[f"{prefix}*" for prefix in prefixes])
     await root.users.set(name, roles=[name])
     return (await root.users.create_token(name)).secret
 

@@ -89,7 +89,7 @@ def test_a_user_needs_permission_for_the_name(
         for name in ("audited", "vault"):
             with root.replicated(name, Bank) as bank:
                 bank.call(Bank.deposit, "ada", 5)
-        root.users.set_role("shop", read=["quorate/objects/audited/"], lock=["shop/"])
+        root.users.set_role("shop", read=["audited", "shop/*"], write=["shop/*"])
         root.users.set("ada", roles=["shop"])
         secret = root.users.create_token("ada").secret
         where = re.sub("//.*@", f"//{secret}@", cluster.connection_string)

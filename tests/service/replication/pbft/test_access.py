@@ -63,7 +63,7 @@ def test_a_user_has_the_permissions_that_its_role_has_now() -> None:
     write = replica.in_new_session(Put(b"a", b""))
     denied = Code.PERMISSION_DENIED
     assert codes(replica.request(READ_A, READ_B, write, client=ALICE)) == [None, denied, denied]
-    replica.write(SetRole(Role("reader", read=(b"b",))))
+    replica.write(SetRole(Role("reader", read=(b"b*",))))
     assert codes(replica.request(READ_A, READ_B, client=ALICE)) == [denied, None]
 
 

@@ -298,7 +298,7 @@ def test_the_json_gateway_serves_locks_and_elections(cluster: quorate.LocalClust
 def test_etcdctl_with_tls_and_a_user(tmp_path: Path) -> None:
     with quorate.LocalCluster(tmp_path, port=0, secure=True, etcd=True) as cluster:
         with cluster.client(timeout=60) as client:
-            client.users.set_role("shop", read=["shop/"], write=["shop/"])
+            client.users.set_role("shop", read=["shop/*"], write=["shop/*"])
             client.users.set("web", roles=["shop"])
             password = client.users.create_token("web").secret
         pem = tmp_path / "web.pem"

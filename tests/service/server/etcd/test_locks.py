@@ -244,7 +244,7 @@ async def test_the_lock_permission_applies_and_a_place_belongs_to_its_user(etcd:
     users = []
     async with etcd.native() as client:
         await client.users.set_role("locks", lock=["l"])
-        await client.users.set_role("keys", read=["l"], write=["l"])
+        await client.users.set_role("keys", read=["l*"], write=["l*"])
         for name, role in ("alice", "locks"), ("bob", "locks"), ("carol", "keys"):
             await client.users.set(name, roles=[role])
             users.append(etcd.as_caller(token=(await client.users.create_token(name)).secret))

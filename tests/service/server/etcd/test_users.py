@@ -25,7 +25,7 @@ APP: dict[str, Any] = {"key": b"app/", "range_end": b"app0"}
 async def add_user(etcd: Etcd) -> str:
     """Create the user app with rights below app/, and return its token."""
     async with etcd.native() as client:
-        await client.users.set_role("app", read=["app/"], write=["app/"])
+        await client.users.set_role("app", read=["app/*"], write=["app/*"])
         await client.users.set("app", roles=["app"])
         return (await client.users.create_token("app")).secret
 

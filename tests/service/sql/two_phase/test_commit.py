@@ -27,11 +27,11 @@ from quorate.service.sql.two_phase.branch import Branch, KeyLocked, State
 from quorate.service.sql.two_phase.commit import Commit, Repeated, Services
 from quorate.service.sql.two_phase.databases import Databases
 from quorate.service.sql.two_phase.decision_log import (
-    PREFIX,
     CounterRecord,
     Decision,
     DecisionCounter,
     DecisionLog,
+    log_prefix,
 )
 from quorate.service.sql.two_phase.dialects import PostgreSql
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, HeuristicMixed, InDoubt, Outcome
@@ -57,7 +57,7 @@ def test_each_commit_is_one_write_and_leaves_the_connections_as_they_were(
             accounts.move(tx, one, other)
     assert accounts.moved() == (8, 8)
     assert tx.outcome is coordinator.outcome(tx.id) is Outcome.COMMITTED
-    [counter] = accounts.client.range(prefix=PREFIX)
+    [counter] = accounts.client.range(prefix=log_prefix())
     assert counter.version == 1 + 8
     cursor = other.cursor()
     timeouts = (
@@ -200,7 +200,7 @@ def test_a_single_writer_leaves_the_store_alone(
         single.enlist(accounts.connect(accounts.postgres)).execute("SELECT * FROM here")
         single.enlist(accounts.connect(accounts.mariadb)).cursor().execute(DEPOSIT.format(0))
     assert accounts.moved() == (0, 1)
-    assert not accounts.client.range(prefix=PREFIX)
+    assert not accounts.client.range(prefix=log_prefix())
     assert coordinator.outcome(single.id) is Outcome.UNKNOWN
 
 
@@ -220,7 +220,7 @@ def test_a_lost_response_in_one_phase_is_in_doubt_unless_there_is_a_key(
     assert coordinator.outcome(doubt.value.id) is Outcome.UNKNOWN
     assert coordinator.outcome(withdraw("order 7").id) is Outcome.COMMITTED
     assert accounts.moved() == (2, 0)
-    assert not accounts.client.range(prefix=PREFIX)
+    assert not accounts.client.range(prefix=log_prefix())
 
 
 def test_a_lost_response_is_in_doubt_if_the_key_cannot_be_looked_up(
@@ -365,7 +365,7 @@ def test_a_forked_child_has_its_own_counter(accounts: Accounts, coordinator: Coo
     assert os.waitpid(child, 0)[1] == 0
     transfer()
     assert accounts.moved() == (3, 3)
-    assert len(accounts.client.range(prefix=PREFIX)) == 2
+    assert len(accounts.client.range(prefix=log_prefix())) == 2
 
 
 # Whatever step of a commit fails, the caller is told the truth and no branch contradicts it. The

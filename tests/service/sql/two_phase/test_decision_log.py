@@ -14,10 +14,10 @@ import quorate
 from quorate.service.api.errors import WrongStore
 from quorate.service.api.items import Item, Items
 from quorate.service.sql.two_phase.decision_log import (
-    PREFIX,
     CounterRecord,
     Decision,
     DecisionLog,
+    log_prefix,
 )
 from quorate.service.sql.two_phase.ids import TransactionId
 from support.waiting import HANG_S
@@ -61,7 +61,7 @@ def test_a_restored_store_rejects_a_decision_although_its_counter_is_open(
     counter.store_id -= 1  # that of the original, whose backup has the counter
     id = counter.next_id
     with store.client(timeout=HANG_S) as client:
-        client.put(PREFIX + id.counter_name, msgspec.json.encode(counter.record))
+        client.put(log_prefix() + id.counter_name, msgspec.json.encode(counter.record))
     with pytest.raises(WrongStore):
         decisions.decide(counter, ["orders"])
     assert decisions.read(id) is Decision.FOREIGN
@@ -71,7 +71,7 @@ REUSE_S = 1_000.0
 
 
 def on_a_mock() -> tuple[DecisionLog, Any]:
-    client = mock.Mock()
+    client = mock.Mock(namespace="")
     client.info.return_value.store_id = 1
     return DecisionLog(client, REUSE_S), client
 

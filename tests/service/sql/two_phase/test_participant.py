@@ -23,7 +23,7 @@ from quorate import Client, LocalCluster, UsageError
 from quorate.cli import run
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.service.sql.two_phase.databases import in_background
-from quorate.service.sql.two_phase.decision_log import PREFIX, Decision, DecisionLog
+from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog, log_prefix
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.service.sql.two_phase.recovery import Recovery
 from quorate.sql import (
@@ -214,7 +214,7 @@ def test_a_decision_is_kept_until_the_participant_that_voted_confirms(
     ledger.failing.clear()
     with mock.patch.object(ledger, "clean_up") as clean_up:
         create(ledger, recover=True, recovery_delay=0.1, retention=0.1)
-        wait_until(lambda: clean_up.called and not client.range(prefix=PREFIX))
+        wait_until(lambda: clean_up.called and not client.range(prefix=log_prefix()))
     assert ledger.committed == [8, 7]
 
 

@@ -21,7 +21,7 @@ from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.health.registry import HealthRegistry
 from quorate.service.sql.status import decode_statuses
 from quorate.service.sql.two_phase import recovery as recovery_module
-from quorate.service.sql.two_phase.decision_log import PREFIX, CounterRecord, Decision
+from quorate.service.sql.two_phase.decision_log import CounterRecord, Decision, log_prefix
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.service.sql.two_phase.ids import TransactionId
 from quorate.service.sql.two_phase.recovery import Recovery
@@ -81,7 +81,7 @@ def test_a_paused_coordinator_cannot_commit_what_was_aborted_and_forgotten(
     def pause() -> None:
         survivor.resolve(tx.id)
         collect(survivor)
-        assert not accounts.client.range(prefix=PREFIX)
+        assert not accounts.client.range(prefix=log_prefix())
 
     with (
         after("_prepare", pause),
@@ -125,7 +125,7 @@ def test_a_decision_is_kept_until_all_databases_show_their_commit_markers(
     collect(coordinator)
     reported = [record.args[0] for record in caplog.records if record.levelname == "ERROR"]
     assert {(type(each), each.database) for each in reported} == {(HeuristicMixed, "ledger")}
-    assert accounts.client.range(prefix=PREFIX)
+    assert accounts.client.range(prefix=log_prefix())
 
 
 def test_the_background_forgets_counters_and_keys(
@@ -136,7 +136,7 @@ def test_the_background_forgets_counters_and_keys(
         with coordinator.transaction(key=key) as tx:
             accounts.move(tx)
     accounts.coordinator(recover=True, retention=0.1)
-    wait_until(lambda: not accounts.client.range(prefix=PREFIX))
+    wait_until(lambda: not accounts.client.range(prefix=log_prefix()))
     wait_until(lambda: accounts.postgres.sql("SELECT count(*) FROM quorate_keys") == [(1,)])
 
 
@@ -370,7 +370,7 @@ def test_resolve_abandons_a_branch_that_it_may_not_end() -> None:
 
 
 def collector_of(record: CounterRecord, database: Any) -> tuple[GarbageCollector, Any]:
-    item = Item(f"{PREFIX}{ID.counter_name}".encode(), msgspec.json.encode(record), 1, 1, 1)
+    item = Item(f"{log_prefix()}{ID.counter_name}".encode(), msgspec.json.encode(record), 1, 1, 1)
     decisions = mock.Mock(items=lambda: [item])
     return GarbageCollector(decisions, database, DELAY_S), decisions
 

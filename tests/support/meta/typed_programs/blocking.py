@@ -115,7 +115,7 @@ def mailer(run: quorate.SingletonRun) -> None:
 
 
 def administer() -> None:
-    client.users.set_role("shop", read=["shop/"], lock=["shop/"])
+    client.users.set_role("shop", read=["shop/*"], lock=["shop/*"])
     client.users.set("web", roles=["shop"])
     assert_type(client.users.list(), list[quorate.User])
     assert_type(client.users.create_token("web", ttl=timedelta(days=90)).secret, str)

@@ -273,10 +273,10 @@ MISTAKES = {
     # Permissions.
     "no permissions": Mistake(Reason.PERMISSION_DENIED, "{job}", prepare=user),
     "permission to read only": Mistake(
-        Reason.PERMISSION_DENIED, "{job}", prepare=functools.partial(user, read=[""])
+        Reason.PERMISSION_DENIED, "{job}", prepare=functools.partial(user, read=["*"])
     ),
     "permission for other jobs": Mistake(
-        Reason.PERMISSION_DENIED, "{job}", prepare=functools.partial(user, lock=["billing/"])
+        Reason.PERMISSION_DENIED, "{job}", prepare=functools.partial(user, lock=["billing/*"])
     ),
     "permission withdrawn at night": Mistake(
         Reason.PERMISSION_DENIED,

@@ -32,6 +32,8 @@ from quorate.errors import BadMessage
 from quorate.service.api.errors import ServiceError
 from quorate.service.api.items import Change, Item
 from quorate.service.api.messages import (
+    IMPORT_MARKER_PATH,
+    OBJECT_HEAD_PATH,
     OBJECTS_PREFIX,
     Comparison,
     Delete,
@@ -231,7 +233,7 @@ class ObjectKeys:
         self.name = name
         self.prefix = key_prefix(OBJECTS_PREFIX, name)
         self.watched = self.prefix + b"log/"
-        self.head_key = self.watched + b"head"
+        self.head_key = self.prefix + OBJECT_HEAD_PATH
         self._id_key = self.prefix + b"id"
         self._manifest_key = self.watched + b"manifest"
         self.entries = self.watched + b"entries/"
@@ -409,10 +411,18 @@ class ObjectLog(ObjectKeys):
             return False
         # The head comes last. Until then the object counts as deleted, so that nobody can open it
         # with only some of its entries.
-        for key, value in (*values.items(), (self.head_key, head)):
-            if not await self._write_if(_holds(self._manifest_key, manifest), Put(key, value)):
+        is_unchanged = _holds(self._manifest_key, manifest)
+        for key, value in values.items():
+            if not await self._write_if(is_unchanged, Put(key, value)):
                 return False
-        return True
+        return await self._write_if(is_unchanged, Put(self.head_key, head), self._import_marker())
+
+    async def mark_imported(self) -> None:
+        """Make the store audit an import that has changed the object with an ordinary entry."""
+        await self.core.write(self._import_marker(), self.timeout)
+
+    def _import_marker(self) -> Delete:
+        return Delete(self.prefix + IMPORT_MARKER_PATH)
 
     # Snapshots.
 

@@ -22,11 +22,11 @@ from quorate.service.sql.status import StatusPublisher
 from quorate.service.sql.two_phase.background_threads import BackgroundThreads
 from quorate.service.sql.two_phase.commit import Services
 from quorate.service.sql.two_phase.databases import Databases
-from quorate.service.sql.two_phase.decision_log import DecisionLog
+from quorate.service.sql.two_phase.decision_log import DecisionLog, log_prefix
 from quorate.service.sql.two_phase.dialects import Timeouts
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.service.sql.two_phase.global_transaction import GlobalTransaction
-from quorate.service.sql.two_phase.ids import TransactionId, is_key_id
+from quorate.service.sql.two_phase.ids import DEFAULT_LOG, TransactionId, is_key_id
 from quorate.service.sql.two_phase.participant import AnyParticipant
 from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter
 from quorate.service.sql.two_phase.recovery import (
@@ -76,6 +76,9 @@ class Coordinator:
             connection to each, for recovery.
         participants: Other resources that transactions may enlist, by name. Each is a
             `Participant`, such as a `FileDirectory`, or an `AsyncParticipant`.
+        decision_log: The name under which the store keeps the decisions, within the client's
+            namespace. The client needs the read and write permissions for this name. Only
+            coordinators with the same decision log recover each other's transactions.
         idle_timeout: Seconds after which a database rolls back an idle branch that is not prepared.
         lock_timeout: Approximately how many seconds a statement waits for a lock. This breaks
             deadlocks that span databases, which no single database can detect.
@@ -118,6 +121,7 @@ class Coordinator:
         databases: Mapping[str, Source] | None = None,
         *,
         participants: Mapping[str, AnyParticipant] | None = None,
+        decision_log: str = DEFAULT_LOG,
         idle_timeout: Duration = 10.0,
         lock_timeout: Duration = 2.0,
         recovery_delay: Duration = 1.0,
@@ -143,6 +147,8 @@ class Coordinator:
             raise InvalidValue(
                 f"databases and participants must have different names, got {min(shared)!r} twice"
             )
+        log_prefix(decision_log)  # reject an invalid name before a client is opened
+        self._decision_log = decision_log
         self._recover = recover
         self._owns_client = isinstance(client, AsyncClient)
         self._client = _blocking_twin(client) if isinstance(client, AsyncClient) else client
@@ -340,8 +346,9 @@ class Coordinator:
             The outcome.
 
         Raises:
-            DatabaseUnsuitable: If the transaction began with another store and `adopt` is false, or
-                a database does not let this user finish its branch.
+            DatabaseUnsuitable: If the transaction began with another store and `adopt` is false, it
+                belongs to another decision log, or a database does not let this user finish its
+                branch.
             InvalidValue: If `id` is not the id of a two-phase transaction.
 
         Example:
@@ -377,7 +384,7 @@ class Coordinator:
         # A forked child must not inherit the idle decision counters. Parent and child would both
         # prepare a "transaction 5" of the same counter, and one decision would commit the branches
         # of both, even if the other transaction had prepared in only one of its databases.
-        decisions = DecisionLog(self._client, self._retention_s / 2)
+        decisions = DecisionLog(self._client, self._retention_s / 2, self._decision_log)
         databases = Databases(self._sources)
         participants = [ParticipantAdapter(*named) for named in self._participants.items()]
         recovery = Recovery(

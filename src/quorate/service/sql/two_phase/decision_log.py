@@ -20,6 +20,8 @@ Why not one key for each transaction? An "aborted" key could never be deleted: a
 might wake up a day later, find no key, and write "committed" for branches that were rolled back. A
 decision here requires an existing, open counter, so deleting a closed one keeps late decisions out.
 `examples/specs/key_per_transaction.py` shows the other design failing.
+
+A store has one log for each name, and users need the read and write permissions for that name.
 """
 
 from __future__ import annotations
@@ -37,12 +39,11 @@ from quorate._util.decoding import decode_json
 from quorate.service.api.errors import WrongStore
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import DECISION_LOG_PREFIX
+from quorate.service.api.values import qualified_name
 from quorate.service.client.blocking.client import Client
 from quorate.service.client.operations import Condition, Key
-from quorate.service.sql.two_phase.ids import TransactionId
-
-PREFIX = f"{DECISION_LOG_PREFIX.decode()}transactions/"
-"""The prefix of all counters. To use it, a user needs the lock permission for "transactions"."""
+from quorate.service.recipes.names import key_prefix
+from quorate.service.sql.two_phase.ids import DEFAULT_LOG, TransactionId, log_tag
 
 
 class Decision(enum.Enum):
@@ -54,7 +55,7 @@ class Decision(enum.Enum):
     FORGOTTEN = "forgotten"
     """The counter was deleted. Either all databases have committed, or none ever will."""
     FOREIGN = "foreign"
-    """The transaction began with another store, and only that store knows the decision."""
+    """The transaction began with another store or decision log, which alone knows the decision."""
 
 
 class CounterRecord(msgspec.Struct, frozen=True):
@@ -103,10 +104,13 @@ class DecisionLog:
         client: The client of the store.
         reuse_s: Seconds after its last change for which a counter is reused. The garbage collector
             closes idle counters, and a transaction that used a closed one would be aborted.
+        name: The name of the log, within the client's namespace.
     """
 
-    def __init__(self, client: Client, reuse_s: float) -> None:
+    def __init__(self, client: Client, reuse_s: float, name: str = DEFAULT_LOG) -> None:
         self._client = client
+        self._prefix = log_prefix(name)
+        self._tag = log_tag(qualified_name(client.namespace, name))
         self._reuse_s = reuse_s
         self._idle: deque[DecisionCounter] = deque()
         self._store_id = 0
@@ -120,7 +124,7 @@ class DecisionLog:
             try:
                 counter = self._idle.pop()
             except IndexError:
-                return DecisionCounter(store_id)
+                return DecisionCounter(store_id, secrets.token_hex(8) + self._tag)
             if (
                 counter.store_id == store_id
                 and time.monotonic() - counter.changed_at < self._reuse_s
@@ -136,13 +140,13 @@ class DecisionLog:
         # Recovery takes a missing counter for a deleted one, and rolls its branches back. If a
         # branch could prepare first, recovery might do that while the coordinator was paused. The
         # coordinator would then create the counter, decide to commit, and commit the other branch.
-        key = _key(counter.next_id)
+        key = self._key(counter.next_id)
         self._write(key.version == 0, key, counter.record, counter.store_id)
 
     def decide(self, counter: DecisionCounter, voter_ids: Iterable[str]) -> bool:
         """Commit the counter's next transaction. Return False if the counter is closed or gone."""
         id = counter.next_id
-        key = _key(id)
+        key = self._key(id)
         owed = counter.record.owed | dict.fromkeys(voter_ids, id.number)
         record = CounterRecord(id.number, owed=owed)
         if not self._write(self._is_open(key, counter), key, record, counter.store_id):
@@ -161,6 +165,10 @@ class DecisionLog:
 
     # For any process.
 
+    def has_tag_of(self, id: TransactionId) -> bool:
+        """Check whether a transaction began with a log of this name, in any store."""
+        return id.log_tag == self._tag
+
     def read(self, id: TransactionId) -> Decision:
         """Return the decision so far. UNDECIDED may still become COMMITTED, so never act on it."""
         return self._read(id)[0]
@@ -177,7 +185,7 @@ class DecisionLog:
 
     def items(self) -> Items:
         """Return the counters that were created in this store, and not before a restore."""
-        return self._client.range(prefix=f"{PREFIX}{self._learn_store_id():x}.")
+        return self._client.range(prefix=f"{self._prefix}{self._learn_store_id():x}.")
 
     def close(self, item: Item, store_id: int) -> None:
         """Make a counter's count final, unless the counter has changed since `item` was read."""
@@ -193,7 +201,7 @@ class DecisionLog:
         self._client.delete(item.key, store_id=store_id)
 
     def _read(self, id: TransactionId) -> tuple[Decision, Item | None]:
-        key = PREFIX + id.counter_name
+        key = self._prefix + id.counter_name
         # This read must be linearizable. A stale one could miss the counter, and recovery would
         # then roll back a branch of a committed transaction.
         items = self._client.range(key, key + "\0")  # unlike `get`, this returns the store id
@@ -212,7 +220,13 @@ class DecisionLog:
         return Decision.ABORTED if record.closed else Decision.UNDECIDED, item
 
     def _is_foreign(self, id: TransactionId, store_id: int) -> bool:
-        return id.store_id != store_id
+        # Suppose that billing and search share a database server, and billing crashes after it has
+        # decided to commit. The recovery of search finds one of the branches, but no counter in
+        # its own log. If that counted as FORGOTTEN, search would roll the committed branch back.
+        return id.store_id != store_id or not self.has_tag_of(id)
+
+    def _key(self, id: TransactionId) -> Key:
+        return Key(self._prefix + id.counter_name)
 
     def _write(self, condition: Condition, key: Key, record: CounterRecord, store_id: int) -> bool:
         # Each write names the store that it is meant for. Suppose a backup is taken while a counter
@@ -228,15 +242,16 @@ class DecisionLog:
     def _learn_store_id(self) -> int:
         # A new store gets its id with its first write.
         store_id = self._client.info().store_id
-        self._store_id = store_id or self._client.txn(then=[Key(PREFIX).delete()]).store_id
+        self._store_id = store_id or self._client.txn(then=[Key(self._prefix).delete()]).store_id
         return self._store_id
 
 
 def transaction_of(item: Item, number: int) -> TransactionId:
     """Return the id of the transaction with this number in the counter that `item` holds."""
-    store, counter = item.key.decode().removeprefix(PREFIX).split(".")
+    store, counter = item.key.decode().rpartition("/")[2].split(".")
     return TransactionId(int(store, 16), counter, number)
 
 
-def _key(id: TransactionId) -> Key:
-    return Key(PREFIX + id.counter_name)
+def log_prefix(name: str = DEFAULT_LOG) -> str:
+    """Return the prefix of the counters of a decision log. Raises UsageError for a bad name."""
+    return key_prefix(DECISION_LOG_PREFIX, name).decode()

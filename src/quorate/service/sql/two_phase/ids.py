@@ -1,7 +1,8 @@
 """The ids of transactions, branches and idempotency keys.
 
 A branch is named `q1.STORE.COUNTER.NUMBER.INDEX`. A database keeps that name with the prepared
-branch, and it is all that recovery needs in order to look up the decision.
+branch, and it is all that recovery needs in order to look up the decision. COUNTER ends with the
+tag of its decision log, unless that is the default log of a client without a namespace.
 """
 
 from __future__ import annotations
@@ -11,7 +12,12 @@ import re
 import secrets
 from typing import NamedTuple
 
-_NAME = re.compile(r"q1\.([0-9a-f]{1,16})\.([0-9a-f]{1,16})\.([0-9]{1,18})(\.[0-9]+)?")
+DEFAULT_LOG = "transactions"
+"""The name of the decision log of a coordinator that is given no other."""
+
+_NAME = re.compile(
+    r"q1\.([0-9a-f]{1,16})\.([0-9a-f]{1,16}(?:-[0-9a-f]{10})?)\.([0-9]{1,18})(\.[0-9]+)?"
+)
 _KEY_ID = re.compile(r"k1\.[0-9a-f]{40}")
 
 
@@ -30,6 +36,11 @@ class TransactionId(NamedTuple):
         """The name of the counter, which is unique across stores."""
         return f"{self.store_id:x}.{self.counter}"
 
+    @property
+    def log_tag(self) -> str:
+        """The result of `log_tag` for the decision log that has the counter."""
+        return "".join(self.counter.partition("-")[1:])
+
     def branch_name(self, index: int) -> str:
         """Return the name under which a database prepares this transaction's `index`th branch."""
         return f"{self}.{index}"
@@ -39,6 +50,12 @@ class TransactionId(NamedTuple):
         """Parse a transaction id or a branch name. Return None if it is not one of Quorate's."""
         match = _NAME.fullmatch(name)
         return cls(int(match[1], 16), match[2], int(match[3])) if match else None
+
+
+def log_tag(name: str) -> str:
+    """Return the suffix of the counters in a decision log, whose name includes its namespace."""
+    # The name itself would not fit: MySQL allows only 64 bytes for the name of a branch.
+    return "" if name == DEFAULT_LOG else f"-{hashlib.sha256(name.encode()).hexdigest()[:10]}"
 
 
 def key_id(key: str) -> str:

@@ -72,7 +72,8 @@ class PreparedBranch:
         age: Seconds since the branch was prepared. Only PostgreSQL reports this, so elsewhere
             the age counts from when this process first saw the branch.
         outcome: The decision in the store so far.
-        foreign: Whether the transaction began with another store, so this store cannot decide it.
+        foreign: Whether the transaction began with another store or decision log, so that it
+            cannot be decided here.
     """
 
     database: str
@@ -128,8 +129,8 @@ class Recovery:
         for name, (id, _) in overdue.items():
             decision = self.settle(id)
             if decision is Decision.FOREIGN:
-                # A program that uses another store shares this database, or our store has been
-                # restored. The other store may have decided to commit, so rolling back is unsafe.
+                # A program with another store or decision log shares this database, or our store
+                # has been restored. The other may have decided to commit, so never roll back.
                 foreign.append(id)
             else:
                 # A FORGOTTEN branch is rolled back, too. A counter is deleted only once all of its
@@ -174,6 +175,11 @@ class Recovery:
 
     def resolve(self, id: TransactionId, *, adopt: bool) -> Outcome:
         """Finish the branches of one transaction now. See `Coordinator.resolve`."""
+        if not self._decisions.has_tag_of(id):  # its log may have a decision, so never adopt it
+            raise DatabaseUnsuitable(
+                f"transaction {id} belongs to another decision log; use the namespace and the "
+                "decision_log (--decision-log on the command line) of the program that began it"
+            )
         decision = self.settle(id)
         if decision is Decision.FOREIGN:
             if not adopt:
@@ -244,7 +250,7 @@ class Recovery:
             return self._foreign[resource.name].recover()
         self._foreign[resource.name].report(
             HealthReason.WRONG_STORE,
-            f"transaction {ids[0]} holds locks, but began with another store, so it cannot be "
-            "recovered here",
+            f"transaction {ids[0]} holds locks, but began with another store or decision log, so "
+            "it cannot be recovered here",
             "see `quorate tx resolve --help`",
         )

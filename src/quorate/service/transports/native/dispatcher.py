@@ -24,6 +24,7 @@ from quorate.service.api.errors import (
     error_for,
 )
 from quorate.service.api.items import Item
+from quorate.service.api.permitted_keys import PermittedKeys
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.users import Identity
 from quorate.service.api.values import prefix_end
@@ -213,12 +214,8 @@ class Dispatcher:
     async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
         """Return the prefixes that start with `prefix` and that the client's user may read."""
         me = msgspec.convert(await self.read(messages.WhoAmI(), timeout_s), Identity)
-        named = (
-            lock_prefix
-            for name in me.lock
-            for lock_prefix in messages.lock_permission_prefixes(name)
-        )
-        return [readable for readable in (*me.read, *named) if readable.startswith(prefix)]
+        prefixes = PermittedKeys(me).readable_prefixes()
+        return [readable for readable in prefixes if readable.startswith(prefix)]
 
     def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
         """Queue a sequential Put."""

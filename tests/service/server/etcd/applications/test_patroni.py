@@ -32,7 +32,7 @@ def count_rows(server: Patroni) -> int | None:
 def pair(store: LocalCluster) -> Iterator[tuple[Patroni, Patroni]]:
     """A primary and its standby. Their user has rights only to Patroni's keys."""
     with store.client(timeout=HANG_S) as client:
-        client.users.set_role("patroni", read=["/service/"], write=["/service/"])
+        client.users.set_role("patroni", read=["/service/*"], write=["/service/*"])
         client.users.set("patroni", roles=["patroni"])
         token = client.users.create_token("patroni").secret
     etcd3 = {
