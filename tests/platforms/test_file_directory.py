@@ -14,6 +14,7 @@ import pytest
 
 from quorate import UsageError
 from quorate._platform import files
+from quorate._platform.confined_tree import ConfinedTree
 from quorate.service.sql.two_phase import file_directory
 from quorate.sql import FileDirectory
 
@@ -55,16 +56,16 @@ def test_another_instance_ends_branches_and_late_calls_do_nothing(directory: Fil
 
 
 def test_a_paused_commit_does_not_replace_a_newer_file(directory: FileDirectory) -> None:
-    def overtaken(source: Path, target: Path) -> None:
+    def overtaken(tree: ConfinedTree, source: Path, target: Path) -> None:
         patch.undo()
         directory.commit("old")
         prepare(directory, "new", "a")
         directory.commit("new")
-        files.replace(source, target)
+        tree.replace(source, target)
 
     prepare(directory, "old", "a")
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(files, "replace", overtaken)
+        patch.setattr(ConfinedTree, "replace", overtaken)
         directory.commit("old")
     assert contents(directory) == {"a": "new"}
 
@@ -136,6 +137,16 @@ def test_no_file_is_promised_to_a_directory_that_is_read_only_or_mounted(
 )
 def test_a_name_cannot_leave_the_directory(directory: FileDirectory, name: str) -> None:
     with pytest.raises(ValueError, match="name"):
+        directory.begin("one").write(name, b"")
+
+
+@pytest.mark.parametrize(
+    "name", ["a/" * 64 + "b", "é" * 128, "/".join(["a" * 250] * 5)], ids=["deep", "part", "long"]
+)
+def test_a_name_that_could_not_be_committed_is_rejected(
+    directory: FileDirectory, name: str
+) -> None:
+    with pytest.raises(ValueError, match="at most"):
         directory.begin("one").write(name, b"")
 
 

@@ -7,9 +7,11 @@ It cannot be replaced by another.
 from __future__ import annotations
 
 import contextlib
+import errno
 import mmap
 import os
 import shutil
+import stat
 import sys
 import time
 from collections.abc import Callable, Iterator
@@ -149,13 +151,65 @@ def _write_and_close(fd: int, data: bytes, owner: os.stat_result | None = None) 
         os.fsync(fd)  # otherwise, a power failure may leave an empty file
 
 
+def copy_permissions(original: os.stat_result, fd: int) -> None:
+    """Give a new file the mode of another on Unix, and its owner and group if that is allowed."""
+    if sys.platform != "win32":
+        for owner, group in (-1, original.st_gid), (original.st_uid, -1):
+            with contextlib.suppress(OSError):
+                os.fchown(fd, owner, group)
+        with contextlib.suppress(PermissionError):  # some file systems have no modes
+            os.fchmod(fd, original.st_mode & 0o777)
+
+
+def copy_mode(original: os.stat_result, fd: int) -> None:
+    """Give a file the mode of another on Unix, durably. New content never becomes setuid."""
+    if sys.platform != "win32":
+        os.fchmod(fd, original.st_mode & 0o777)
+        os.fsync(fd)
+
+
 def make_private_directory(path: Path, *, parents: bool = False) -> None:
     """Create a directory that only its owner can use. Raises FileExistsError if it exists."""
+    if parents:
+        # Whatever the umask, no other user may rename the directory and put their own in its place.
+        for parent in reversed([parent for parent in path.parents if not parent.exists()]):
+            parent.mkdir(mode=0o755, exist_ok=True)
     if sys.platform == "win32":
-        if parents:
-            path.parent.mkdir(parents=True, exist_ok=True)
         return win32.create_private_directory(path)
-    path.mkdir(mode=0o700, parents=parents)
+    path.mkdir(mode=0o700)
+
+
+def protect_entries(directory: Path, opener: Opener) -> None:
+    """Stop other users from replacing the files in a directory to which everybody may write.
+
+    A sticky directory, such as /tmp, already does. One that belongs to another user is left alone.
+    """
+    if sys.platform != "win32":
+        with _opened_directory(directory, opener) as fd, contextlib.suppress(PermissionError):
+            mode = stat.S_IMODE(os.fstat(fd).st_mode)
+            if mode & stat.S_IWOTH and not mode & stat.S_ISVTX:
+                os.fchmod(fd, mode & ~0o022)
+
+
+def make_file_private(path: Path, opener: Opener) -> None:
+    """Let only its owner use a file on Unix, if the file exists.
+
+    Raises PermissionError if it belongs to neither this user nor the owner of its directory.
+    """
+    if sys.platform == "win32":
+        return
+    try:
+        fd = opener(path, os.O_RDONLY | os.O_NONBLOCK)
+    except FileNotFoundError:
+        return
+    try:
+        status = os.fstat(fd)
+        if status.st_uid not in (os.geteuid(), path.parent.stat().st_uid):
+            raise PermissionError(errno.EACCES, f"{path.name} belongs to another user")
+        if status.st_mode & 0o077:
+            os.fchmod(fd, status.st_mode & 0o700)
+    finally:
+        os.close(fd)
 
 
 def make_private(directory: Path, opener: Opener) -> None:

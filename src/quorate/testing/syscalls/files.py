@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Any, NamedTuple
 
+from quorate._platform import confined_tree
 from quorate._util import files as safe_files
 from quorate.testing.file_objects import file_object, flags_of
 from quorate.testing.file_system import File
@@ -98,6 +99,7 @@ def file_patches(simulation: Simulation) -> Iterator[Patch]:
 
     # Hosts have no other users, and calls that are relative to a descriptor would bypass them.
     yield safe_files, "is_root", lambda: False
+    yield confined_tree, "USES_DESCRIPTORS", False
     yield os, "open", open_descriptor
     yield os, "truncate", dispatch(simulation, os.truncate, truncate)
     for name in _PATHS:
