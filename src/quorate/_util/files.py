@@ -73,13 +73,17 @@ def check_links(path: Path) -> None:
 
 
 def make_directory(path: Path) -> None:
-    """Create a directory that only its owner can use, unless it exists. Raises OSError."""
+    """Create a directory that only its owner can use. Raises OSError.
+
+    If the directory exists and everybody may replace its files, that permission is removed.
+    """
     check_links(path)
     try:
         files.make_private_directory(path, parents=True)
     except OSError:
         if not path.is_dir():
             raise
+        files.protect_entries(path, open_file)
 
 
 def is_root() -> bool:

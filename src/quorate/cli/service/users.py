@@ -209,7 +209,8 @@ def create_token_command(
 ) -> None:
     """Create a token for a user, and print a connection string that contains it.
 
-    The cluster stores only a hash, so the token cannot be shown again.
+    The cluster stores only a hash, so the token cannot be shown again. If you redirect it to a
+    file, run `umask 077` first, so that only you can read that file.
     """
     with connect(endpoints, timeout) as client:
         token = client.users.create_token(user, ttl=ttl)

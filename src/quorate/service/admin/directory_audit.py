@@ -11,7 +11,7 @@ import socket
 from pathlib import Path
 
 from quorate._platform.processes import user_id
-from quorate._util.files import explain_os_errors
+from quorate._util.files import explain_os_errors, open_file
 from quorate.service.replication.audit_log import AuditEvent, audit_line
 
 AUDIT_FILE = "audit.jsonl"
@@ -27,5 +27,8 @@ def record(directory: Path, event: AuditEvent, **details: object) -> None:
     login = next(filter(None, map(os.environ.get, LOGIN_VARIABLES)), None)
     line = audit_line(event, login=login, uid=user_id(), host=socket.gethostname(), **details)
     file = directory / AUDIT_FILE
-    with explain_os_errors(f"cannot write {file}"), file.open("a", encoding="ascii") as stream:
+    with (
+        explain_os_errors(f"cannot write {file}"),
+        open(file, "a", encoding="ascii", opener=open_file) as stream,
+    ):
         print(line, file=stream)

@@ -30,6 +30,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate._platform import file_locks, local_sockets, processes
+from quorate._platform.files import protect_entries
 from quorate._util.files import open_file
 from quorate.service.api.folder_layout import (
     DATA_PREFIX,
@@ -260,8 +261,12 @@ def _displace_older_server(folder: Path) -> None:
 
 def main(path: Path, *, replaces: bool = False) -> None:
     """Serve a folder in a child process, and replace the child if it is killed."""
+    # A socket gets its mode from the umask, and whoever can connect to it can use the whole store.
+    # The folder itself may be an existing directory that everybody can enter.
+    os.umask(0o077)
     try:
         folder = processes.enter_directory(path)
+        protect_entries(folder, open_file)
         lock = open_file(folder / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
         if replaces:
             _displace_older_server(folder)

@@ -17,8 +17,8 @@ from typing import Any, NamedTuple, TypeVar
 from msgspec import msgpack
 
 from quorate._platform import file_locks
-from quorate._platform.files import identity
-from quorate._util.files import explain_os_errors, make_directory, write_file
+from quorate._platform.files import identity, make_file_private
+from quorate._util.files import explain_os_errors, make_directory, open_file, write_file
 from quorate._util.threads import THREADS, native_mutex
 from quorate.errors import StorageError, UsageError
 from quorate.service.recipes.replicated.outcomes import StoredOutcome
@@ -75,6 +75,7 @@ class CallJournal:
         with contextlib.ExitStack() as resources, self._storage_errors():
             with explain_os_errors(f"cannot use the directory {directory}"):
                 self._lock_directory(resources)
+                self._make_database_private()
             self._database = sqlite3.connect(directory / DATABASE_FILE, check_same_thread=False)
             resources.callback(self._database.close)
             self._load(object_name)
@@ -98,6 +99,16 @@ class CallJournal:
                 f"{directory} is a copy of another directory; use an empty one, or, if the "
                 f"original will never be used again, delete {marker}"
             )
+
+    def _make_database_private(self) -> None:
+        # SQLite would create a database that everybody can read, and the directory may be an
+        # existing one that everybody can enter. SQLite gives its other files the database's mode,
+        # unless they exist already.
+        database = self.directory / DATABASE_FILE
+        if not database.exists():
+            write_file(database, b"")
+        for suffix in "", "-wal", "-shm", "-journal":
+            make_file_private(database.with_name(DATABASE_FILE + suffix), open_file)
 
     def _load(self, object_name: str) -> None:
         with self._database as database:
