@@ -177,6 +177,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
         self._queue = scheduler.unauthenticated
         self._account = self._queue.account("")
         self._below: asyncio.Transport | None = None
+        self._protocol: asyncio.Protocol = asyncio.Protocol()
         self._backlog = b""
         self._counted_bytes = 0  # this connection's part of the scheduler's `backlog_bytes`
         self._deferred: deque[Callable[[], object]] = deque()
@@ -370,7 +371,10 @@ class Meter(asyncio.Protocol, asyncio.Transport):
             self._account.waiting.remove(self)
             self._is_waiting = False
         self._deferred.clear()
-        self._protocol.connection_lost(error)
+        # The protocol refers back to this meter. Without the cycle, its buffers are released now,
+        # and not by a garbage collection that may come after thousands of further connections.
+        protocol, self._protocol = self._protocol, asyncio.Protocol()
+        protocol.connection_lost(error)
 
     def pause_writing(self) -> None:
         self._protocol.pause_writing()

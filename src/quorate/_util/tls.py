@@ -107,6 +107,7 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
         self._incoming = ssl.MemoryBIO()
         self._outgoing = ssl.MemoryBIO()
         self._tls = context.wrap_bio(self._incoming, self._outgoing, hostname is None, hostname)
+        self._is_lost = False
         self._on_error = on_error
         self._on_secured = on_secured
         self._plaintext_reply = plaintext_reply
@@ -132,12 +133,25 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
         if len(data) > CHUNK_BYTES:
             for start in range(0, len(data), CHUNK_BYTES):
                 self.data_received(data[start : start + CHUNK_BYTES])
-        elif not self._below.is_closing():
+        elif not (self._is_lost or self._below.is_closing()):
             self._incoming.write(data)
             self._process()
 
     def connection_lost(self, error: Exception | None) -> None:
-        self._protocol.connection_lost(error)
+        try:
+            self._protocol.connection_lost(error)
+        finally:
+            self._release()
+
+    def _release(self) -> None:
+        # The protocol and the callbacks refer back to this layer. The garbage collector finds such
+        # a cycle late, because it counts objects and does not see OpenSSL's buffers. Anybody who
+        # can reach a port could then fill a replica's memory with connections that are closed.
+        if not self._is_lost:
+            self._is_lost, self._is_secured = True, False
+            self._protocol = asyncio.Protocol()
+            self._held.clear()
+            del self._tls, self._incoming, self._outgoing, self._on_error, self._on_secured
 
     def pause_writing(self) -> None:
         self._protocol.pause_writing()
@@ -192,7 +206,8 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
 
     def write(self, data: bytes | bytearray | memoryview) -> None:
         if not self._is_secured:
-            self._held.append(bytes(data))
+            if not self._is_lost:
+                self._held.append(bytes(data))
         elif len(data) > CHUNK_BYTES:
             for start in range(0, len(data), CHUNK_BYTES):
                 self.write(data[start : start + CHUNK_BYTES])
@@ -230,7 +245,7 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
 
     def get_extra_info(self, name: str, default: Any = None) -> Any:
         if name == "ssl_object":
-            return self._tls
+            return None if self._is_lost else self._tls
         if name == "peercert":
             return self._tls.getpeercert() if self._is_secured else None
         return self._below.get_extra_info(name, default)

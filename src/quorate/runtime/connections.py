@@ -341,6 +341,7 @@ class PeerConnection(asyncio.Protocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._handshake_timeout.cancel()
+        self._link.on_open = lambda: None  # it refers back to this connection and its buffers
         self._pool.remove(self)
         if not self.closed.done():
             self.closed.set_result(None)

@@ -42,6 +42,22 @@ def test_silent_connections_are_limited_however_many_sockets_there_are(
     assert events.count(EventKind.CLIENT) == 1
 
 
+@pytest.mark.parametrize(("memory_mib", "kept"), [(256, 256), (4096, 1024)])
+def test_unauthenticated_connections_are_fitted_to_the_memory(memory_mib: int, kept: int) -> None:
+    connections = Connections(65_536, 0, OperatorEvents(), memory_bytes=memory_mib << 20)
+    for _ in range(kept + 5):
+        connect(connections)
+    assert connections.unauthenticated == kept
+
+
+def test_unauthenticated_buffers_are_fitted_to_the_memory() -> None:
+    connections = Connections(100, 0, OperatorEvents(), memory_bytes=256 << 20)
+    for _ in range(10):
+        connections.add(mock.Mock(host="a", buffered_bytes=1 << 20))
+    connections.count_traffic(connection_limits.MEMORY_CHECK_BYTES)
+    assert connections.unauthenticated == 8
+
+
 def test_connections_that_have_ended_no_longer_count_for_their_account() -> None:
     connections = Connections(4, 0, events := OperatorEvents())
     for _ in range(9):

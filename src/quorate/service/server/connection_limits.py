@@ -9,6 +9,7 @@ reach the port could open idle connections until a lock holder is evicted and ca
 from __future__ import annotations
 
 import asyncio
+import sys
 from collections import Counter
 from collections.abc import Callable, Coroutine, Iterable
 from typing import Any, Protocol
@@ -22,7 +23,12 @@ MEMORY_CHECK_BYTES = 16 << 20
 """The amount of client traffic between two checks of the memory that clients use."""
 UNAUTHENTICATED_BYTES_MAX = 32 << 20
 """The maximum memory for all unauthenticated connections together."""
+UNAUTHENTICATED_MEMORY_SHARE = 32
+"""Their buffers also take at most one part in this many of the replica's memory."""
 UNAUTHENTICATED_MAX = 1024
+MEMORY_PER_UNAUTHENTICATED_BYTES = 1 << 20
+"""A replica accepts one unauthenticated connection for each such amount of its memory. OpenSSL
+buffers up to a fifth of that for a stalled handshake, which `buffered_bytes` does not include."""
 LOGIN_BYTES_MAX = 4 << 10
 """The maximum size of a message that is decoded before its sender has logged in."""
 HANDSHAKE_S = 10.0
@@ -63,6 +69,7 @@ class Connections:
             requests and unread responses.
         events: Records the evictions.
         scheduler: Shares the event loop among these connections and those on other ports.
+        memory_bytes: The replica's memory, to which the limits before a login are fitted.
 
     Attributes:
         limit: The maximum number of sockets for clients. A relayed connection needs two.
@@ -74,14 +81,20 @@ class Connections:
         buffered_bytes_max: int,
         events: OperatorEvents,
         scheduler: Scheduler | None = None,
+        memory_bytes: int = sys.maxsize,
     ) -> None:
         self.limit = limit
         self.scheduler = scheduler or Scheduler()
         self._buffered_bytes_max = buffered_bytes_max
         self._events = events
-        self._clients_max = limit - min(
-            limit // 16 + 1, UNAUTHENTICATED_MAX
-        )  # leaves room to log in
+        self._unauthenticated_max = min(
+            max(memory_bytes // MEMORY_PER_UNAUTHENTICATED_BYTES, 1), UNAUTHENTICATED_MAX
+        )
+        self._unauthenticated_bytes_max = min(
+            memory_bytes // UNAUTHENTICATED_MEMORY_SHARE, UNAUTHENTICATED_BYTES_MAX
+        )
+        room_to_log_in = min(limit // 16 + 1, self._unauthenticated_max)
+        self._clients_max = limit - room_to_log_in
         self._clients: dict[LimitedConnection, str] = {}  # their accounts, the longest idle first
         self._clients_of: Counter[str] = Counter()  # by account
         self._unauthenticated: dict[LimitedConnection, None] = {}  # the oldest first
@@ -174,7 +187,7 @@ class Connections:
             )
         while (
             len(self) + len(self._relayed) > self.limit
-            or self.unauthenticated > UNAUTHENTICATED_MAX
+            or self.unauthenticated > self._unauthenticated_max
         ):
             self.warn("too many unauthenticated connections: closing the oldest")
             # Evict from the host with the most connections, so its flood cannot lock others out.
@@ -195,7 +208,7 @@ class Connections:
         self._traffic_bytes += size
         if self._traffic_bytes >= MEMORY_CHECK_BYTES:
             self._traffic_bytes = 0
-            self._limit_memory(self._unauthenticated, UNAUTHENTICATED_BYTES_MAX)
+            self._limit_memory(self._unauthenticated, self._unauthenticated_bytes_max)
             self._limit_memory(self._clients, self._buffered_bytes_max)
 
     def _limit_memory(self, group: Iterable[LimitedConnection], bytes_max: int) -> None:

@@ -151,6 +151,7 @@ class Server:
             self.replicator.limits.buffered_bytes,
             self.replicator.events,
             self.node.transport.scheduler,
+            self.replicator.memory_limit.size_bytes,
         )
         self.node.transport.on_failed_handshake = partial(self._log_failed_login, LoginPort.PEER)
         self._audited_certificates: tuple[messages.CredentialStatus, float] | None = None

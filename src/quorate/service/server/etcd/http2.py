@@ -167,6 +167,11 @@ class GrpcSession:
         self._reopen_window()
         self.flush()
 
+    def __del__(self) -> None:
+        # The state machine of h2 refers to itself, so its buffers and header tables would otherwise
+        # wait for the garbage collector, long after an unauthenticated client has disconnected.
+        vars(self.h2).clear()
+
     @property
     def buffered_bytes(self) -> int:
         """The memory used by the session's calls, in bytes."""
