@@ -34,7 +34,7 @@ from quorate.service.recipes.replicated.transactions import (
     read_footprint,
     write_footprint,
 )
-from quorate.service.recipes.state_machine.log import ObjectKind, decode
+from quorate.service.recipes.state_machine.log import Count, ObjectKind, decode
 
 PLACE_REQUESTS_MAX = 20_000
 """A place in the queue expires after this many requests of other writers. Usually the next writer
@@ -52,7 +52,7 @@ class StoredField(msgspec.Struct, array_like=True, gc=False):
 
     value: bytes | Table
     stamp: int
-    size: int
+    size: Count
 
 
 class Place(msgspec.Struct, array_like=True, gc=False):
@@ -77,7 +77,7 @@ class _Header(msgspec.Struct, array_like=True):
     """The first frame of a snapshot. Its tables are empty, and the other frames fill them."""
 
     stamp: int
-    requests: int
+    requests: Count
     fields: dict[str, StoredField]
     queue: dict[int, Place]
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import sys
 from collections.abc import Callable
 from typing import Any
@@ -53,8 +54,11 @@ def unwrap(codec: Callable[[], Codec], outcome: StoredOutcome) -> Any:
     kind: Any = sys.modules.get(module)
     for part in name.split("."):
         kind = getattr(kind, "__dict__", {}).get(part)
-    if not (isinstance(kind, type) and issubclass(kind, Exception)):
+    error = None
+    if isinstance(kind, type) and issubclass(kind, Exception):
+        with contextlib.suppress(Exception):  # for example, a group needs exceptions as arguments
+            error = kind.__new__(kind, *args)
+    if error is None:
         raise RuntimeError(f"{module}.{name}: {', '.join(map(str, args))}")
-    error = kind.__new__(kind, *args)
     vars(error).update(attributes)
     raise error

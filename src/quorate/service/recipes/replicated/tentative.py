@@ -34,7 +34,7 @@ import msgspec
 from msgspec import msgpack
 
 from quorate._util.backoff import Backoff
-from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.decoding import DECODE_ERRORS, decode_json
 from quorate._util.tasks import first_of
 from quorate.errors import BadMessage, InvalidValue, QuorateError, StorageError, UsageError
 from quorate.service.api.codec import Codec
@@ -193,7 +193,7 @@ class TentativeLog:
             return command.result_codec if command else Codec(Any, "the result")
 
         result = functools.partial(outcomes.unwrap, codec, decode(call.outcome, StoredOutcome))
-        arguments = msgspec.json.decode(call.arguments)
+        arguments = decode_json(call.arguments, dict[str, Any])
         return TentativeCall(call.number, call.command, arguments, is_committed, result)
 
     def _run(self, workspace: Workspace, name: str, arguments: bytes) -> StoredOutcome:
