@@ -27,6 +27,7 @@ ENVIRONMENT = {
     "QUORATE_TEST_STRICT": "1",
 }
 SEED = os.environ.get("SEED", "").split()
+OTHER_CHECKOUT = os.environ.get("QUORATE_TEST_CHECKOUT")
 PYTHON = sys.executable
 ETCD = ("--etcd", "benchmarks/peers/bin")
 
@@ -283,6 +284,19 @@ def nightly_recovery(session: Session) -> None:
 def nightly_floods(session: Session) -> None:
     """After changing a listener or its limits. ARGS: seconds."""
     python(session, "-m", "campaigns.hostile.flood", *sized(session, "120"))
+
+
+@part
+def nightly_short_connections(session: Session) -> None:
+    """After changing what a connection keeps in memory. QUORATE_TEST_CHECKOUT is compared."""
+    campaign = ("-m", "campaigns.hostile.short_connections", *sized(session, "16000"))
+    record(session, "short-connections", *campaign, *filter(None, [OTHER_CHECKOUT]))
+
+
+@part
+def nightly_decoders(session: Session) -> None:
+    """After changing how values or objects are decoded. ARGS: seconds of CPU time."""
+    record(session, "decoders", "-m", "campaigns.decoders.fuzzer", *sized(session, "300"), *SEED)
 
 
 def add_mutation_part(name: str, subject: str) -> None:

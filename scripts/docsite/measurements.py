@@ -54,7 +54,8 @@ def pages() -> dict[str, str]:
         "speed": _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
         "objects": _objects() | _sections(groups=_groups()),
         "locks": _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over()),
-        "service-under-faults": _faults() | _sections(floods=_floods()),
+        "service-under-faults": _faults()
+        | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders()),
         "databases": _atomic_commit() | _sections(outbox=_outbox()),
         "byzantine": byzantine | _sections(catch_up=catch_up),
         "workbench": _campaigns() | studies,
@@ -445,6 +446,33 @@ def _floods() -> Parts:
         "costs": table(("port", "attacker", "µs per byte", "longest pause (ms)"), costs),
         "floods": table((*headings, "write: median / max (ms)", "lock", "election"), floods),
     }
+
+
+def _short_connections() -> Parts:
+    found = load_result("short-connections")
+    headings = ["port", "before the flood", "peak"]
+    rows = [[name, port["idle_mib"], port["peak_mib"]] for name, port in found["ports"].items()]
+    if other := found["other"]:
+        headings.append(f"peak at commit {other['commit']}")
+        rows = [[*row, other["ports"][row[0]]["peak_mib"]] for row in rows]
+    return {**found, "table": table(headings, rows)}
+
+
+def _decoders() -> Parts:
+    found = load_result("decoders")
+    headings = "decoder", "inputs", "accepted", "slowest (ms)", "most memory (KiB)", "faults"
+    rows = [
+        (
+            name,
+            tally["inputs"],
+            tally["accepted"],
+            f"{tally['cpu_s_max'] * 1000:,.0f}",
+            tally["memory_bytes_max"] >> 10,
+            len(tally["faults"]),
+        )
+        for name, tally in found["decoders"].items()
+    ]
+    return {"cpu_s": f"{found['cpu_s']:g}", "table": table(headings, rows)}
 
 
 def _hand_over() -> Parts:
