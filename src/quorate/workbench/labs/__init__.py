@@ -15,12 +15,20 @@ from quorate.workbench.labs.harness import Stopped, limited, stopping, with_inpu
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.outages import Outages
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
+from quorate.workbench.labs.stages import (
+    Case,
+    Exhaustive,
+    MessageCost,
+    Simulated,
+    Walks,
+    Waves,
+    combinations,
+)
 
 __all__ = [
     "Case", "Exhaustive", "Lab", "MessageCost", "OnSockets", "Outages", "Roles", "Simulated",
-    "Stopped", "Walks", "all_labs", "crashing", "find_lab", "limited", "lossy", "no_faults",
-    "stopping", "with_inputs",
+    "Stopped", "Walks", "Waves", "all_labs", "combinations", "crashing", "find_lab", "limited",
+    "lossy", "no_faults", "stopping", "with_inputs",
 ]  # fmt: skip
 
 NAMES = (

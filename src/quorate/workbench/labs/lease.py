@@ -13,7 +13,15 @@ from quorate.workbench.labs.harness import limited, never_early, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.outages import Outages
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
+from quorate.workbench.labs.stages import (
+    Case,
+    Exhaustive,
+    MessageCost,
+    Simulated,
+    Walks,
+    Waves,
+    combinations,
+)
 from quorate.workbench.sim import Faults
 
 HANDOUT = """
@@ -132,7 +140,8 @@ LONG_TERM_MS = 3_000
 DRIFT_PPM = 20_000
 CLOCKS = Clocks(tick_ms=TERM_MS, ticks=1, drift_ppm=0)
 """Time in the checker: one term passes at some point. Only the simulator lets clocks drift."""
-WALK_CLOCKS = Clocks(tick_ms=TERM_MS // 4, ticks=10_000, drift_ppm=DRIFT_PPM)
+DRIFTING_TICK_MS = 50
+"""The shortest tick in which clocks drift by a whole number of milliseconds."""
 
 
 def _are_genuine(state: GlobalState) -> bool:
@@ -193,15 +202,18 @@ def world(
     return msgspec.structs.replace(with_stopped(base, down, after=after), crashable=crashable)
 
 
-def ticking(roles: Roles) -> World:
-    """The main world, with clocks for walks."""
-    return msgspec.structs.replace(world(roles), clocks=WALK_CLOCKS)
-
-
-def rivals(roles: Roles) -> World:
-    """Two clients, one acceptor and short ticks, so that a walk reaches several leases."""
-    clocks = Clocks(tick_ms=TERM_MS // 40, ticks=10_000, drift_ppm=0)
-    return msgspec.structs.replace(_world(roles, 2, ACCEPTORS[:1], TERM_MS), clocks=clocks)
+def ticking(
+    roles: Roles, clients: int = 3, acceptors: int = 3, long_terms: bool = False, drift: bool = True
+) -> World:
+    """A world with clocks for walks. Without `drift`, a term has 40 ticks."""
+    term_ms = LONG_TERM_MS if long_terms else TERM_MS
+    clocks = Clocks(
+        tick_ms=DRIFTING_TICK_MS if drift else term_ms // 40,
+        ticks=10_000,
+        drift_ppm=DRIFT_PPM if drift else 0,
+    )
+    base = _world(roles, clients, ACCEPTORS[:acceptors], term_ms)
+    return msgspec.structs.replace(base, clocks=clocks)
 
 
 def minority(roles: Roles, up: str = "a1") -> World:
@@ -255,11 +267,12 @@ def _quiet(draw: random.Random) -> Faults:
     return msgspec.structs.replace(_with_clocks(no_faults)(draw), unsafe_ms=3_000)
 
 
-_STOPS = tuple(
-    Case(settings={"down": node, "after": steps})
-    for node in ("c1", "c2", "c3", *ACCEPTORS)
-    for steps in (0, 1, 2, 3, 4, 6, 9)
+_STOPS = combinations(down=("c1", "c2", "c3", *ACCEPTORS), after=(0, 1, 2, 3, 4, 6, 9))
+_TICKING = combinations(
+    "ticking", clients=(2, 3), acceptors=(1, 3), long_terms=(False, True), drift=(False, True)
 )
+_SMALLEST = _TICKING[:1]
+"""Two clients and one acceptor need the fewest steps for a lease, so their walks go deepest."""
 
 LAB = Lab(
     name="lease",
@@ -272,7 +285,6 @@ LAB = Lab(
     worlds={
         "main": world,
         "ticking": ticking,
-        "rivals": rivals,
         "minority": minority,
         "without_resource": without_resource,
         "small": small,
@@ -287,21 +299,17 @@ LAB = Lab(
         Simulated(
             name="loss",
             summary="Messages are lost, duplicated, delayed and reordered, and nodes pause.",
+            cases=combinations(long_terms=(False, True)),
             faults=_with_clocks(lossy),
-            runs=150,
+            runs=200,
         ),
         Outages(starts_ms=(0, 1), isolated=("r",)),
         Simulated(
             name="crashes",
             summary="Nodes also crash and restart, and one acceptor may be down for good.",
-            cases=(
-                Case(),
-                Case(settings={"down": "a1"}),
-                Case(settings={"crashing": "r"}),
-                Case(settings={"crashing": "a"}),
-            ),
+            cases=combinations(down=("", "a1"), crashing=("", "r", "a"), long_terms=(False, True)),
             faults=_with_clocks(crashing),
-            runs=150,
+            runs=300,
         ),
         Simulated(
             name="stops",
@@ -317,27 +325,21 @@ LAB = Lab(
             faults=_quiet,
             runs=4,
         ),
-        Simulated(
-            name="long-terms",
-            summary="The faults of the stage loss, with grants that last 3 s.",
-            cases=(Case(settings={"long_terms": True}),),
-            faults=_with_clocks(lossy),
-            runs=40,
-        ),
         Walks(
             name="walks",
             summary="Messages come in any order and timers at any time after they are due, with up "
             "to three crashes.",
-            cases=(Case("ticking"),),
-            walks=600,
+            cases=_TICKING,
+            walks=80,
             crashes=3,
         ),
-        Walks(
-            name="rivals",
-            summary="The same with two clients, one acceptor and one crash, which leaves more "
-            "steps for retries and old responses.",
-            cases=(Case("rivals"),),
-            walks=1_500,
+        Waves(
+            name="waves",
+            summary="Clients take turns, and each wave of their messages reaches other acceptors. "
+            "Turns end half done, old responses arrive late, time passes, and nodes crash.",
+            cases=(*_TICKING, *_SMALLEST * 8),
+            walks=200,
+            crashes=6,
         ),
         Exhaustive(
             name="model-check",

@@ -4,14 +4,22 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.kernel import Actor, GlobalState, NodeId, Send, Start, World
+from quorate.kernel import Actor, GlobalState, Send, Start, World
 from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, with_inputs, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.outages import Outages
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
+from quorate.workbench.labs.stages import (
+    Case,
+    Exhaustive,
+    MessageCost,
+    Simulated,
+    Walks,
+    Waves,
+    combinations,
+)
 
 HANDOUT = """
     Several nodes each propose a value, and all of them must decide on the same one.
@@ -120,46 +128,28 @@ def world(roles: Roles, proposers: int = 3, down: str = "", after: int = 0) -> W
     return with_stopped(base, down, after=after)
 
 
-SCENES: dict[str, dict[NodeId, tuple[int, tuple[NodeId, ...]]]] = {
-    "crash": {"p1": (0, ("a3",)), "p2": (0, ("a1",))},
-    "restart": {"p1": (0, ("a3",)), "p2": (0, ())},
-    "retries": {"p1": (1, ("a3",)), "p2": (1, ("a1",))},
-    "three": {"p1": (0, ("a1",)), "p2": (0, ()), "p3": (0, ("a1",))},
-    "triangle": {"p1": (1, ("a3",)), "p2": (0, ("a1",)), "p3": (1, ("a2",))},
-}
-"""For each proposer of a small world: its retries, and the acceptors that it cannot reach."""
-
-
-def small(roles: Roles, scene: str = "crash") -> World:
-    """One of `SCENES`, for the checker. Any node crashes in "crash", and p2 in "restart"."""
-    limits = SCENES[scene]
-    base = world(roles, proposers=len(limits))
+def small(roles: Roles, retries: bool = False) -> World:
+    """Two proposers that share only a2, for the checker. Each `retries` once, or a node crashes."""
+    base = world(roles, proposers=2)
+    unreachable = {"p1": ["a3"], "p2": ["a1"]}
 
     def limit(actor: Actor) -> Actor:
-        if actor.me not in limits:
+        if actor.me in ACCEPTORS:
             return limited(actor, timeouts=0)
-        retries, unreachable = limits[actor.me]
         starts_at_once = any(type(effect) is Send for effect in actor.step(Start())[1])
-        return limited(actor, retries if starts_at_once else retries + 1, unreachable)
+        return limited(actor, int(retries) + int(not starts_at_once), unreachable[actor.me])
 
     return msgspec.structs.replace(
         base,
         processes=tuple(map(limit, base.processes)),
         properties=(*base.properties[:-1], consensus.decision),
-        crashes=int(scene in ("crash", "restart")),
-        crashable=frozenset({"p2"}) if scene == "restart" else None,
+        crashes=0 if retries else 1,
         bounds=("some links lose everything", "one crash, or at most one retry per proposer"),
     )
 
 
-_CASES = tuple(
-    case for node in (*ACCEPTORS, *VALUES) for case in (Case(), Case(settings={"down": node}))
-)
-_STOPS = tuple(
-    Case(settings={"down": node, "after": steps})
-    for node in (*VALUES, *ACCEPTORS)
-    for steps in (1, 2, 3, 4, 6)
-)
+_NODES = (*VALUES, *ACCEPTORS)
+_STOPS = combinations(down=_NODES, after=(1, 2, 3, 4, 6))
 
 LAB = Lab(
     name="paxos",
@@ -188,7 +178,7 @@ LAB = Lab(
         Simulated(
             name="crashes",
             summary="Nodes also crash and restart, and one may be down for good.",
-            cases=_CASES,
+            cases=(*[Case()] * 12, *combinations(down=_NODES, after=(0, 4))),
             faults=crashing,
             runs=800,
         ),
@@ -202,15 +192,23 @@ LAB = Lab(
         Walks(
             name="walks",
             summary="Messages and timers come in any order, with up to three crashes.",
-            cases=(Case(), Case(settings={"proposers": 2})),
-            walks=900,
+            cases=combinations(proposers=(3, 2)),
+            walks=600,
             crashes=3,
+        ),
+        Waves(
+            name="waves",
+            summary="Proposers take turns, and each wave of their messages reaches other "
+            "acceptors. Turns end half done, old responses arrive late, and nodes crash.",
+            cases=combinations(proposers=(3, 2)),
+            walks=3_000,
+            crashes=6,
         ),
         Exhaustive(
             name="model-check",
-            summary="Two or three proposers, with retries or with one crash at any point.",
-            cases=tuple(Case("small", {"scene": scene}) for scene in SCENES),
-            states_max=1_500_000,
+            summary="Two proposers, with retries or with one crash at any point.",
+            cases=combinations("small", retries=(False, True)),
+            states_max=200_000,
             reduce=True,
         ),
         MessageCost(

@@ -2,22 +2,16 @@
 
 from __future__ import annotations
 
-import random
-
-import msgspec
-
 from quorate.kernel import Actor, Context, Message, NodeId, World
 from quorate.properties.history.models import TextRegister
 from quorate.properties.linearizable import Called, History, Returned, answered, linearizable
 from quorate.properties.log import log_agreement
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
-from quorate.workbench.labs.harness import limited, with_stopped
+from quorate.workbench.labs.harness import with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.outages import Outages
-from quorate.workbench.labs.reelection import Alternation, Reelection, StaleReads
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
-from quorate.workbench.sim import Faults
+from quorate.workbench.labs.stages import Case, MessageCost, Simulated, Walks, Waves, combinations
 
 HANDOUT = """
     Build a key-value store on three replicas that behaves like a single copy, and
@@ -186,75 +180,7 @@ def busy(roles: Roles) -> World:
     return _world(replicas, [Client("c1", 30, reads_first=False, target=0, pause_ms=(0, 0))])
 
 
-def split_brain(roles: Roles, requests: int = 12) -> World:
-    """n1 and n2 reach only n3, which never tries to lead, so they keep replacing each other."""
-    base = world(roles, requests=requests)
-    n1, n2, n3, *clients = base.processes
-    replicas = limited(n1, None, ["n2"]), limited(n2, None, ["n1"]), limited(n3, timeouts=0)
-    return msgspec.structs.replace(
-        base,
-        processes=(*replicas, *clients),
-        properties=PROPERTIES[:-1],
-        crashable=frozenset({"n3"}),
-    )
-
-
-def succession(roles: Roles) -> World:
-    """Each replica tries to lead once, and n1 and n2 reach only n3, so their logs may differ."""
-    base = world(roles, requests=1)
-    n1, n2, n3, *clients = base.processes
-    replicas = limited(n1, 1, ["n2"]), limited(n2, 1, ["n1"]), limited(n3, 1)
-    return msgspec.structs.replace(
-        base,
-        processes=(*replicas, *(limited(client, timeouts=10) for client in clients)),
-        properties=PROPERTIES[:-1],
-    )
-
-
-def small(roles: Roles) -> World:
-    """c1 appends at n1 and c2 reads at n2, which reach each other only by n3, for the checker."""
-    replicas = [
-        limited(_replica(roles, "n1"), timeouts=1, unreachable=["n2"]),
-        limited(_replica(roles, "n2"), timeouts=1, unreachable=["n1"]),
-        limited(_replica(roles, "n3"), timeouts=0),
-    ]
-    clients = [limited(Client(f"c{n + 1}", 1, n == 1, n), timeouts=1) for n in range(2)]
-    return msgspec.structs.replace(
-        _world(replicas, clients),
-        properties=PROPERTIES[:-1],
-        crashes=0,
-        bounds=("one timeout at n1 and n2, which cannot reach each other", "no retries"),
-    )
-
-
-def _late_and_restarting(draw: random.Random) -> Faults:
-    """Late messages and quick restarts, but no loss, so that both leaders commit requests."""
-    return Faults(
-        delay=0.3,
-        duplicate=0.3,
-        extra_delay_us=draw.choice((100_000, 1_500_000, 1_500_000)),
-        crash_rate=draw.choice((0.0, 3.0, 10.0)),
-        down_ms=(1, 5),
-        unsafe_ms=8_000,
-    )
-
-
-def _losing(draw: random.Random) -> Faults:
-    """Only losses, which are rare enough for three elections in a row to succeed."""
-    return Faults(drop=draw.choice((0.1, 0.2)), unsafe_ms=3_000)
-
-
-_CASES = (
-    Case(),
-    Case(settings={"down": "n1"}),
-    Case(),
-    Case(settings={"down": "n2"}),
-    Case(),
-    Case(settings={"down": "n3"}),
-)
-_STOPS = tuple(
-    Case(settings={"down": node, "after": steps}) for node in REPLICAS for steps in (3, 8, 20, 50)
-)
+_STOPS = combinations(down=REPLICAS, after=(3, 8, 20, 50))
 
 LAB = Lab(
     name="replicated_store",
@@ -264,13 +190,7 @@ LAB = Lab(
     handout=HANDOUT,
     skeleton=SKELETON,
     roles=("replica",),
-    worlds={
-        "main": world,
-        "busy": busy,
-        "split_brain": split_brain,
-        "succession": succession,
-        "small": small,
-    },
+    worlds={"main": world, "busy": busy},
     stages=(
         Simulated(
             name="no-faults",
@@ -288,7 +208,7 @@ LAB = Lab(
         Simulated(
             name="crashes",
             summary="Replicas also crash and restart, and one may be down for good.",
-            cases=_CASES,
+            cases=(*[Case()] * 6, *combinations(down=REPLICAS, after=(0, 50))),
             faults=crashing,
             runs=150,
         ),
@@ -299,54 +219,19 @@ LAB = Lab(
             faults=no_faults,
             runs=3 * len(_STOPS),
         ),
-        StaleReads(
-            name="stale-reads",
-            summary="A client asks a leader that has been replaced without knowing it, or one "
-            "that has only just been elected.",
-            walks=60,
-        ),
-        Alternation(
-            name="alternation",
-            summary="Two replicas take turns as the leader, each with a request that the other "
-            "lacks. A turn may end right after the election, or after the first commit.",
-            walks=100,
-            crashes=3,
-        ),
-        Simulated(
-            name="split-brain",
-            summary="n1 and n2 cannot reach each other. Both reach n3, which crashes often, and "
-            "whose timers never expire; here only the invariants must hold. Every third run has a "
-            "complete network instead.",
-            cases=(Case("split_brain"), Case("split_brain"), Case()),
-            faults=_late_and_restarting,
-            runs=150,
-        ),
-        Simulated(
-            name="succession",
-            summary="Each replica has one timeout, and n1 and n2 cannot reach each other. Some "
-            "messages are lost; here only the invariants must hold.",
-            cases=(Case("succession"),),
-            faults=_losing,
-            runs=600,
-        ),
-        Reelection(
-            name="re-election",
-            summary="A replica is elected, and crashes while it replicates a request. It is "
-            "elected again, and gets another request and the delayed responses to the first. Then "
-            "the other two replicas go on without it.",
-            walks=100,
-        ),
         Walks(
             name="walks",
             summary="Messages and timers come in any order, with up to three crashes.",
-            walks=1_200,
+            walks=600,
             crashes=3,
         ),
-        Exhaustive(
-            name="model-check",
-            summary="One append and one read, at two replicas that may both try to lead.",
-            cases=(Case("small"),),
-            states_max=50_000,
+        Waves(
+            name="waves",
+            summary="Replicas take turns as the leader, and each wave of messages reaches other "
+            "replicas. Turns end half done, old responses arrive late, replicas crash, and clients "
+            "ask leaders that have been replaced.",
+            walks=2_000,
+            crashes=6,
         ),
         MessageCost(
             name="cost",

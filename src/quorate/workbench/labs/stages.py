@@ -5,8 +5,8 @@ from __future__ import annotations
 import enum
 import itertools
 import random
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager
 from typing import Any, ClassVar
 
 import msgspec
@@ -20,7 +20,7 @@ from quorate.workbench.sim import Faults, SimulationResult, simulate
 from quorate.workbench.sim.editable_trace import is_timed
 from quorate.workbench.sim.fault_schedule import Act
 from quorate.workbench.sim.walk import Allowance, Walk, is_walkable
-from quorate.workbench.sim.walk_schedulers import SCHEDULERS, Schedulers, take_walk
+from quorate.workbench.sim.walk_schedulers import SCHEDULERS, WAVES, Schedulers, take_walk
 from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.diagram_model import build_diagram
 
@@ -35,6 +35,9 @@ FURTHER_STEPS = 10_000
 
 FURTHER_WALKS = 300
 """How many more walks are tried after an exception, in the hope of a violated property."""
+
+SEEDS_PER_CASE = 1_000_000
+"""The walks of each case have their own seeds, or else all cases would meet the same faults."""
 
 WALK_CLOCKS = Clocks(tick_ms=50, ticks=10_000, drift_ppm=0)
 """Time in the walks of a solution that reads a clock, unless the lab's world has clocks."""
@@ -80,6 +83,29 @@ class Case(msgspec.Struct, frozen=True):
 
     world: str = "main"
     settings: Mapping[str, Any] = {}
+
+
+def combinations(world: str = "main", /, **choices: Iterable[Any]) -> tuple[Case, ...]:
+    """Return a case for each combination of some settings.
+
+    A stage draws its faults without regard to the case, so each setting then meets each other
+    setting and each kind of fault. A list of hand-picked cases misses the bugs that need two of
+    them at once, such as a crash during a long lease.
+
+    Args:
+        world: The name of one of the lab's worlds.
+        **choices: For each setting of that world, the values that it may have.
+
+    Returns:
+        The cases, for the `cases` of a stage.
+
+    Example:
+        >>> from quorate.workbench.labs import combinations
+        >>> [case.settings for case in combinations(clients=(2, 3), down=("a1",))]
+        [{'clients': 2, 'down': 'a1'}, {'clients': 3, 'down': 'a1'}]
+    """
+    rows = itertools.product(*choices.values())
+    return tuple(Case(world, dict(zip(choices, row, strict=True))) for row in rows)
 
 
 class Stage(msgspec.Struct, frozen=True, kw_only=True):
@@ -181,9 +207,16 @@ class Walks(Stage, frozen=True, kw_only=True):
         progress = _without_faults(file)
         if not progress.mark.passes:
             return progress
+        worlds = [self._world(file, case) for case in self.cases]
+        with ExitStack() as watchers:
+            for world in worlds:
+                watchers.enter_context(rejecting_shared_state(world))
+            return self._judge(file, self._walks(worlds))
+
+    def _judge(self, file: str, walks: Iterable[tuple[Case, Walk]]) -> Grade:
         exception: Grade | None = None
         further = 0
-        for case, walk in self._walks(file):
+        for case, walk in walks:
             # An exception is often a late effect of a broken invariant, which explains more.
             is_exception = str(walk.violated).startswith(STEP_FAILS)
             if walk.violated and not (is_exception and exception):
@@ -196,13 +229,11 @@ class Walks(Stage, frozen=True, kw_only=True):
                 break
         return exception or Grade(Mark.PASSED, f"no violation in {self.extent()}")
 
-    def _walks(self, file: str) -> Iterator[tuple[Case, Walk]]:
-        worlds = [(case, self._world(file, case)) for case in self.cases]
-        for seed, (case, world) in itertools.product(range(self.walks), worlds):
+    def _walks(self, worlds: list[World]) -> Iterator[tuple[Case, Walk]]:
+        for number, (index, world) in itertools.product(range(self.walks), enumerate(worlds)):
             allowance = Allowance(max(world.crashes, self.crashes))
-            with rejecting_shared_state(world):
-                walk = take_walk(world, seed, allowance, self._schedulers)
-            yield case, walk
+            seed = index * SEEDS_PER_CASE + number
+            yield self.cases[index], take_walk(world, seed, allowance, self._schedulers)
 
     def _world(self, file: str, case: Case) -> World:
         world = world_for(file, case)
@@ -217,6 +248,24 @@ class Walks(Stage, frozen=True, kw_only=True):
 
     def extent(self) -> str:
         return f"{self.walks * len(self.cases):,} walks"
+
+
+class Waves(Walks, frozen=True, kw_only=True):
+    """A stage of walks in which leaders take turns, and each wave of messages has its own quorum.
+
+    Use it for a task that is solved with quorums. A few turns in a row end half done, their quorums
+    overlap as little as possible, and old responses arrive among the current ones. `Walks` tries a
+    wider range of schedules, but rarely one of these.
+
+    Attributes:
+        name: The name of the stage in reports, and for `--stage`.
+        summary: What happens in the stage, for the handout.
+        cases: The configurations. A synchronous one must have the network `ROUNDS`.
+        walks: The number of walks in each configuration. Their seeds are fixed.
+        crashes: The most crashes in a walk, if the limit of the world is too low.
+    """
+
+    _schedulers: ClassVar[Schedulers] = WAVES
 
 
 class Exhaustive(Stage, frozen=True, kw_only=True):

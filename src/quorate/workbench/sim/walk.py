@@ -130,7 +130,8 @@ class Walk:
         self._execution = Execution(msgspec.structs.replace(world, properties=invariants))
         self._processes = self._execution.processes
         self._is_fifo = world.network in (Network.FIFO, Network.ROUNDS)
-        self._duplicates = world.network is Network.SET and draw.random() < DUPLICATING
+        self._may_duplicate = world.network is Network.SET
+        self._duplicates = self._may_duplicate and draw.random() < DUPLICATING
         self._length = len(world.processes) + length
         self._crashes_left = allowance.crashes
         self._delays_local = allowance.delays_local and draw.random() < 0.5
@@ -194,6 +195,10 @@ class Walk:
         armed = [Armed(node, *key) for key in self._processes[node].timers]
         return [timer for timer in armed if self._clocks.due_tick(timer) <= self._clocks.ticks_max]
 
+    def ticks_until(self, armed: Armed) -> int:
+        """Return how many ticks must pass before a timer may expire."""
+        return max(self._clocks.due_tick(armed) - self._clocks.ticks, 0)
+
     def is_immediate(self, armed: Armed) -> bool:
         """Whether a timer may have a length of 0, as those that submit requests often do."""
         return not self._processes[armed.node].timers[armed.role, armed.timer][0]
@@ -240,9 +245,13 @@ class Walk:
         self.steps.append(self._execution.happen(node, crash))
         self._handle(node, Start(recovered=True))
 
-    def tick(self) -> None:
-        """Let time pass, if `may_tick`."""
-        self._clocks.ticks += 1
+    def tick(self, count: int = 1) -> None:
+        """Let time pass, but not beyond the last tick of the world."""
+        self._clocks.ticks = min(self._clocks.ticks + count, self._clocks.ticks_max)
+
+    def duplicate_messages(self) -> None:
+        """Let each message arrive any number of times from now on, if the network allows that."""
+        self._duplicates = self._may_duplicate
 
     def wait(self) -> None:
         """Count a move in which the scheduler found nothing to do, so that the walk ends."""

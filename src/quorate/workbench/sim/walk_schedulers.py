@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 from quorate._util.garbage_collection import gc_disabled
 from quorate.kernel import Network, NodeId, World
 from quorate.workbench.sim.walk import Allowance, Armed, Link, Progress, Walk
+from quorate.workbench.sim.wave_scheduler import waves
 
 TICKS = 0.1
 """The probability that time passes before a move, in a world with clocks."""
@@ -246,6 +247,8 @@ SCHEDULERS: Schedulers = (
     (duel, (60, 120, 200)),
 )
 """The schedulers, which take turns, and the numbers of steps from which each draws its limit."""
+WAVES: Schedulers = ((waves, (200,)),)
+"""The wave scheduler alone."""
 
 
 def take_walk(
