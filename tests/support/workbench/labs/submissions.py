@@ -1,6 +1,7 @@
-"""What students hand in: the textbook's solution of each lab, as it is or with one mistake.
+"""What students hand in: a correct solution of a lab, as it is or with one mistake.
 
-The modules in `students` were written from the handouts. A mistake is a subclass of one role.
+The modules in `students` were written from the handouts. Each is a design, and a mistake is a
+subclass of one of its roles. The textbook's design of a lab has the name of that lab.
 """
 
 from __future__ import annotations
@@ -8,37 +9,50 @@ from __future__ import annotations
 import importlib
 from collections.abc import Mapping
 from pathlib import Path
+from types import ModuleType
 
 from quorate.kernel import WorldMaker
-from quorate.workbench.labs import find_lab
+from quorate.workbench.labs import NAMES, Lab
 
-TEXTBOOK = "textbook"
-
-
-def _roles(lab: str) -> dict[str, type]:
-    module = importlib.import_module(f"{__package__}.students.{lab}")
-    return {role: getattr(module, role.title()) for role in find_lab(lab).roles}
+CORRECT = "correct"
+HELD_OUT = ("persistent_paxos", "viewstamped_replication", "paxos_lease")
+"""The designs that were written after the wave scheduler, to measure what it finds untuned."""
+DESIGNS = (*NAMES, *HELD_OUT)
 
 
-def mistakes(lab: str) -> dict[str, type]:
-    """The mistakes of a lab, by the names of their classes."""
-    roles = tuple(_roles(lab).values())
-    members = vars(importlib.import_module(roles[0].__module__)).items()
+def _module(design: str) -> ModuleType:
+    return importlib.import_module(f"{__package__}.students.{design}")
+
+
+def lab_of(design: str) -> Lab:
+    """Return the lab that a design solves."""
+    lab: Lab = _module(design).LAB
+    return lab
+
+
+def _roles(design: str) -> dict[str, type]:
+    return {role: getattr(_module(design), role.title()) for role in lab_of(design).roles}
+
+
+def mistakes(design: str) -> dict[str, type]:
+    """Return the mistakes in a design, by the names of their classes."""
+    roles = tuple(_roles(design).values())
+    members = vars(_module(design)).items()
     return {name: kind for name, kind in members if getattr(kind, "__base__", None) in roles}
 
 
-def submit(lab: str, name: str) -> Mapping[str, WorldMaker]:
-    roles = _roles(lab)
-    if name != TEXTBOOK:
-        mistake = mistakes(lab)[name]
+def submit(design: str, name: str) -> Mapping[str, WorldMaker]:
+    roles = _roles(design)
+    if name != CORRECT:
+        mistake = mistakes(design)[name]
         roles = {
             role: mistake if issubclass(mistake, kind) else kind for role, kind in roles.items()
         }
-    return find_lab(lab).solution(**roles)
+    return lab_of(design).solution(**roles)
 
 
-def write_submission(folder: Path, lab: str, name: str) -> str:
-    """Write the solution with one of `mistakes`, or `TEXTBOOK`, and return its path."""
-    path = folder / f"{lab}_{name}.py"
-    path.write_text(f"from {__name__} import submit\n\nWORLDS = submit({lab!r}, {name!r})\n")
+def write_submission(folder: Path, design: str, name: str) -> str:
+    """Write a design with one of its `mistakes`, or as `CORRECT`, and return the path."""
+    path = folder / f"{design}_{name}.py"
+    path.write_text(f"from {__name__} import submit\n\nWORLDS = submit({design!r}, {name!r})\n")
     return str(path)
