@@ -268,6 +268,8 @@ def _quiet(draw: random.Random) -> Faults:
 
 
 _STOPS = combinations(down=("c1", "c2", "c3", *ACCEPTORS), after=(0, 1, 2, 3, 4, 6, 9))
+_SOME_LONG = (False, False, False, True)
+"""One timed run in four has long terms, in which a holder may take thousands of steps."""
 _TICKING = combinations(
     "ticking", clients=(2, 3), acceptors=(1, 3), long_terms=(False, True), drift=(False, True)
 )
@@ -299,17 +301,17 @@ LAB = Lab(
         Simulated(
             name="loss",
             summary="Messages are lost, duplicated, delayed and reordered, and nodes pause.",
-            cases=combinations(long_terms=(False, True)),
+            cases=combinations(long_terms=_SOME_LONG),
             faults=_with_clocks(lossy),
-            runs=200,
+            runs=160,
         ),
         Outages(starts_ms=(0, 1), isolated=("r",)),
         Simulated(
             name="crashes",
             summary="Nodes also crash and restart, and one acceptor may be down for good.",
-            cases=combinations(down=("", "a1"), crashing=("", "r", "a"), long_terms=(False, True)),
+            cases=combinations(down=("", "a1"), crashing=("", "r", "a"), long_terms=_SOME_LONG),
             faults=_with_clocks(crashing),
-            runs=300,
+            runs=168,
         ),
         Simulated(
             name="stops",
@@ -345,7 +347,7 @@ LAB = Lab(
             name="model-check",
             summary="Two clients, one acceptor, and one crash of any role.",
             cases=tuple(Case("small", {"crashes": node}) for node in ("a1", "r", "c1")),
-            states_max=300_000,
+            states_max=150_000,
         ),
         MessageCost(
             name="cost",

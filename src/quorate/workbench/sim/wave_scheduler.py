@@ -209,6 +209,11 @@ class _Turns:
                 self._request([client])
                 self._complete()
         self._end(undelivered=())
+        # A leader that restarts after its result may repeat a ballot with another result. With
+        # clients there is no last result, and `crash_at_request` restarts the leader instead.
+        if not self._clients and leader in walk.crashable and self._happens(self._mix.crash / 2):
+            self._crash(leader)
+            self.take_complete(leader, serves_clients)
 
     def _begin(self, leader: NodeId) -> None:
         """Cause the faults between two turns, and choose the messages that the turn begins with."""

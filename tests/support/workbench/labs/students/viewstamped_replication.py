@@ -163,11 +163,12 @@ class ForgetsTheViewChange(Replica):
         super().on_start(ctx, recovered)
 
 
-class CountsOldAcknowledgements(Replica):
-    """A primary counts a `PrepareOk` from an earlier view in which it was the primary."""
+class CountsOldViewChanges(Replica):
+    """The primary of a new view counts a `DoViewChange` for an earlier view."""
 
-    def on_prepare_ok(self, ctx: Context, src: NodeId, m: PrepareOk) -> None:
-        super().on_prepare_ok(ctx, src, PrepareOk(self.view, m.length))
+    def on_do_view_change(self, ctx: Context, src: NodeId, m: DoViewChange) -> None:
+        view = max(m.view, self.view) if self.primary() == self.me else m.view
+        super().on_do_view_change(ctx, src, DoViewChange(view, m.normal_view, m.log))
 
 
 WORLDS = LAB.solution(replica=Replica)
