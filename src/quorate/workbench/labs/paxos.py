@@ -201,7 +201,7 @@ LAB = Lab(
             summary="Proposers take turns, and each wave of their messages reaches other "
             "acceptors. Turns end half done, old responses arrive late, and nodes crash.",
             cases=combinations(proposers=(3, 2)),
-            walks=3_000,
+            walks=5_000,
             crashes=6,
         ),
         Exhaustive(

@@ -201,9 +201,9 @@ class _Turns:
         if self._clients and not walk.sent and self._happens(self._mix.request_first):
             self._request(self._clients)
             self._complete()
-        if not (walk.sent and self._clients):
-            self._take_over()
-        self._complete()
+        has_result = not (walk.sent and self._clients) and self._take_over() is Progress.OUTPUT
+        if self._clients or not (has_result and self._stops_at_result()):
+            self._complete()
         if serves_clients:
             for client in walk.draw.sample(self._clients, len(self._clients)):
                 self._request([client])
@@ -245,13 +245,15 @@ class _Turns:
         self._walk.sent.clear()
         self._quorums.end_turn(self._leader)
 
-    def _take_over(self) -> None:
+    def _take_over(self) -> Progress:
         """Let the leader try until responses make it send more, as those of an election do."""
         for _ in range(ATTEMPTS_MAX):
             if not self._walk.sent:
                 self._time_out()
-            if self._round_trip() is Progress.OUTPUT or self._walk.sent:
-                return
+            progress = self._round_trip()
+            if progress is Progress.OUTPUT or self._walk.sent:
+                break
+        return progress
 
     def _complete(self) -> None:
         """Make round trips until the leader has a result, or has nothing left to send."""
@@ -262,9 +264,16 @@ class _Turns:
                     return
                 timeouts += 1
                 self._time_out()
-            has_result = self._round_trip() is Progress.OUTPUT
-            if has_result and (self._clients or not (walk.sent or walk.may_tick)):
+            if self._round_trip() is Progress.OUTPUT and self._stops_at_result():
                 return
+
+    def _stops_at_result(self) -> bool:
+        """Decide whether a leader that has just caused a new output does nothing more."""
+        if self._clients:
+            return True
+        if self._walk.sent:  # an announcement of a wrong result would keep others from differing
+            return self._happens(0.6)
+        return not self._walk.may_tick  # the holder of a lease may use it only after a timer
 
     def _round_trip(self) -> Progress:
         self._send(extra=int(self._happens(self._mix.large_quorum)))
@@ -280,7 +289,11 @@ class _Turns:
         if self._happens(mix.lost_wave):
             undelivered = self._send(extra=-len(walk.nodes))
         else:
-            undelivered = self._send(extra=-1 if self._happens(0.85) else 0)
+            # With clocks, it also matters how long the responses of a whole quorum are held back.
+            is_short = self._happens(0.4 if walk.may_tick else 0.85)
+            undelivered = self._send(extra=-1 if is_short else 0)
+            if walk.may_tick and not is_short:
+                return undelivered
         if self._happens(mix.last_responses):
             self._respond()
         elif self._happens(mix.late_responses):
