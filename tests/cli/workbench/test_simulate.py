@@ -165,3 +165,25 @@ def test_a_run_of_one_seed_can_be_printed_as_json(quorate: Quorate) -> None:
     data = msgspec.json.decode(quorate("simulate", "paxos", "--seed", 7, "--json")[1])
     assert (data["seed"], data["violated"]) == (7, None)
     assert data["command"] == "quorate simulate paxos --seed 7"
+
+
+def test_waves_find_a_deep_bug_and_are_part_of_the_command_that_repeats_it(
+    quorate: Quorate,
+) -> None:
+    broken = ("simulate", "paxos", "--mutant", "keeps_acceptances", "--set", "rounds=0")
+    code, out, _ = quorate(*broken, "--waves", "--no-shrink")
+    assert code == 1
+    command = out.partition("violates agreement: quorate ")[2].splitlines()[0].split()
+    assert "--waves" in command
+    assert quorate(*command)[0] == 1
+
+
+@pytest.mark.parametrize(
+    "words", [("paxos", "--calm"), ("flooding_consensus",), ("paxos", "--mutants"), ("--all",)]
+)
+def test_waves_are_rejected_where_they_would_not_run(
+    quorate: Quorate, words: tuple[str, ...]
+) -> None:
+    code, _, err = quorate("simulate", *words, "--waves")
+    assert code == BAD_ARGUMENTS
+    assert "--waves" in err

@@ -23,10 +23,10 @@ from quorate.kernel import (
     World,
     always,
 )
-from quorate.protocols import build_world
+from quorate.protocols import build_world, names
 from quorate.workbench.sim import Task, campaign, replay, shrink
 from quorate.workbench.sim.walk import Allowance, is_walkable
-from quorate.workbench.sim.walk_schedulers import take_walk
+from quorate.workbench.sim.walk_schedulers import SCHEDULERS, WAVES, take_walk
 
 WALKS = 60
 SETTINGS = {"dynamic_paxos_commit": {"rounds": 0}}
@@ -88,6 +88,8 @@ def seen(reader: Actor, field: str, allowance: Allowance, **fields: Any) -> set[
     world = world_of(reader, lambda actor: not values.add(getattr(actor, field)), **fields)
     for seed in range(WALKS):
         take_walk(world, seed, allowance)
+    for seed in range(WALKS // 3):
+        take_walk(world, seed, allowance, WAVES)
     return values
 
 
@@ -234,3 +236,35 @@ def test_a_protocol_for_one_failure_gets_only_one_crash() -> None:
 def test_a_file_gets_only_the_faults_that_it_declares(tmp_path: Path) -> None:
     world = msgspec.structs.replace(build_world("paxos"), crashes=1)
     assert Task(protocol=str(tmp_path / "own.py")).allowance(world) == Allowance(1, False)
+
+
+@pytest.mark.parametrize(
+    ("is_own", "waves", "share"), [(False, False, 0), (True, False, 0.5), (False, True, 1)]
+)
+def test_the_share_of_walks_with_waves(
+    is_own: bool, waves: bool, share: float, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    chosen = []
+
+    def record(world: World, seed: int, allowance: Allowance, schedulers: Any) -> Any:
+        chosen.append(schedulers)
+        return take_walk(world, seed, allowance, schedulers)
+
+    monkeypatch.setattr("quorate.workbench.sim.campaigns.take_walk", record)
+    task = Task(protocol="own.py" if is_own else "paxos", waves=waves)
+    task.run(0, world_of(Reader("reader"), bool))
+    assert chosen
+    assert chosen.count(WAVES) == share * len(chosen) == len(chosen) - chosen.count(SCHEDULERS)
+
+
+@pytest.mark.nightly
+def test_waves_find_nothing_in_the_correct_protocols() -> None:
+    tasks = [Task(protocol=name) for name in names() if is_walkable(build_world(name))]
+    failures = [
+        (task.protocol, seed)
+        for task, world in zip(tasks, map(Task.build, tasks), strict=True)
+        for seed in range(WALKS)
+        if take_walk(world, seed, task.allowance(world), WAVES).violated
+    ]
+    assert tasks
+    assert failures == []

@@ -22,6 +22,7 @@ from quorate.workbench import display
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants import with_mutants, world_maker
 from quorate.workbench.sim import Faults, Task, executor_for
+from quorate.workbench.sim.campaigns import WALKS_MAX, has_walks
 from quorate.workbench.sim.fault_options import format_setting
 from quorate.workbench.studies.mutant_search import find_all, searches
 from quorate.workbench.studies.scenarios.command import LIST, list_scenarios, play
@@ -41,6 +42,14 @@ KeepGoing = Annotated[
     bool, Option("--keep-going", help="Run the remaining seeds after the first violation.")
 ]
 Calm = Annotated[bool, Option("--calm", help="Inject only the faults given with --set.")]
+Waves = Annotated[
+    bool,
+    Option(
+        "--waves",
+        help=f"Take {WALKS_MAX} walks for each seed, in which each wave of messages reaches a new "
+        "bare quorum and old responses arrive late.",
+    ),
+]
 Jobs = Annotated[int, Option(min=1, help="The number of worker processes.")]
 Dask = Annotated[str | None, Option(metavar="ADDRESS", help="Run the seeds on a Dask cluster.")]
 Mutants = Annotated[
@@ -84,6 +93,7 @@ def simulate_command(
     keep_going: KeepGoing = False,
     settings: display.Settings = [],  # noqa: B006 - the parser copies it
     calm: Calm = False,
+    waves: Waves = False,
     jobs: Jobs = 1,
     dask: Dask = None,
     mutant: display.MutantName = None,
@@ -98,8 +108,9 @@ def simulate_command(
     """Simulate a protocol in virtual time under seeded faults, then heal and check liveness.
 
     Each seed also takes a few walks: short runs without time, which find deep violations of
-    invariants. With --calm or a fault setting, there are only timed runs. The command ends with the
-    first seed that violates a property, unless --keep-going is given.
+    invariants. For a protocol with quorums, --waves finds more of them. With --calm or a fault
+    setting, there are only timed runs. The command ends with the first seed that violates a
+    property, unless --keep-going is given.
 
     --set accepts both fault settings and settings of the world. PROTOCOL may be a built-in protocol
     or your own FILE.py.
@@ -117,12 +128,15 @@ def simulate_command(
             "--jobs and --dask cannot be combined with --seed or --scenario, which make a "
             "single run"
         )
+    if waves and (everything or mutants or scenario):
+        raise UsageError("--waves cannot be combined with --all, --mutants or --scenario")
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:
         reject_options(
             {
                 "--world": world != "main",
                 "--calm": calm,
+                "--waves": waves,
                 "--keep-going": keep_going,
                 "--jobs": jobs > 1,
                 "--dask": dask,
@@ -157,6 +171,8 @@ def simulate_command(
     tasks = [
         _task(name, world, mutant, _parse_adversaries(adversaries), given, calm) for name in some
     ]
+    if waves:
+        tasks = [_with_waves(task) for task in tasks]
     if scenario is not None:
         return play(tasks[0], scenario, seed, trace, json)
     if seed is not None:
@@ -207,6 +223,16 @@ def _task(
         fault_settings=of_faults,
         swarm=not calm,
     )
+
+
+def _with_waves(task: Task) -> Task:
+    """Let the wave scheduler take all walks of a task. Raises UsageError if it has none."""
+    if not has_walks(task, task.build()):
+        raise UsageError(
+            "--waves requires walks, and there are none with --calm or a fault setting, in a "
+            "synchronous world without rounds, or with Timed actors in a world without clocks"
+        )
+    return msgspec.structs.replace(task, waves=True)
 
 
 def _split_settings(

@@ -22,7 +22,7 @@ from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.parallel import spread
 from quorate.workbench.sim.single_run import STEPS_MAX, SimulationResult, simulate
 from quorate.workbench.sim.walk import Allowance, is_walkable
-from quorate.workbench.sim.walk_schedulers import take_walk
+from quorate.workbench.sim.walk_schedulers import SCHEDULERS, WAVES, Schedulers, take_walk
 
 CHUNK = 10
 WALKS_MIN, WALKS_MAX = 2, 20
@@ -52,6 +52,8 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         swarm: Whether each seed draws the other settings; otherwise they keep their defaults.
         steps_max: The number of steps after which a run is cut off.
         walks: If False, a seed is only its timed run.
+        waves: If True, each seed takes 20 walks, all with the wave scheduler, which is made for
+            protocols with quorums. Otherwise it gets every second walk of a user's file.
     """
 
     protocol: str
@@ -63,6 +65,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
     swarm: bool = True
     steps_max: int = STEPS_MAX
     walks: bool = True
+    waves: bool = False
 
     def command(self, seed: int) -> str:
         """Spell out the command that runs one seed again.
@@ -82,6 +85,8 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
             words += ["--adversary", f"{strategy}={node}"]
         for name, value in (self.settings | self.fault_settings).items():
             words += ["--set", f"{name}={format_setting(value)}"]
+        if self.waves:
+            words.append("--waves")
         return shell.join(words if self.swarm else [*words, "--calm"])
 
     def build(self) -> World:
@@ -204,16 +209,28 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         return run, run.trace
 
 
+def has_walks(task: Task, world: World) -> bool:
+    """Return whether the seeds of a task take walks in its world."""
+    return task.walks and task.swarm and not task.fault_settings and is_walkable(world)
+
+
+def _schedulers(task: Task, number: int) -> Schedulers:
+    """Return the schedulers for one walk of a seed."""
+    # The catalogue gets waves only on request, because its published seeds must stay repeatable.
+    return WAVES if task.waves or (task.is_own and number % 2) else SCHEDULERS
+
+
 def followed_by_walks(
     task: Task, world: World, timed: SimulationResult, header: Header | None = None
 ) -> SimulationResult:
     """Take the walks of a timed run's seed. Returns the first that fails, or else the timed run."""
-    has_walks = task.walks and task.swarm and not task.fault_settings and is_walkable(world)
-    if timed.verdict != "holds" or not has_walks:
+    if timed.verdict != "holds" or not has_walks(task, world):
         return timed
     count = min(max(timed.steps // STEPS_PER_WALK, WALKS_MIN), WALKS_MAX)
+    count = WALKS_MAX if task.waves else count
     for number in range(count):
-        walk = take_walk(world, timed.seed * WALKS_MAX + number, task.allowance(world))
+        seed = timed.seed * WALKS_MAX + number
+        walk = take_walk(world, seed, task.allowance(world), _schedulers(task, number))
         if walk.violated:
             trace = header and walk.trace(msgspec.structs.replace(header, seed=timed.seed))
             return msgspec.structs.replace(
