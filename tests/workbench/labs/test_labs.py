@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from typing import Any
 
 import msgspec
 import pytest
@@ -12,14 +13,16 @@ from campaigns.labs.grading import abridged, repeatable_stages
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import Kind
 from quorate.workbench.explanation.statement import documentation_of
-from quorate.workbench.labs import NAMES, Exhaustive, OnSockets, all_labs, find_lab
+from quorate.workbench.labs import NAMES, Exhaustive, OnSockets, Waves, all_labs, find_lab
 from quorate.workbench.labs.handout import HANDOUT, SOLUTION, starter_files
 from quorate.workbench.labs.stages import Case, Grade, Mark, Stage, world_for
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
+from quorate.workbench.sim.walk import Walk
 from quorate.workbench.sim.walk_schedulers import take_walk
 from quorate.workbench.studies.lecture.outline import CHAPTERS
 from support.workbench.labs.catalogue import write_solution
+from support.workbench.labs.known_walks import begin_with_walk
 from support.workbench.labs.shortcuts import SHORTCUTS, solve_by_shortcut
 from support.workbench.labs.timer_lease import solve_lease_with_timers
 
@@ -46,6 +49,7 @@ CORRECT_IN_THE_LAB = {
 }
 """The mutants whose missing check does not matter for the lab's task."""
 
+REPLICA = "multi_paxos.replica"
 MUTANTS = {
     f"{lab.name}.{mutant.name}": mutant
     for lab in all_labs()
@@ -178,7 +182,7 @@ def test_walks_fail_a_paxos_whose_acceptors_forget_their_promises(tmp_path: Path
         ("two_phase_commit.prepares_after_all", "model-check"),
         ("paxos.forgets_vote", "crashes"),
         ("replicated_store.forgets_votes", "crashes"),
-        ("replicated_store.accepts_late", "split-brain"),
+        ("replicated_store.accepts_late", "waves"),
         ("lease.without_fencing", "loss"),
         ("generals.listens_too_long", "model-check"),
     ],
@@ -189,32 +193,50 @@ def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> No
     assert (grade.mark, grade.violated) == (Mark.FAILED, MUTANTS[mutant].breaks)
 
 
-def test_succession_fails_a_leader_that_prefers_an_older_vote(tmp_path: Path) -> None:
-    guard = "known is None or known < vote"
-    file = without_guard(tmp_path, "multi_paxos.replica", "Replica.on_promise", guard)
-    assert stage_of("replicated_store", "succession").grade(file).violated == "log agreement"
-
-
-def test_reelection_fails_a_leader_that_counts_an_acceptance_of_its_earlier_ballot(
+@pytest.mark.parametrize(
+    ("module", "place", "guard", "walk", "violated"),
+    [
+        ("paxos", "Proposer.on_accepted", "m.ballot != self.ballot", 180, "agreement"),
+        (REPLICA, "Replica.on_promise", "known is None or known < vote", 5, "log agreement"),
+        (REPLICA, "Replica.on_accepted", "m.ballot != self.promised", 84, "log agreement"),
+        ("lease", "Client.on_nack", "m.token < self.token", 74, "no two holders"),
+    ],
+    ids=["old acceptance", "older vote", "acceptance from before a restart", "old nack"],
+)
+def test_waves_fail_a_solution_that_lacks_a_guard(
+    module: str,
+    place: str,
+    guard: str,
+    walk: int,
+    violated: str,
     tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    guard = "m.ballot != self.promised"
-    file = without_guard(tmp_path, "multi_paxos.replica", "Replica.on_accepted", guard)
-    assert stage_of("replicated_store", "re-election").grade(file).violated == "log agreement"
+    begin_with_walk(walk, monkeypatch)
+    lab = next(each.lab for each in CATALOGUE if each.name == module)
+    grade = stage_of(lab, "waves").grade(without_guard(tmp_path, module, place, guard))
+    assert grade.violated == violated
 
 
-def test_rivals_fails_a_client_that_reuses_a_token_after_an_old_nack(
+@pytest.mark.parametrize("stage", ["crashes", "walks", "waves"])
+def test_crashes_meet_long_leases(stage: str) -> None:
+    cases = [dict(case.settings) for case in stage_of("lease", stage).cases]
+    assert all({**settings, "long_terms": True} in cases for settings in cases)
+
+
+def test_the_cases_of_a_stage_take_different_walks(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    stage = stage_of("lease", "rivals")
-    # The stage takes its usual walks, but begins with the first one that is known to fail, which
-    # saves five seconds. If another seed fails instead one day, this test only becomes slower.
-    monkeypatch.setattr(
-        "quorate.workbench.labs.stages.take_walk",
-        lambda world, seed, *rest: take_walk(world, (seed + 1_011) % stage.walks, *rest),
-    )
-    file = without_guard(tmp_path, "lease", "Client.on_nack", "m.token < self.token")
-    assert stage.grade(file).violated == "no two holders"
+    walks = []
+
+    def record(*arguments: Any) -> Walk:
+        walks.append(take_walk(*arguments))
+        return walks[-1]
+
+    monkeypatch.setattr("quorate.workbench.labs.stages.take_walk", record)
+    stage = Waves(name="waves", summary="", cases=(Case(), Case()), walks=1)
+    stage.grade(write_solution(tmp_path, "paxos"))
+    assert walks[0].steps != walks[1].steps
 
 
 def test_a_search_that_reaches_its_limit_is_not_reported_as_passed(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""The textbook's solution of each lab passes, and each mistake fails where the site says."""
+"""The correct solutions of each lab pass, and each mistake fails where the site says."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ import pytest
 from msgspec.structs import replace
 
 from campaigns.labs.grading import abridged, first_failure, repeatable_stages
-from quorate.workbench.labs import NAMES
 from quorate.workbench.labs.stages import Mark, Stage
 from support.paths import ROOT
-from support.workbench.labs.submissions import TEXTBOOK, mistakes, write_submission
+from support.workbench.labs.known_walks import begin_with_walk
+from support.workbench.labs.submissions import CORRECT, DESIGNS, lab_of, mistakes, write_submission
 
 PAGE = (ROOT / "docs/measurements/labs.md").read_text()
 FAILS_AT = dict(re.findall(r"^\| `(\S+)` \|.*\| fails `(\S+)`", PAGE, re.MULTILINE))
@@ -25,8 +25,6 @@ CHEAP = [
     "failure_detector.ResetsTheTimeout",
     "two_phase_commit.AbortsInDoubt",
     "paxos.GivesUp",
-    "replicated_store.ReadsLocally",
-    "replicated_store.CommitsEarlierTerms",
     "lease.GivesUp",
     "generals.LetsTheCommanderRelay",
     "pbft.TrustsTheDigest",
@@ -47,23 +45,34 @@ def edited(folder: Path, lab: str, *edits: tuple[str, str]) -> str:
     return str(folder / "solution.py")
 
 
-def test_the_grades_of_five_mistakes_in_each_lab_are_published() -> None:
-    assert {len(mistakes(lab)) for lab in NAMES} == {5}
-    assert set(FAILS_AT) == {f"{lab}.{name}" for lab in NAMES for name in mistakes(lab)}
+def test_the_grades_of_five_mistakes_in_each_design_are_published() -> None:
+    assert {len(mistakes(design)) for design in DESIGNS} == {5}
+    assert set(FAILS_AT) == {f"{design}.{name}" for design in DESIGNS for name in mistakes(design)}
 
 
 @pytest.mark.nightly(except_for=CHEAP)
 @pytest.mark.parametrize("mistake", FAILS_AT)
 def test_a_mistake_fails(mistake: str, tmp_path: Path) -> None:
-    lab, name = mistake.split(".")
-    grade = stage_of(lab, FAILS_AT[mistake]).grade(write_submission(tmp_path, lab, name))
+    design, name = mistake.split(".")
+    stage = stage_of(lab_of(design).name, FAILS_AT[mistake])
+    grade = stage.grade(write_submission(tmp_path, design, name))
     assert (grade.mark, bool(grade.violated)) == (Mark.FAILED, True)
 
 
+@pytest.mark.parametrize(("name", "walk"), [("ReadsLocally", 80), ("CommitsEarlierTerms", 84)])
+def test_waves_fail_a_mistake_in_raft(
+    name: str, walk: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    begin_with_walk(walk, monkeypatch)
+    file = write_submission(tmp_path, "replicated_store", name)
+    assert stage_of("replicated_store", "waves").grade(file).violated == "linearizable"
+
+
 @pytest.mark.nightly
-@pytest.mark.parametrize("lab", NAMES)
-def test_the_textbook_passes(lab: str, tmp_path: Path) -> None:
-    verdict = first_failure(repeatable_stages(lab), write_submission(tmp_path, lab, TEXTBOOK))
+@pytest.mark.parametrize("design", DESIGNS)
+def test_a_correct_solution_passes(design: str, tmp_path: Path) -> None:
+    stages = repeatable_stages(lab_of(design).name)
+    verdict = first_failure(stages, write_submission(tmp_path, design, CORRECT))
     assert (verdict.stage, verdict.detail) == (None, "")
 
 
