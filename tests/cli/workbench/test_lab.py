@@ -121,6 +121,6 @@ def test_an_endless_loop_fails_a_stage(quorate: Quorate) -> None:
 @pytest.mark.slow
 def test_a_solution_of_another_lab_fails_every_stage(quorate: Quorate) -> None:
     report = grade(quorate, "--lab", "paxos", "--keep-going")
-    assert (report["lab"], report["max_score"]) == ("paxos", 9)
+    assert (report["lab"], report["max_score"]) == ("paxos", 10)
     assert all("reliable_link" in stage["detail"] for stage in report["stages"])
     assert {stage["mark"] for stage in report["stages"]} == {"failed"}

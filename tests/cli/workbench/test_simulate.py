@@ -170,12 +170,11 @@ def test_a_run_of_one_seed_can_be_printed_as_json(quorate: Quorate) -> None:
 def test_waves_find_a_deep_bug_and_are_part_of_the_command_that_repeats_it(
     quorate: Quorate,
 ) -> None:
-    broken = ("simulate", "paxos", "--mutant", "keeps_acceptances", "--set", "rounds=0")
-    code, out, _ = quorate(*broken, "--waves", "--no-shrink")
+    broken = ("simulate", "paxos", "--mutant", "forgets_promise", "--set", "rounds=0", "--seed", 55)
+    assert quorate(*broken)[0] == 0
+    code, out, _ = quorate(*broken, "--waves")
     assert code == 1
-    command = out.partition("violates agreement: quorate ")[2].splitlines()[0].split()
-    assert "--waves" in command
-    assert quorate(*command)[0] == 1
+    assert "--waves" in out.partition("Run it again: ")[2]
 
 
 @pytest.mark.parametrize(

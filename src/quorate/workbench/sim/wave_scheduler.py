@@ -79,7 +79,8 @@ def waves(walk: Walk) -> None:
     if draw.random() < 0.5:
         walk.duplicate_messages()
     leaders = _possible_leaders(walk)
-    clients = [node for node in walk.clients if node not in leaders]
+    # An acceptor that may not crash is among `walk.clients`, but has no timer to send requests.
+    clients = [node for node in walk.clients if node not in leaders and walk.timers(node)]
     if len(leaders) > 2 and draw.random() < 2 / 3:
         leaders = draw.sample(leaders, 2)
     turns = _Turns(walk, mix, leaders, clients)
