@@ -13,6 +13,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import MutableMapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -28,24 +29,24 @@ MARK = "!"
 
 @dataclass
 class Register:
-    calls: list[str] = field(default_factory=list)
+    calls: MutableMapping[int, str] = field(default_factory=dict)  # by their positions
 
     @quorate.command
     def add(self, name: str, number: int) -> int:
-        self.calls.append(f"{name} {number}")
+        self.calls[len(self.calls)] = f"{name} {number}"
         return len(self.calls) - 1
 
 
 @dataclass
 class NewRegister(Register):
-    """A release that counts its calls in a further field, and marks them in the list."""
+    """A release that counts its calls in a further field, and marks them."""
 
     signed: int = 0
 
     @quorate.command
     def add(self, name: str, number: int, mark: str = MARK) -> int:
         self.signed += 1
-        self.calls.append(f"{name} {number}{mark}")
+        self.calls[len(self.calls)] = f"{name} {number}{mark}"
         return len(self.calls) - 1
 
 
@@ -86,7 +87,7 @@ def campaign(folder: Path, calls: int, kills: int, nodes: int) -> dict[str, Any]
                 cluster.client(timeout=TIMEOUT_S) as client,
                 client.replicated("register", Register, directory=folder / name) as register,
             ):
-                order[:] = register.read(lambda state: state.calls)
+                order[:] = register.read(lambda state: list(state.calls.values()))
                 results[name] = [call.result() for call in register.tentative_calls()]
         return results
 
