@@ -104,6 +104,8 @@ class Decoder(NamedTuple):
 
 DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
+    "service/recipes/replicated/idempotency.py": "`campaigns.decoders` fuzzes the records of keys",
+    "service/admin/object_export.py": "`campaigns.decoders` fuzzes the files",
     "service/recipes/replicated/control.py": "`test_control` shows a field that is not JSON",
     "runtime/round_trip.py": "it decodes what it has just encoded",
     "service/replication/pbft/state_tree.py": "decodes only pieces that match a certified digest",

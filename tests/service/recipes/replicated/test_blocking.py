@@ -69,7 +69,7 @@ def test_a_local_read_does_not_begin_during_a_commit(
     update, outcomes = document._updated_table, []
     copy = bank._async._handle.copies.get()
 
-    def update_and_read(*args: Any) -> document.Field:
+    def update_and_read(*args: Any) -> document.StoredField:
         table = update(*args)
         outcomes.append(copy.read_in_any_thread(lambda it: it.balance("b") - it.transfers, (), {}))
         return table
