@@ -53,9 +53,7 @@ async def test_each_migration_commits_once_and_old_code_gets_a_clear_error(site:
     assert await old.read(balance) == 1
     assert await asyncio.gather(one.read(cents), other.read(cents)) == [100, 100]
     for work in (old.read(balance), deposit(old), site.open()):
-        with pytest.raises(
-            IncompatibleVersion, match="1 migrations, and this process knows only 0"
-        ):
+        with pytest.raises(IncompatibleVersion, match="migration 1, and this process knows only 0"):
             await work
     newest = await site.open(Ledger, migrations=[to_cents, add_interest])
     assert await newest.call(Ledger.add, 1) == 106

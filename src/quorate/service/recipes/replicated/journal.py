@@ -19,6 +19,7 @@ from msgspec import msgpack
 from quorate._platform import file_locks
 from quorate._platform.files import identity, make_file_private
 from quorate._util.files import explain_os_errors, make_directory, open_file, write_file
+from quorate._util.sizes import format_count
 from quorate._util.threads import THREADS, native_mutex
 from quorate.errors import StorageError, UsageError
 from quorate.service.recipes.replicated.outcomes import StoredOutcome
@@ -206,8 +207,8 @@ class CallJournal:
         if self.object_id not in ("", object_id):
             raise UsageError(
                 f"{self.directory} belongs to an object that this store does not have, and keeps "
-                f"its {len(self.pending)} pending calls; connect to the right store, or, if the "
-                "object was deleted, use an empty directory"
+                f"{format_count(len(self.pending), 'pending call')}; connect to the right store, "
+                "or, if the object was deleted, use an empty directory"
             )
         self.object_id = object_id
         self._queue("UPDATE origin SET store_id = ?, object_id = ?", store_id, object_id)

@@ -9,6 +9,7 @@ import msgspec
 
 from quorate._util.comparison import first_difference
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.sizes import format_count
 from quorate.errors import BadMessage, InvalidType, InvalidValue
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.recipes.replicated.commands import Migration
@@ -40,8 +41,9 @@ class Migrations:
             return False
         if not count.isdigit() or len(count) > len(self._count) or int(count) > len(self._steps):
             raise IncompatibleVersion(
-                f"object {self._name!r} has been through {count.decode(errors='replace'):.20} "
-                f"migrations, and this process knows only {len(self._steps)}",
+                f"object {self._name!r} has been through migration "
+                f"{count.decode(errors='replace'):.20}, and this process knows only "
+                f"{format_count(len(self._steps), 'migration')}",
                 "upgrade this process, or pass all migrations to replicated()",
             )
         return True

@@ -35,6 +35,7 @@ from msgspec import msgpack
 
 from quorate._util.backoff import Backoff
 from quorate._util.decoding import DECODE_ERRORS, decode_json
+from quorate._util.sizes import format_count
 from quorate._util.tasks import first_of
 from quorate.errors import BadMessage, InvalidValue, QuorateError, StorageError, UsageError
 from quorate.service.api.codec import Codec
@@ -351,4 +352,5 @@ class TentativeLog:
             self._health.report(HealthReason.OBJECT_STOPPED, str(error), "open the object again")
         else:
             cause = Unavailable(str(error)) if isinstance(error, OutcomeUnknown) else error
-            self._health.report_error(cause, f"{len(self._journal.pending)} calls stay tentative")
+            pending = format_count(len(self._journal.pending), "tentative call")
+            self._health.report_error(cause, f"cannot commit {pending}")

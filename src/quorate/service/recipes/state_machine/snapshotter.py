@@ -70,7 +70,7 @@ class Snapshotter:
                     await self._await_next_attempt()
                     await self._store_if_due()
                 except QuorateError as error:
-                    if waiters.error is None:
+                    if waiters.error is None and not self._log.core.closed:
                         self._health.report_error(error, "cannot store a snapshot")
                     await backoff.wait()
 
