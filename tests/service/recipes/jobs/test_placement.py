@@ -15,11 +15,12 @@ from msgspec.structs import replace
 from campaigns.postgres.seeded import database
 from quorate import AsyncClient, JobKind, RunOutcome
 from quorate._util import clock
-from quorate.service.recipes.jobs.placement import HEAD_START_S, HEAD_STARTS_MAX, SLOW_S, Placement
+from quorate.service.recipes.jobs.placement import HEAD_START_S, HEAD_STARTS_MAX, Placement
 from quorate.service.recipes.jobs.registration import STEP_IN_S, steps_to_wait
 from quorate.service.recipes.jobs.scheduled_job import ScheduledJob
 from quorate.service.recipes.jobs.spec import JobSpec
 from quorate.service.recipes.jobs.state import Definition, DueRun, JobState
+from quorate.service.recipes.jobs.throttle import ROUND_S, SLOW_S, CheckThrottle
 from quorate.testing import World, simulate
 from support.service.recipes.jobs.workers import PERIOD_S, Workers
 from support.waiting import eventually
@@ -215,7 +216,7 @@ def placement_among(peers: set[str], owners: list[str]) -> tuple[Any, JobState]:
     registration.jobs = dict(zip(["report", *JOBS], views, strict=False))
     core = mock.Mock(read_queue=mock.AsyncMock(return_value=mock.Mock(items=[])))
     spec = JobSpec.checked(core, "report", definition, lambda: None, 10, None, False)
-    return Placement(spec, registration), states[0]
+    return Placement(spec, registration, CheckThrottle(registration)), states[0]
 
 
 def publish(placement: Placement, state: JobState) -> None:
@@ -457,3 +458,62 @@ async def test_a_standby_leaves_a_retry_to_the_owner_for_one_step(world: World) 
     _, turn, polls = standby(world, runs=[DueRun(0)], retry_at=0.5)
     await turn
     assert polls == [0.5 + STEP_IN_S]
+
+
+@pytest.mark.parametrize("is_held", [False, True])
+@simulate(seeds=1)
+async def test_a_standby_polls_only_when_the_throttle_admits_it(
+    world: World, is_held: bool
+) -> None:
+    async def admit(priority: int, interruption: asyncio.Event) -> bool:
+        await asyncio.sleep(3)
+        return True
+
+    placement, turn, polls = standby(world, is_held=is_held)
+    placement._throttle.admit = admit
+    await asyncio.sleep(10)
+    turn.cancel()
+    assert polls == [1 + STEP_IN_S + 3]
+
+
+@simulate(seeds=1)
+async def test_a_job_that_is_passed_to_a_throttled_worker_does_not_wait(world: World) -> None:
+    placement, state = placement_among({"other"}, ["other"])
+    placement._registration.rejoined_at = clock.now()
+    assert await placement.wait_to_check()  # the only check of this round
+    placement._order = mock.Mock()
+    waiting = asyncio.create_task(placement.wait_for_turn(state))
+    await asyncio.sleep(ROUND_S / 10)
+    publish(placement, replace(state, owner="me"))
+    assert not await waiting
+    assert await placement.wait_for_turn(placement.versions.state)
+    assert (world.now < ROUND_S, placement._order.called) == (True, False)
+
+
+@simulate(seeds=1)
+async def test_a_throttled_worker_begins_with_the_jobs_in_whose_order_it_is_early(
+    world: World,
+) -> None:
+    placement, _ = placement_among(set(JOBS), ["other"])
+    admit = placement._throttle.admit = mock.AsyncMock()
+    order = placement._order()
+    for placement._me in order:
+        await placement.wait_to_check()
+    priorities = [call.args[0] for call in admit.call_args_list]
+    assert priorities == sorted(set(priorities))
+
+
+@simulate(seeds=1)
+async def test_a_worker_that_wakes_up_late_backs_off_without_a_poll(world: World) -> None:
+    async def wait_to_check() -> bool:
+        await asyncio.sleep(delays_s.pop(0) if delays_s else 0)
+        return True
+
+    delays_s = [3.0]
+    placement, state = placement_among(set(JOBS), [JOBS[0]])
+    placement._rank = mock.Mock(return_value=10)
+    placement.wait_to_check = wait_to_check
+    placement.poll = mock.AsyncMock(return_value=False)
+    assert await placement.wait_for_turn(state)
+    assert world.now == pytest.approx(3 + 10 * STEP_IN_S, abs=0.01)
+    assert placement.poll.call_count == 1

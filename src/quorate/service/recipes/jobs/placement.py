@@ -29,6 +29,7 @@ from quorate.service.recipes.jobs.spec import JobSpec
 from quorate.service.recipes.jobs.state import JobState
 from quorate.service.recipes.jobs.status import JobKind
 from quorate.service.recipes.jobs.supervisor import RETRY_S
+from quorate.service.recipes.jobs.throttle import SLOW_S, CheckThrottle
 from quorate.service.recipes.locks.lock_queue import is_locked
 
 HEAD_START_S = 2 * RETRY_S
@@ -38,8 +39,6 @@ HEAD_STARTS_MAX = 3
 """How often the owner gets that time while the job stays due. If a TTL is too short for the store,
 the registrations expire again and again. Without a limit, the job of a dead owner would never run,
 and no worker would report a problem."""
-SLOW_S = 0.25
-"""How long waking up and polling may take before a worker suspects an overload."""
 
 
 class Placement:
@@ -49,9 +48,10 @@ class Placement:
         versions: The latest known state, and whether this worker's definition is active.
     """
 
-    def __init__(self, spec: JobSpec, registration: Registration) -> None:
+    def __init__(self, spec: JobSpec, registration: Registration, throttle: CheckThrottle) -> None:
         self.versions = registration.jobs[spec.name]
         self._registration = registration
+        self._throttle = throttle
         self._lock = spec.lock
         self._me = registration.id
         self._seed = zlib.crc32(spec.name.encode())
@@ -84,6 +84,8 @@ class Placement:
                 await self.versions.changed.wait()  # which includes that the owner leaves
                 since, earlier_rejoins = clock.now(), self._registration.rejoins
                 continue
+            if not await self.wait_to_check():
+                continue
             start = since
             if self._registration.rejoins - earlier_rejoins <= HEAD_STARTS_MAX:
                 start = max(since, self._registration.rejoined_at + HEAD_START_S)
@@ -97,17 +99,24 @@ class Placement:
                 changes = self.versions.changed, self._registration.workers_changed
                 await first_of(*(change.wait() for change in changes), asyncio.sleep(delay_s))
                 continue
-            is_taken = rank > 0 and await self.poll()
             # When the store or the host is overloaded, every worker is late. If each of them then
             # queued, their writes would sustain the overload for good. So only the first two queue
             # behind a holder. And a worker that is slow itself takes the others for slow, and not
             # for dead: a hundred such workers would all find the lock free within one second.
-            is_slow = clock.now() - max(start, began) > SLOW_S
-            if rank <= 1 or not (is_taken or (is_slow and not is_backing_off)):
+            # A worker that is too slow even before its poll saves that request, too.
+            deadline = math.inf if rank <= 1 or is_backing_off else max(start, began) + SLOW_S
+            is_taken = rank > 0 and clock.now() <= deadline and await self.poll()
+            if rank <= 1 or not (is_taken or clock.now() > deadline):
                 break
             since, earlier_rejoins = clock.now(), self._registration.rejoins
             is_backing_off = True
         return self.versions.state is state
+
+    async def wait_to_check(self) -> bool:
+        """Wait until this worker has time for another's job. Returns False if the job changes."""
+        # A low weight puts this worker early in the job's order. So each worker begins with the
+        # jobs that probably fall to it, and a backlog is shared even if all workers are throttled.
+        return await self._throttle.admit(self._weight(self._me), self.versions.changed)
 
     async def poll(self) -> bool:
         """Learn of the quiet writes to all jobs. Returns whether this job's lock is taken."""
@@ -123,12 +132,12 @@ class Placement:
 
     def _order(self) -> list[str]:
         """The workers that can run the job. When one comes or goes, the others keep their order."""
+        workers = {self._me, *self.versions.peers()}
+        return sorted(workers, key=lambda worker: (self._weight(worker), worker))
 
-        def weight(worker: str) -> tuple[int, str]:
-            # The product mixes the bits. With checksums alone, few orders would occur.
-            return (zlib.crc32(worker.encode()) ^ self._seed) * 0x9E3779B1 % 2**32, worker
-
-        return sorted({self._me, *self.versions.peers()}, key=weight)
+    def _weight(self, worker: str) -> int:
+        # The product mixes the bits. With checksums alone, few orders would occur.
+        return (zlib.crc32(worker.encode()) ^ self._seed) * 0x9E3779B1 % 2**32
 
     # Changes of the state.
 

@@ -105,7 +105,7 @@ class ScheduledJob:
         # should have started. One poll is enough, because a run that ends later is not routine.
         placement, changed = self._worker.placement, self._worker.versions.changed
         await self._wait_for_change(state.next_scheduled() + placement.least_wait_s(state))
-        if not changed.is_set():
+        if not changed.is_set() and await placement.wait_to_check():
             await placement.poll()
             await changed.wait()
 

@@ -37,6 +37,7 @@ class _Running:
         from quorate.service.recipes.jobs.scheduled_job import ScheduledJob
         from quorate.service.recipes.jobs.singleton import Singleton
         from quorate.service.recipes.jobs.supervisor import JobSupervisor
+        from quorate.service.recipes.jobs.throttle import CheckThrottle
         from quorate.service.recipes.jobs.wall_clock import WallClock
         from quorate.service.recipes.jobs.worker import Worker
 
@@ -55,8 +56,9 @@ class _Running:
             self._tasks.append(
                 supervisor.spawn(work, registration.health, "cannot register this worker")
             )
+        throttle = CheckThrottle(registration)
         for spec in specs:
-            worker = Worker(spec, clock, hooks, Placement(spec, registration))
+            worker = Worker(spec, clock, hooks, Placement(spec, registration, throttle))
             is_singleton = spec.definition.kind is JobKind.SINGLETON
             job = Singleton(worker) if is_singleton else ScheduledJob(worker)
             worker.start(job.run_once, supervisor)
