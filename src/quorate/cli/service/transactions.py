@@ -27,7 +27,7 @@ from quorate.service.sql.two_phase.coordinator import Coordinator
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable, ParticipantError
 from quorate.service.sql.two_phase.ids import DEFAULT_LOG, TransactionId
 from quorate.service.sql.two_phase.participant import AnyParticipant
-from quorate.service.sql.two_phase.recovery import PreparedBranch
+from quorate.service.sql.two_phase.recovery import Outcome, PreparedBranch
 
 CANNOT_RESOLVE = 1
 
@@ -114,6 +114,22 @@ def resolve_command(
             "store, and pass all of their databases and participants.",
         ),
     ] = False,
+    commit: Annotated[
+        bool,
+        Option(
+            "--commit",
+            help="Like --adopt, but commit. Use this only if you have checked that every branch "
+            "is prepared or has committed.",
+        ),
+    ] = False,
+    rollback: Annotated[
+        bool,
+        Option(
+            "--rollback",
+            help="Like --adopt, but roll back. Use this only if you have checked that no "
+            "participant has committed.",
+        ),
+    ] = False,
     databases: NamedUrls = None,
     directories: NamedDirectories = None,
     participants: NamedParticipants = None,
@@ -128,13 +144,20 @@ def resolve_command(
     Any running program with a coordinator does this automatically. Use this command if none is
     running, with the namespace and the decision log of that program. The exit code is 1 if the
     transaction cannot be resolved.
+
+    After a promotion of PostgreSQL or a restore, the decision may be lost. Try --adopt first. If a
+    participant may have committed, inspect it, and decide with --commit or --rollback. Your
+    decision is recorded, and is rejected if it contradicts the store or a database.
     """
+    if commit and rollback:
+        raise UsageError("pass either --commit or --rollback, not both")
+    wanted = Outcome.COMMITTED if commit else Outcome.ABORTED if rollback else None
     others = read_participants(directories, participants)
     with _coordinator(
         read_named_urls(databases), others, decision_log, endpoints, namespace, timeout
     ) as coordinator:
         try:
-            outcome = coordinator.resolve(id, adopt=adopt)
+            outcome = coordinator.resolve(id, adopt=adopt, outcome=wanted)
         except DatabaseUnsuitable as error:
             return fail(str(error), CANNOT_RESOLVE)
     if json:

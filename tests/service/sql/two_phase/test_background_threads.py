@@ -29,6 +29,7 @@ class Task:
     def start(self, *, is_quick: bool = False) -> None:
         self.threads.repeat("task", 0, self._step, is_quick=is_quick)
         self.thread = self._callers.get(timeout=HANG_S)
+        self.next_call()
 
     def end_call(self, error: Exception | None = None) -> None:
         self._errors.put(error)
@@ -49,7 +50,7 @@ class Task:
 
 @pytest.fixture
 def task() -> Iterator[Task]:
-    with mock.patch.object(background_threads, "STOP_WAIT_S", 0):
+    with mock.patch.multiple(background_threads, START_WAIT_S=0, STOP_WAIT_S=0):
         yield (task := Task())
         task.threads.stop()
     task.end_call()
@@ -118,3 +119,23 @@ def test_stop_waits_for_the_threads() -> None:
         threads.repeat("task", HANG_S, print)
     threads.stop()
     thread().join.assert_called_once()
+
+
+@pytest.mark.parametrize(
+    ("results", "is_logged"),
+    [
+        ([None], False),
+        ([True, True, False], False),
+        ([OSError(), None], False),
+        ([OSError()] * 2, True),
+    ],
+)
+def test_a_task_runs_to_its_end_even_if_the_threads_are_stopped_at_once(
+    results: list[object], is_logged: bool, caplog: pytest.LogCaptureFixture
+) -> None:
+    with mock.patch.object(background_threads, "START_WAIT_S", HANG_S):
+        threads = BackgroundThreads(HealthRegistry())
+    threads.repeat("task", HANG_S, step := mock.Mock(side_effect=results))
+    threads.stop()
+    assert step.call_count == len(results)
+    assert ("left to the next coordinator" in caplog.text) == is_logged

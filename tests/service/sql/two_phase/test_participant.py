@@ -22,6 +22,7 @@ from examples import uploads as example
 from quorate import Client, LocalCluster, UsageError
 from quorate.cli import run
 from quorate.cli.service.failures import UNAVAILABLE
+from quorate.service.api.store_ids import fencing_token
 from quorate.service.sql.two_phase.databases import in_background
 from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog, log_prefix
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
@@ -446,3 +447,66 @@ def test_the_example_keeps_the_file_whose_row_was_accepted(
         example.main(postgres.url(), [tmp_path / "cat"])
     assert (tmp_path / "uploads/cat").read_text() == "first"
     assert postgres.sql("SELECT * FROM uploads") == [("cat", 5)]
+
+
+def leave_prepared(coordinator: Coordinator, *ledgers: Ledger) -> str:
+    """Prepare a transaction whose decision does not reach the store, and return its id."""
+    with (
+        mock.patch.object(DecisionLog, "decide", side_effect=TimeoutError),
+        mock.patch.object(DecisionLog, "settle", side_effect=TimeoutError),
+        pytest.raises(InDoubt) as doubt,
+    ):
+        record(coordinator, *ledgers)
+    return doubt.value.id
+
+
+def change_store_id(client: Client) -> None:
+    """Give the store a new id and keep its keys, as a promotion of PostgreSQL does."""
+    assert run(["raise-tokens", str(fencing_token(client.info().store_id, 1 << 31))]) == 0
+
+
+@pytest.mark.parametrize(
+    ("outcome", "opposite"),
+    [(Outcome.COMMITTED, Outcome.ABORTED), (Outcome.ABORTED, Outcome.COMMITTED)],
+)
+def test_the_decision_of_an_operator_outlasts_an_interrupted_command(
+    create: Create, client: Client, outcome: Outcome, opposite: Outcome
+) -> None:
+    one, other = Ledger(), Ledger("commit", "rollback")
+    coordinator = create(one, other)
+    id = leave_prepared(coordinator, one, other)
+    change_store_id(client)
+    with pytest.raises(ParticipantError):
+        coordinator.resolve(id, outcome=outcome)
+    other.failing.clear()
+    with (
+        # A concurrent command has read the store before the first one recorded its decision.
+        mock.patch.object(Recovery, "settle", return_value=Decision.FOREIGN),
+        pytest.raises(DatabaseUnsuitable, match=f"recorded as {outcome.value}"),
+    ):
+        coordinator.resolve(id, outcome=opposite)
+    assert coordinator.resolve(id) is outcome
+    assert one.committed == other.committed == [7] * (outcome is Outcome.COMMITTED)
+    assert one.prepared == other.prepared == {}
+
+
+@pytest.mark.parametrize("has_failed_over", [False, True])
+def test_an_operator_cannot_contradict_the_store(
+    create: Create, client: Client, has_failed_over: bool
+) -> None:
+    ledger = Ledger("commit")
+    coordinator = create(ledger)
+    committed, aborted = record(coordinator, ledger).id, leave_prepared(coordinator, ledger)
+    with pytest.raises(DatabaseUnsuitable, match="undecided"):
+        coordinator.resolve(aborted, outcome=Outcome.COMMITTED)
+    assert coordinator.outcome(aborted) is Outcome.ABORTED
+    if has_failed_over:
+        change_store_id(client)
+    for id, outcome in (committed, Outcome.ABORTED), (aborted, Outcome.COMMITTED):
+        with pytest.raises(DatabaseUnsuitable, match="recorded as"):
+            coordinator.resolve(id, outcome=outcome)
+    with pytest.raises(DatabaseUnsuitable, match="check the id"):
+        coordinator.resolve("q1.1.a.1", outcome=Outcome.COMMITTED)
+    with pytest.raises(UsageError, match="outcome must be"):
+        coordinator.resolve(aborted, outcome=Outcome.UNKNOWN)
+    assert len(ledger.prepared) == 2

@@ -20,6 +20,7 @@ from quorate.cli import run
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.health.registry import HealthRegistry
 from quorate.service.sql.status import decode_statuses
+from quorate.service.sql.two_phase import background_threads
 from quorate.service.sql.two_phase import recovery as recovery_module
 from quorate.service.sql.two_phase.decision_log import CounterRecord, Decision, log_prefix
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
@@ -195,7 +196,7 @@ def test_a_store_that_is_replaced_before_the_decision_commits_nothing(
     accounts: Accounts, coordinator: Coordinator, store: quorate.LocalCluster
 ) -> None:
     def replace() -> None:
-        assert run(["raise-tokens", "--above", str(2**52), "--endpoints", store.endpoints[0]]) == 0
+        assert run(["raise-tokens", str(2**52), "--endpoints", store.endpoints[0]]) == 0
 
     with after("_prepare", replace), pytest.raises(Aborted), coordinator.transaction() as tx:
         accounts.move(tx)
@@ -281,6 +282,8 @@ def recovery_of(decision: Decision | Exception, **options: Any) -> tuple[Recover
     database: Any = FakeDatabase(**options)
     decisions = mock.Mock()
     decisions.settle.side_effect = decisions.read.side_effect = [decision] * 2
+    decisions.was_aborted_before_copy.return_value = False
+    decisions.adopt.side_effect = lambda _, adopted: adopted
     return Recovery(decisions, database, DELAY_S, HealthRegistry()), database
 
 
@@ -316,6 +319,10 @@ def test_a_sweep_without_store_or_marker_ends_nothing() -> None:
 @pytest.mark.usefixtures("_no_delay_between_retries")
 def test_a_branch_is_left_to_its_coordinator_until_it_has_been_seen_for_the_delay() -> None:
     recovery, database = recovery_of(Decision.ABORTED, age_s=None)
+    recovery._decisions.read.side_effect = [Decision.UNDECIDED]
+    assert recovery.sweep(database)
+    with mock.patch.object(time, "monotonic", return_value=time.monotonic() + DELAY_S / 2):
+        assert recovery.sweep(database)
     recovery.sweep(database)
     assert database.ended == {}
     with mock.patch.object(time, "monotonic", return_value=time.monotonic() + DELAY_S + 1):
@@ -370,6 +377,7 @@ def test_resolve_abandons_a_branch_that_it_may_not_end() -> None:
 
 
 def collector_of(record: CounterRecord, database: Any) -> tuple[GarbageCollector, Any]:
+    record = msgspec.structs.replace(record, written_at=time.time())
     item = Item(f"{log_prefix()}{ID.counter_name}".encode(), msgspec.json.encode(record), 1, 1, 1)
     decisions = mock.Mock(items=lambda: [item])
     return GarbageCollector(decisions, database, DELAY_S), decisions
@@ -405,3 +413,47 @@ def test_operators_are_shown_overdue_branches_and_whether_they_are_foreign() -> 
     assert [branch.foreign for branch in recovery.in_doubt()] == [False]
     recovery.sweep(database)
     assert recovery.statuses["orders"].ids == (str(ID),)
+
+
+@pytest.mark.parametrize("is_found_at_start", [True, False])
+def test_only_at_the_start_is_a_decided_branch_finished_before_the_delay(
+    is_found_at_start: bool,
+) -> None:
+    recovery, database = recovery_of(Decision.COMMITTED, age_s=None)
+    if not is_found_at_start:
+        with mock.patch.object(database, "branches", {}):
+            assert not recovery.sweep(database)
+    assert recovery.sweep(database) == is_found_at_start
+    assert database.ended == {}  # its owner may be alive, and about to commit it
+    with mock.patch.object(time, "monotonic", return_value=time.monotonic() + 1):
+        assert not recovery.sweep(database)
+    assert database.ended == ({"branch": True} if is_found_at_start else {})
+
+
+@pytest.mark.parametrize("is_quickly_found", [True, False])
+def test_an_operator_cannot_roll_back_what_a_database_has_committed(is_quickly_found: bool) -> None:
+    recovery, database = recovery_of(Decision.FOREIGN, has_marker=True)
+    database.any_confirms = lambda *_: is_quickly_found
+    with pytest.raises(DatabaseUnsuitable, match="recorded as committed"):
+        recovery.resolve(ID, adopt=False, outcome=Outcome.ABORTED)
+    assert database.ended == {}
+
+
+def test_coordinators_that_close_at_once_delete_old_decisions_and_markers(
+    accounts: Accounts, coordinator: Coordinator
+) -> None:
+    with coordinator.transaction() as tx:
+        accounts.move(tx)
+    now, counters = time.time(), []
+    for hours in 0.5, 1.1, 1.6, 2.2:
+        with (
+            mock.patch.object(time, "time", return_value=now + hours * 3600),
+            mock.patch.object(background_threads, "START_WAIT_S", HANG_S),
+            mock.patch.object(Coordinator, "_maintain"),  # it might read the ids first
+        ):
+            sources = {"orders": accounts.postgres.url(), "ledger": accounts.mariadb.connect}
+            Coordinator(accounts.client, sources).close()
+        counters.append(accounts.client.count(prefix=log_prefix()))
+    assert counters == [1, 1, 1, 0]
+    name = TransactionId.parse(tx.id).counter_name
+    assert not accounts.postgres.sql(f"SELECT 1 FROM quorate_markers WHERE counter = '{name}'")

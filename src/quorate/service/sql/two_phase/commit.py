@@ -26,6 +26,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from quorate._util.backoff import Backoff
 from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
 from quorate.service.sql.drivers import NETWORK_TIMEOUT_S
 from quorate.service.sql.two_phase.branch import Branch, KeyLocked, State
@@ -40,7 +41,13 @@ from quorate.service.sql.two_phase.errors import (
 )
 from quorate.service.sql.two_phase.ids import unique_key_id
 from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter, ParticipantBranch
-from quorate.service.sql.two_phase.recovery import MARKER_WAIT_S, RETRY_S, Outcome, Recovery
+from quorate.service.sql.two_phase.recovery import (
+    MARKER_WAIT_S,
+    RETRY_MAX_S,
+    RETRY_S,
+    Outcome,
+    Recovery,
+)
 
 log = logging.getLogger("quorate")
 
@@ -327,6 +334,7 @@ class Commit:
     def _take_over(self, branch: Branch, database: Database) -> bool:
         """Retry the commit until the marker shows. Return False if the branch is still prepared."""
         deadline = time.monotonic() + self._recovery.delay_s
+        backoff = Backoff(RETRY_S, RETRY_MAX_S)
         while True:
             # List first, and look for the marker second. In the opposite order, recovery could
             # commit between the two queries, and the branch would seem to have vanished.
@@ -337,7 +345,7 @@ class Commit:
                 break
             if is_listed:
                 database.take_over({branch.name: True})
-            time.sleep(RETRY_S)
+            time.sleep(backoff.next_delay_s())
         if is_listed:
             return False
         # The branch is neither prepared nor marked as committed. Either the database has lost it,

@@ -28,7 +28,7 @@ from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.service.sql.two_phase.global_transaction import GlobalTransaction
 from quorate.service.sql.two_phase.ids import DEFAULT_LOG, TransactionId, is_key_id
 from quorate.service.sql.two_phase.participant import AnyParticipant
-from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter
+from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter, running_loop
 from quorate.service.sql.two_phase.recovery import (
     Outcome,
     PreparedBranch,
@@ -64,6 +64,8 @@ class Coordinator:
 
     This is two-phase commit, with the decision recorded in the store. Until you call `close`,
     background threads also recover the transactions that other processes have left prepared.
+    Recovery begins at once, so short-lived programs recover, too. The first transaction and `close`
+    wait for that, until at most three seconds after the start.
     Leaving a `with` or `async with` block calls `close`.
 
     A coordinator can be shared between threads and tasks. A forked child opens its own connections
@@ -166,6 +168,7 @@ class Coordinator:
         self.close()
 
     async def __aenter__(self) -> Self:
+        await asyncio.to_thread(self._background.wait_for_first_runs)
         return self
 
     async def __aexit__(self, *_: object) -> None:
@@ -232,9 +235,13 @@ class Coordinator:
             raise InvalidType(f"key must be str or None, got {type(key).__name__}")
         if key == "":  # usually a missing key; all such calls would look like repeats of the first
             raise InvalidValue("key must not be empty; pass None for no idempotency key")
+        services = self._services()
+        if running_loop() is None:  # on an event loop, `__aenter__` waits instead
+            # The transaction may need the rows or files that an earlier run has left locked.
+            self._background.wait_for_first_runs()
         # Vary the timeout, so that one side of a deadlock usually aborts first and frees the other.
         lock_s = self._timeouts.lock_s * random.uniform(0.75, 1.25)
-        return GlobalTransaction(self._services(), self._timeouts._replace(lock_s=lock_s), key)
+        return GlobalTransaction(services, self._timeouts._replace(lock_s=lock_s), key)
 
     @overload
     def retrying(
@@ -332,7 +339,7 @@ class Coordinator:
         """
         return self._services().recovery.in_doubt()
 
-    def resolve(self, id: str, *, adopt: bool = False) -> Outcome:
+    def resolve(self, id: str, *, adopt: bool = False, outcome: Outcome | None = None) -> Outcome:
         """Finish a transaction now, as recovery would. If it is still undecided, this aborts it.
 
         Args:
@@ -340,7 +347,11 @@ class Coordinator:
             adopt: Finish the transaction even if it began with another store: commit it if some
                 database has committed it, and otherwise roll it back. This is safe only if all
                 programs of that store have stopped, and this coordinator has all their databases
-                and participants. A coordinator with participants never rolls back in this way.
+                and participants. A participant keeps no record of its commits, so a coordinator
+                with participants may ask for `outcome` instead of rolling back.
+            outcome: Like `adopt`, but you decide: COMMITTED or ABORTED. Commit only if every
+                branch is prepared or has committed, and abort only if none has committed. Your
+                decision is recorded, and is rejected if it contradicts a recorded one.
 
         Returns:
             The outcome.
@@ -348,8 +359,9 @@ class Coordinator:
         Raises:
             DatabaseUnsuitable: If the transaction began with another store and `adopt` is false, it
                 belongs to another decision log, or a database does not let this user finish its
-                branch.
-            InvalidValue: If `id` is not the id of a two-phase transaction.
+                branch. Also if `outcome` contradicts the store or a database.
+            InvalidValue: If `id` is not the id of a two-phase transaction, or `outcome` is neither
+                COMMITTED nor ABORTED.
 
         Example:
             >>> # Their store is permanently lost, and all of its programs have stopped.
@@ -359,7 +371,11 @@ class Coordinator:
         transaction = TransactionId.parse(id)
         if transaction is None:
             raise InvalidValue(f"id must be a transaction id that starts with 'q1.', got {id!r}")
-        return self._services().recovery.resolve(transaction, adopt=adopt)
+        if outcome not in (None, Outcome.COMMITTED, Outcome.ABORTED):
+            raise InvalidValue(
+                f"outcome must be Outcome.COMMITTED, Outcome.ABORTED or None, got {outcome!r}"
+            )
+        return self._services().recovery.resolve(transaction, adopt=adopt, outcome=outcome)
 
     def close(self) -> None:
         """Stop recovery, and close the coordinator's connections. This does not close `client`."""

@@ -21,6 +21,10 @@ might wake up a day later, find no key, and write "committed" for branches that 
 decision here requires an existing, open counter, so deleting a closed one keeps late decisions out.
 `examples/specs/key_per_transaction.py` shows the other design failing.
 
+A transaction that began before a failover or a restore may have lost its decision. If an operator
+decides such a transaction, that *adoption* is recorded under a key of its own, which is never
+changed or deleted.
+
 A store has one log for each name, and users need the read and write permissions for that name.
 """
 
@@ -58,6 +62,10 @@ class Decision(enum.Enum):
     """The transaction began with another store or decision log, which alone knows the decision."""
 
 
+_ADOPTIONS = {b"committed": Decision.COMMITTED, b"aborted": Decision.ABORTED}
+"""The values of the key that records an adoption."""
+
+
 class CounterRecord(msgspec.Struct, frozen=True):
     """The value of a counter's key.
 
@@ -69,11 +77,13 @@ class CounterRecord(msgspec.Struct, frozen=True):
             The last number suffices, because a counter is reused only after all branches of its
             earlier transactions have committed. A participant is listed by its identity, and must
             confirm that it has no branch of the counter left.
+        written_at: The Unix time of the last write, by the writer's clock.
     """
 
     count: int = 0
     closed: bool = False
     owed: dict[str, int] = {}
+    written_at: float = 0.0
 
     @classmethod
     def of(cls, item: Item) -> CounterRecord:
@@ -141,6 +151,7 @@ class DecisionLog:
         # branch could prepare first, recovery might do that while the coordinator was paused. The
         # coordinator would then create the counter, decide to commit, and commit the other branch.
         key = self._key(counter.next_id)
+        counter.record = msgspec.structs.replace(counter.record, written_at=time.time())
         self._write(key.version == 0, key, counter.record, counter.store_id)
 
     def decide(self, counter: DecisionCounter, voter_ids: Iterable[str]) -> bool:
@@ -148,7 +159,7 @@ class DecisionLog:
         id = counter.next_id
         key = self._key(id)
         owed = counter.record.owed | dict.fromkeys(voter_ids, id.number)
-        record = CounterRecord(id.number, owed=owed)
+        record = CounterRecord(id.number, owed=owed, written_at=time.time())
         if not self._write(self._is_open(key, counter), key, record, counter.store_id):
             return False
         counter.record = record
@@ -183,6 +194,20 @@ class DecisionLog:
             # that closing succeeded: read again, and report whichever write came first.
             self.close(item, id.store_id)
 
+    def was_aborted_before_copy(self, id: TransactionId) -> bool:
+        """Check whether this store has inherited the abort of a foreign transaction."""
+        _, item = self._read(id)
+        record = CounterRecord.of(item) if item else CounterRecord()
+        return record.closed and record.count < id.number
+
+    def adopt(self, id: TransactionId, decision: Decision) -> Decision:
+        """Record a decision for a foreign transaction, and return the first one recorded."""
+        # An operator's command may be killed after it has rolled back one of two branches. Without
+        # this record, or if a second command could replace it, the other branch might be committed.
+        key = Key(self._adoption_key(id))
+        self._client.txn(key.version == 0, then=[key.put(decision.value)])
+        return self.read(id)
+
     def items(self) -> Items:
         """Return the counters that were created in this store, and not before a restore."""
         return self._client.range(prefix=f"{self._prefix}{self._learn_store_id():x}.")
@@ -193,7 +218,9 @@ class DecisionLog:
         # branch in A. An unconditional write of "closed at 4" would now erase that decision, and
         # recovery would roll back the branch in B. With the condition, this write fails instead.
         key = Key(item.key)
-        closed = msgspec.structs.replace(CounterRecord.of(item), closed=True)
+        closed = msgspec.structs.replace(
+            CounterRecord.of(item), closed=True, written_at=time.time()
+        )
         self._write(key.value == item.value, key, closed, store_id)
 
     def delete(self, item: Item, store_id: int) -> None:
@@ -214,10 +241,18 @@ class DecisionLog:
         if record and record.count >= id.number:
             return Decision.COMMITTED, item
         if self._is_foreign(id, items.store_id):
-            return Decision.FOREIGN, item
+            return self._read_adoption(id), item
         if record is None:
             return Decision.FORGOTTEN, item
         return Decision.ABORTED if record.closed else Decision.UNDECIDED, item
+
+    def _read_adoption(self, id: TransactionId) -> Decision:
+        key = self._adoption_key(id)
+        items = self._client.range(key, key + "\0")
+        return _ADOPTIONS.get(items[0].value if items else b"", Decision.FOREIGN)
+
+    def _adoption_key(self, id: TransactionId) -> str:
+        return f"{self._prefix}adopted/{id}"
 
     def _is_foreign(self, id: TransactionId, store_id: int) -> bool:
         # Suppose that billing and search share a database server, and billing crashes after it has

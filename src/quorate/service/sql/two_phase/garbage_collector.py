@@ -54,13 +54,31 @@ class GarbageCollector:
         items = self._decisions.items()
         now = time.monotonic()
         self._unchanged_since = {item: self._unchanged_since.get(item, now) for item in items}
-        for item, since in self._unchanged_since.items():
-            if now - since < self._retention_s:
-                continue
+        due = [item for item in items if self._idle_s(item) >= self._retention_s]
+        if due:
+            self._identify_databases()
+        for item in due:
             if CounterRecord.of(item).closed:
                 self._forget(item)
             else:
                 self._decisions.close(item, transaction_of(item, 0).store_id)
+
+    def _idle_s(self, item: Item) -> float:
+        """Return for how long a counter has not changed."""
+        # A process that lives for a second can know this only from the time in the record. If the
+        # writer's clock was far ahead, what this process has observed itself counts instead. No
+        # clock can split a transaction: closing and deleting a counter are safe at any time.
+        observed_s = time.monotonic() - self._unchanged_since[item]
+        return max(observed_s, time.time() - CounterRecord.of(item).written_at)
+
+    def _identify_databases(self) -> None:
+        """Read the ids of the databases that this process has not used yet."""
+        for database in self._databases:
+            if not database.id:
+                try:
+                    database.inspect()
+                except Exception as error:  # maintenance reports the failure
+                    log.debug("cannot read the id of database %r: %s", database.name, error)
 
     def _forget(self, item: Item) -> None:
         """Delete a closed counter and its markers, if all of its branches have committed."""

@@ -16,6 +16,7 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from quorate._util.backoff import Backoff
 from quorate.service.api.errors import ServiceError
 from quorate.service.health.problems import HealthReason
 from quorate.service.health.registry import HealthRegistry
@@ -31,6 +32,10 @@ ResourceManager = Database | ParticipantAdapter
 """XA's term for whatever keeps prepared branches."""
 
 RETRY_S = 0.02
+RETRY_MAX_S = 0.2
+DECIDED_DELAY_S = 0.25
+"""How long a new coordinator leaves a decided branch to its owner. An owner that is alive needs
+only milliseconds, and on MariaDB it loses its connection if recovery takes the branch over."""
 MARKER_WAIT_S = 0.25
 """How long to look for a commit marker, in places where it is safe not to find one."""
 
@@ -109,6 +114,8 @@ class Recovery:
         self._first_seen: dict[str, dict[str, float]] = {
             resource.name: {} for resource in self._resources
         }
+        # For each resource, the branches that its first sweep has found, and the delay for each.
+        self._found_at_start: dict[str, dict[str, float]] = {}
         self._foreign = {
             resource.name: health.indicator(f"recovery of {resource.name}")
             for resource in self._resources
@@ -119,10 +126,21 @@ class Recovery:
         for indicator in self._foreign.values():
             indicator.close()
 
-    def sweep(self, resource: ResourceManager) -> None:
-        """Finish the branches in a resource that have been prepared for at least `delay_s`."""
+    def sweep(self, resource: ResourceManager) -> bool:
+        """Finish the branches in a resource that have been prepared for at least `delay_s`.
+
+        The delay is shorter for the branches that were already decided at the first sweep.
+
+        Returns:
+            Whether a branch that the first sweep has found is still left to its own coordinator.
+        """
         branches = self._prepared(resource)
-        overdue = {name: (id, age) for name, (id, age) in branches.items() if age >= self.delay_s}
+        delays_s = self._found_at_start.get(resource.name, {})
+        overdue = {
+            name: (id, age)
+            for name, (id, age) in branches.items()
+            if age >= delays_s.get(name, self.delay_s)
+        }
         self._update_status(resource, list(overdue.values()))
         commits = {}
         foreign = []
@@ -140,6 +158,16 @@ class Recovery:
         self._report_foreign(resource, foreign)
         if commits:
             resource.take_over(commits)
+        recent = {name: id for name, (id, _) in branches.items() if name not in overdue}
+        if resource.name not in self._found_at_start:
+            delays_s = {name: self._delay_at_start_s(id) for name, id in recent.items()}
+            self._found_at_start[resource.name] = delays_s
+        return any(name in delays_s for name in recent)
+
+    def _delay_at_start_s(self, id: TransactionId) -> float:
+        if self._decisions.read(id) in (Decision.UNDECIDED, Decision.FOREIGN):
+            return self.delay_s
+        return min(self.delay_s, DECIDED_DELAY_S)
 
     def settle(self, id: TransactionId) -> Decision:
         """Return the final decision, aborting the transaction if it is undecided.
@@ -173,42 +201,65 @@ class Recovery:
                 found.setdefault(name, branch)  # XA RECOVER lists a whole server's branches
         return sorted(found.values(), key=lambda branch: -branch.age)
 
-    def resolve(self, id: TransactionId, *, adopt: bool) -> Outcome:
+    def resolve(self, id: TransactionId, *, adopt: bool, outcome: Outcome | None = None) -> Outcome:
         """Finish the branches of one transaction now. See `Coordinator.resolve`."""
         if not self._decisions.has_tag_of(id):  # its log may have a decision, so never adopt it
             raise DatabaseUnsuitable(
                 f"transaction {id} belongs to another decision log; use the namespace and the "
                 "decision_log (--decision-log on the command line) of the program that began it"
             )
+        if outcome is Outcome.COMMITTED and self._decisions.read(id) is Decision.UNDECIDED:
+            raise DatabaseUnsuitable(
+                f"transaction {id} is undecided in this store, so only its own coordinator can "
+                "commit it; resolve it without an outcome to abort it"
+            )
         decision = self.settle(id)
         if decision is Decision.FOREIGN:
-            if not adopt:
+            if not (adopt or outcome):
                 raise DatabaseUnsuitable(
                     f"transaction {id} belongs to another store, and must be resolved by a "
                     "program that uses that store. If that store is permanently lost, stop all of "
                     "its programs and pass adopt=True (--adopt on the command line)"
                 )
-            # Without the store, commit markers are the only evidence. Rolling back is safe only if
-            # no database has committed, so an unreachable one must raise here, not count as no.
-            is_committed = any(database.has_commit_marker(id) for database in self._databases)
-            if self._participants and not is_committed:
-                # A participant keeps no commit marker. The file may have been committed just
-                # before the coordinator died, and a rollback would leave the file without its row.
-                raise DatabaseUnsuitable(
-                    f"no database has committed transaction {id}, but a participant may have. "
-                    "Inspect the participants, and then commit or roll back each branch by hand"
-                )
-            decision = Decision.COMMITTED if is_committed else Decision.FORGOTTEN
+            decision = self._adopt(id, outcome)
+        _require_agreement(id, decision, outcome)
         is_committed = decision is Decision.COMMITTED
         had_branches = [self._finish(resource, id, is_committed) for resource in self._resources]
         if any(had_branches) and not is_committed:
             return Outcome.ABORTED
         return OUTCOMES.get(decision, Outcome.UNKNOWN)
 
+    def _adopt(self, id: TransactionId, outcome: Outcome | None) -> Decision:
+        """Decide a foreign transaction by the evidence or, if there is none, as `outcome` says."""
+        # Rolling back is safe only if no database has committed, so an unreachable database must
+        # raise here, and not count as one that has no commit marker.
+        if any(database.has_commit_marker(id) for database in self._databases):
+            decision = Decision.COMMITTED
+        elif self._decisions.was_aborted_before_copy(id):
+            decision = Decision.ABORTED
+        elif not any(self._branches_of(resource, id) for resource in self._resources):
+            return Decision.FORGOTTEN  # the id may be mistyped, so record nothing
+        elif outcome is None and self._participants:
+            # A participant keeps no commit marker. The file may have been committed just before
+            # the coordinator died, and a rollback would leave the file without its row.
+            raise DatabaseUnsuitable(
+                f"no database has committed transaction {id}, but a participant may have. "
+                "Inspect the participants, and then pass outcome= (--commit or --rollback on the "
+                "command line)"
+            )
+        else:
+            decision = Decision.COMMITTED if outcome is Outcome.COMMITTED else Decision.ABORTED
+        _require_agreement(id, decision, outcome)
+        return self._decisions.adopt(id, decision)
+
+    def _branches_of(self, resource: ResourceManager, id: TransactionId) -> list[str]:
+        return [name for name, (of, _) in resource.prepared().items() if of == id]
+
     def _finish(self, resource: ResourceManager, id: TransactionId, commit: bool) -> bool:
         deadline = time.monotonic() + NETWORK_TIMEOUT_S
         had_branches = False
-        while names := [name for name, (of, _) in resource.prepared().items() if of == id]:
+        backoff = Backoff(RETRY_S, RETRY_MAX_S)
+        while names := self._branches_of(resource, id):
             if time.monotonic() > deadline:
                 remedy = "connect as the database user that prepared it"
                 if isinstance(resource, ParticipantAdapter):
@@ -219,7 +270,7 @@ class Recovery:
                 )
             had_branches = True
             resource.take_over(dict.fromkeys(names, commit))
-            time.sleep(RETRY_S)
+            time.sleep(backoff.next_delay_s())
         return had_branches
 
     def _prepared(self, resource: ResourceManager) -> dict[str, tuple[TransactionId, float]]:
@@ -254,3 +305,18 @@ class Recovery:
             "it cannot be recovered here",
             "see `quorate tx resolve --help`",
         )
+
+
+def _require_agreement(id: TransactionId, decision: Decision, outcome: Outcome | None) -> None:
+    """Raise DatabaseUnsuitable if the outcome that an operator asks for contradicts a decision."""
+    if outcome is None or (outcome is Outcome.COMMITTED) == (decision is Decision.COMMITTED):
+        return
+    if decision is Decision.FORGOTTEN:
+        raise DatabaseUnsuitable(
+            f"transaction {id} cannot be committed, because it has already ended or was aborted; "
+            "check the id, and resolve it without an outcome"
+        )
+    raise DatabaseUnsuitable(
+        f"transaction {id} is recorded as {decision.value}, so it cannot be {outcome.value}; "
+        "resolve it without an outcome (without --commit and --rollback on the command line)"
+    )
