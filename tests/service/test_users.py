@@ -88,7 +88,7 @@ async def test_a_user_sends_to_a_group_only_as_its_own_member(world: World) -> N
         ):
             await other.send("from root")
             await group.send("from shop")
-            member, _, foreign, own = await root.range(prefix="quorate/groups/")
+            member, _, foreign, own, _ = await root.range(prefix="quorate/groups/")
             for key, lease in (
                 (foreign.key, own.lease),
                 (foreign.key, foreign.lease),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 
@@ -79,7 +80,19 @@ class GroupHistory:
             violated.add(views.rising.name)
         if not self._acknowledged <= set(order):
             violated.add("acknowledged messages are delivered")
+        if any(map(self._has_silent_gap, self.steps.values())):
+            violated.add("a member that misses an event is told")
         return violated.union(*map(_view_violations, self.steps.values()))
+
+    def _has_silent_gap(self, steps: Iterable[object]) -> bool:
+        """Check whether two consecutive events of a stream are not consecutive at the witness."""
+        complete = [step for step in self.steps[WITNESS] if step is not None]
+        successors = dict(itertools.pairwise(map(_identity, complete)))
+        stream = [_identity(step) for step in steps if not isinstance(step, str)]
+        return any(
+            event is not None and successors.get(previous, event) != event
+            for previous, event in itertools.pairwise(stream)
+        )
 
     def _outputs(
         self, host: str, before: dict[int, list[str]], multicast: set[str]
@@ -102,6 +115,12 @@ class GroupHistory:
                     ids = tuple(member.id for member in members)
                     view = views.View(view_id, tuple(map(str, ids)), ids, (1,) * len(ids))
                     yield str(me), views.Installed(view)
+
+
+def _identity(step: object) -> object:
+    if isinstance(step, GroupMessage):
+        return step.body
+    return step.id if isinstance(step, GroupView) else None
 
 
 def _view_violations(steps: Iterable[object]) -> Iterator[str]:

@@ -7,7 +7,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.lease import LeasedKey
 from quorate.service.recipes.multicast.inbox import Inbox
 from quorate.service.recipes.multicast.incarnation import Incarnation, MessageBatch
 from quorate.service.recipes.multicast.sender import Sender
@@ -42,8 +42,8 @@ def _acknowledges_before_writing(real: Any, sender: Sender, *args: Any) -> Any:
     return real(sender, *args)
 
 
-def _skips_compacted_changes(real: Any, *args: Any, **options: Any) -> Any:
-    return real(*args, **options | {"resync": True})
+def _joins_without_a_trace(real: Any, lease: LeasedKey, prefix: bytes, info: bytes, *_: Any) -> Any:
+    return real(lease, prefix, info)
 
 
 def _hides_who_left(real: Any, *args: Any) -> Any:
@@ -57,7 +57,8 @@ MUTANTS: dict[str, Patch] = {
     ),
     "fifo order": _around(Sender, "_take_batch", _sends_the_newest_first),
     "causal order": _around(Inbox, "_advance", _reads_the_newest_batch_first),
-    "uniform total order": _around(ClientCore, "watching", _skips_compacted_changes),
+    "uniform total order": (Incarnation, "_require_no_gap", nothing),
+    "a member that misses an event is told": _around(LeasedKey, "begin", _joins_without_a_trace),
     "uniform agreement": _around(Inbox, "add", _drops_unread_batches_of_leavers),
     "virtual synchrony": (Inbox, "add_exclusion", nothing),
     "view agreement": _around(Incarnation, "_read_members", lambda real, self, _: real(self, None)),

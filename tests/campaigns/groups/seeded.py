@@ -12,6 +12,7 @@ import itertools
 import json
 import logging
 import sys
+from collections.abc import Sequence
 from typing import Any
 from unittest import mock
 
@@ -41,6 +42,8 @@ TTLS_S = 1.5, 5.0
 TIMEOUTS_S = 0.7, 3.0
 LATENCY_MAX_S = 0.08
 MUTANT_SEEDS = 300
+QUIET_EVERY = 4
+"""In every fourth round of seeds, nobody sends, so that a compaction may hide nothing."""
 
 
 class GroupRun:
@@ -50,6 +53,7 @@ class GroupRun:
         self.history = GroupHistory(world.counts)
         self._world = world
         self._end_s = world.now + BUSY_S
+        self.is_quiet = world.seed // len(STORES) % QUIET_EVERY == 1
         self._idle: set[str] = set()
 
     async def member(self, host: str, where: Any) -> None:
@@ -75,14 +79,30 @@ class GroupRun:
             tasks.create_task(self.history.read(host, group))
             sends = []
             while self._world.now < self._end_s:
-                burst = range(draw.randint(1, 2))
+                burst = range(0 if self.is_quiet else draw.randint(1, 2))
                 sends += [tasks.create_task(self.history.send(host, group)) for _ in burst]
                 await asyncio.sleep(draw.expovariate(1 / THINK_S))
-                if draw.random() < 0.08:
+                if draw.random() < 0.08 and not self.is_quiet:
                     return
             await asyncio.gather(*sends)
             self._idle.add(host)
             await asyncio.Event().wait()
+
+    async def disturb(self, client: AsyncClient, replicas: Sequence[str]) -> None:
+        """Compact the history while a member is cut off. Sometimes a process joins and leaves."""
+        draw = self._world.draw
+        host = self._world.host(name := draw.choice(HOSTS))
+        host.isolate()
+        for replica in replicas:
+            self._world.link(name, replica).reset_connections()
+        if draw.random() < 0.5:
+            async with client.join_group("g", "visitor", ttl=3600):
+                self._world.counts["visits"] += 1
+        await client.put("unrelated", "")
+        revision = await client.put("unrelated", "")
+        await asyncio.sleep(LATENCY_MAX_S)
+        await client.compact(revision)
+        host.heal()
 
     async def settle(self) -> None:
         """Wait until all have stopped sending and have caught up. Raises Violated."""
@@ -126,7 +146,10 @@ async def scenario(world: World) -> int:
             reader = asyncio.create_task(run.history.read(WITNESS, group))
             for _ in range(3):
                 await asyncio.sleep(BUSY_S / 3)
-                await client.compact(group.view.id)
+                if run.is_quiet:
+                    await run.disturb(client, replicas)
+                else:
+                    await client.compact(group.view.id)
             await run.settle()
         await reader
     return world.counts["sent"]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import math
+from collections.abc import Container
 from unittest import mock
 
 import pytest
@@ -61,10 +62,12 @@ async def test_a_membership_cannot_last_forever(world: World) -> None:
             await client.join_group("web", "me", ttl=math.inf).__aenter__()
 
 
-@pytest.mark.parametrize(("error", "attempts"), [(Unavailable, 3), (PermissionDenied, 1)])
+@pytest.mark.parametrize(
+    ("error", "attempts"), [(Unavailable, range(3, 7)), (PermissionDenied, [1])]
+)
 @simulate(seeds=1)
 async def test_a_member_retries_joining_with_a_delay_unless_access_is_denied(
-    world: World, error: type[Exception], attempts: int
+    world: World, error: type[Exception], attempts: Container[int]
 ) -> None:
     core = scripted_core()
     async with membership(core, "web", "me", TTL_S):
@@ -73,7 +76,7 @@ async def test_a_member_retries_joining_with_a_delay_unless_access_is_denied(
         core.grant_s = 0.01
         with spy(ScriptedCore, "enqueue") as enqueue:
             await asyncio.sleep(TTL_S / 2 + 2.25 * RETRY_S)
-        assert enqueue.call_count == attempts
+        assert enqueue.call_count in attempts
 
 
 @simulate(seeds=1)

@@ -36,7 +36,10 @@ def test_a_member_of_a_group_may_send_only_as_the_member_whose_lease_it_uses() -
     member = Permissions(Identity("alice", lock=("chat",)))
     group, suffix = m.GROUPS_PREFIX + b"chat/", m.batch_suffix(7)
     member.check(m.Put(group + suffix, b"", lease=7))
+    member.check(m.Put(group + m.VIEW_MARKER, b"", keep_lease=True))
     for key, lease in (
+        (m.GROUPS_PREFIX + b"other/" + m.VIEW_MARKER, 7),
+        (group + b"0/" + m.VIEW_MARKER, 7),
         (group + suffix, 8),
         (m.GROUPS_PREFIX + b"other/" + suffix, 7),
         (m.LOCKS_PREFIX + b"chat/" + suffix, 7),

@@ -71,6 +71,8 @@ GROUPS_PREFIX = b"quorate/groups/"
 BATCHES_FOLDER = b"sent/"
 """Follows a group's prefix in the keys of its messages, which thus sort after those of members."""
 _BATCH_END = b"/batch"
+VIEW_MARKER = b"view"
+"""Follows a group's prefix in the key that each join rewrites. It sorts after the other keys."""
 JOBS_PREFIX = b"quorate/jobs/"
 RUNS_PREFIX = b"quorate/runs/"
 """The prefix of the records of runs. They are apart from the jobs, which all workers watch."""
@@ -142,6 +144,11 @@ def is_compaction_put(key: bytes, value: bytes) -> bool:
 def batch_suffix(lease: int) -> bytes:
     """What follows a group's prefix in the key to which the member with this lease sends."""
     return b"%s%x%s" % (BATCHES_FOLDER, lease, _BATCH_END)
+
+
+def is_view_marker(key: bytes) -> bool:
+    """Check whether a key is the one that each join of a group rewrites."""
+    return key.startswith(GROUPS_PREFIX) and key.split(b"/")[3:] == [VIEW_MARKER]
 
 
 def is_batch_key(key: bytes) -> bool:
@@ -656,6 +663,8 @@ def _validate_put(put: Put) -> None:
         _validate_ttl(put.ttl_ms)
         if put.lease:
             raise InvalidArgument("lease and ttl are mutually exclusive")
+    elif put.keep_lease and is_view_marker(put.key):
+        pass  # the key exists, so it has a lease
     elif not put.lease and put.key.startswith(LEASED_PREFIXES):
         raise InvalidArgument(
             f"keys starting with {put.key[:16]!r} are reserved for locks and groups"

@@ -54,6 +54,7 @@ class HealthReason(enum.StrEnum):
             of an outbox is slow.
         DELIVERY_FAILING: Messages of an outbox are being retried, or are dead.
         OBJECT_LAGGING: The copy of a replicated object or state machine is seconds behind its log.
+        GROUP_BACKLOG: A member of a group has many unread events, and is excluded if they grow.
     """
 
     STARTING = enum.auto()
@@ -89,6 +90,7 @@ class HealthReason(enum.StrEnum):
     RUN_OVERDUE = enum.auto()
     DELIVERY_FAILING = enum.auto()
     OBJECT_LAGGING = enum.auto()
+    GROUP_BACKLOG = enum.auto()
 
 
 _WARNINGS = frozenset(
@@ -105,6 +107,7 @@ _WARNINGS = frozenset(
         HealthReason.RUN_OVERDUE,
         HealthReason.DELIVERY_FAILING,
         HealthReason.OBJECT_LAGGING,
+        HealthReason.GROUP_BACKLOG,
     }
 )
 

@@ -318,16 +318,19 @@ class ClientCore:
 
     # Leases and queues.
 
-    def enqueue(self, prefix: bytes, value: bytes, ttl_s: float) -> asyncio.Future[WriteResult]:
+    def enqueue(
+        self, prefix: bytes, value: bytes, ttl_s: float, also: messages.Txn | None = None
+    ) -> asyncio.Future[WriteResult]:
         """Create a key at the end of the queue with this prefix, and a lease that is tied to it.
 
         The result has the `lease`, the key's `position`, and the `revision` that created it.
         After OutcomeUnknown, `outcome_of` returns the result, or None if there is no such key.
+        `also` is applied in the same revision, and the result then may lack the `position`.
         """
         put = messages.Put(prefix, value, ttl_ms=int(ttl_s * 1000), sequential=True)
         transport = self._bind()
         messages.validate(put)
-        return transport.enqueue(put, self.timeout)
+        return transport.enqueue(put, self.timeout, also)
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
         """The key that `enqueue` has created."""

@@ -11,10 +11,20 @@ from collections.abc import AsyncIterator, Iterable
 from typing import TYPE_CHECKING, Any
 
 from quorate._util import clock
+from quorate._util.backoff import Backoff
 from quorate.errors import BadMessage
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError, Unavailable
 from quorate.service.api.items import Item
-from quorate.service.api.messages import BATCHES_FOLDER, GROUPS_PREFIX
+from quorate.service.api.messages import (
+    BATCHES_FOLDER,
+    GROUPS_PREFIX,
+    VIEW_MARKER,
+    Comparison,
+    Put,
+    Relation,
+    Target,
+    Txn,
+)
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.lease import LeasedKey
 from quorate.service.recipes.names import key_prefix
@@ -25,6 +35,7 @@ if TYPE_CHECKING:
 log = logging.getLogger("quorate")
 
 RETRY_S = 1.0
+"""The maximum delay between two attempts to rejoin."""
 UNLISTED = "this process has lost its membership, and cannot rejoin"
 
 
@@ -36,6 +47,18 @@ def group_prefix(group: str) -> bytes:
 def members_end(prefix: bytes) -> bytes:
     """The key after those of a group's members, and before those of their messages."""
     return prefix + BATCHES_FOLDER
+
+
+def rewrite_view_marker(prefix: bytes) -> Txn:
+    """Return the operation that must accompany each join. See `Incarnation._require_no_gap`."""
+    key = prefix + VIEW_MARKER
+    exists = Comparison(key, Target.VERSION, Relation.GREATER, 0)
+    return Txn([exists], [Put(key, b"", keep_lease=True)])
+
+
+def rejoin_backoff() -> Backoff:
+    """Return the delays between attempts to rejoin."""
+    return Backoff(RETRY_S / 2, RETRY_S)
 
 
 def encode_info(info: Any) -> bytes:
@@ -66,7 +89,8 @@ async def membership(
     core: ClientCore, group: str, info: bytes, ttl_s: float
 ) -> AsyncIterator[None]:
     """Join a group for an `async with` block, and rejoin whenever the lease expires."""
-    async with presence(core, group_prefix(group), info, ttl_s, f"group {group!r}"):
+    prefix = group_prefix(group)
+    async with presence(core, prefix, info, ttl_s, f"group {group!r}", rewrite_view_marker(prefix)):
         yield
 
 
@@ -92,16 +116,23 @@ class Presence:
 
 @contextlib.asynccontextmanager
 async def presence(
-    core: ClientCore, prefix: bytes, value: bytes, ttl_s: float, subject: str
+    core: ClientCore,
+    prefix: bytes,
+    value: bytes,
+    ttl_s: float,
+    subject: str,
+    also: Txn | None = None,
 ) -> AsyncIterator[Presence]:
     """Maintain a leased key under `prefix`, and create a new one whenever its lease expires.
 
-    Failures to do so are reported as health problems of `subject`.
+    Failures to do so are reported as health problems of `subject`. `also` is applied
+    atomically with the creation of each key.
     """
-    current = Presence(await _join(core, prefix, value, ttl_s, subject))
+    current = Presence(await _join(core, prefix, value, ttl_s, subject, also))
     health = core.health.indicator(subject)
 
     async def keep_rejoining() -> None:
+        backoff = rejoin_backoff()
         while True:
             await current.lease.expired.wait()
             if not (core.is_connected or core.closed or health.reason):
@@ -110,14 +141,15 @@ async def presence(
             # first, or this process would be listed twice until the store expires it.
             await current.lease.end()
             try:
-                current.replace(await _join(core, prefix, value, ttl_s, subject))
+                current.replace(await _join(core, prefix, value, ttl_s, subject, also))
             except ServiceError as error:
                 if not core.closed:
                     health.report_error(error, UNLISTED)
                 if isinstance(error, ACCESS_ERRORS):
                     return
-                await asyncio.sleep(RETRY_S)
+                await backoff.wait()
             else:
+                backoff.reset()
                 health.recover()
 
     rejoining = asyncio.create_task(keep_rejoining())
@@ -133,11 +165,11 @@ async def presence(
 
 
 async def _join(
-    core: ClientCore, prefix: bytes, value: bytes, ttl_s: float, subject: str
+    core: ClientCore, prefix: bytes, value: bytes, ttl_s: float, subject: str, also: Txn | None
 ) -> LeasedKey:
     lease = LeasedKey(core, ttl_s, subject)
     try:
-        await lease.begin(prefix, value)
+        await lease.begin(prefix, value, also)
     except BaseException:
         await lease.end()
         raise

@@ -31,7 +31,7 @@ from quorate.service.api.errors import (
     Unavailable,
     outcome_of,
 )
-from quorate.service.api.messages import KeepAlive
+from quorate.service.api.messages import KeepAlive, Txn
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.health.registry import STALL_S, HealthIndicator
@@ -346,14 +346,14 @@ class LeasedKey:
             return f"{message}: its lease expired while {cause}"
         return message
 
-    async def begin(self, prefix: bytes, value: bytes) -> WriteResult:
-        """Grant the lease and append its key to the queue at `prefix`.
+    async def begin(self, prefix: bytes, value: bytes, also: Txn | None = None) -> WriteResult:
+        """Grant the lease and append its key to the queue at `prefix`, atomically with `also`.
 
         The caller must call `end` afterwards, even if this method raises.
         """
         # As with a renewal, count from before the request is sent: see `Renewal.send`.
         sent_at = clock.now()
-        self._creation = self._core.enqueue(prefix, value, self._ttl_s)
+        self._creation = self._core.enqueue(prefix, value, self._ttl_s, also)
         try:
             # A cancellation must not discard the response, because only the response has the lease
             # id. If a waiter timed out here and forgot the request, its key would still be created

@@ -120,7 +120,7 @@ class Permissions:
             else:
                 self._require_write(put.key + b"0", after_digits)
             self._require_read(put.key, after_digits)  # the position reveals the earlier keys
-        elif _is_own_batch(put):
+        elif _is_own_batch(put) or messages.is_view_marker(put.key):
             self._require_lock(put.key)
         else:
             self._require_write(put.key, None)

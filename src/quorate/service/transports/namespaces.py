@@ -203,10 +203,12 @@ class NamespacedTransport(ClientTransport):
     def _page(self, response: Any) -> RangeResult:
         return self._keys.page_from_store(msgspec.convert(response, RangeResult))
 
-    def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
+    def enqueue(
+        self, put: messages.Put, timeout_s: float, also: messages.Txn | None = None
+    ) -> asyncio.Future[WriteResult]:
         put = self._keys.request_to_store(put)
         messages.validate(put)
-        return self._transport.enqueue(put, timeout_s)
+        return self._transport.enqueue(put, timeout_s, also and self._keys.request_to_store(also))
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
         return self._keys.from_store(self._transport.queue_key(self._keys.to_store(prefix), queued))

@@ -55,8 +55,10 @@ class ClientTransport(Protocol):
     def read(self, request: messages.Read, timeout_s: float) -> asyncio.Future[Any]:
         """Send a read, and return the future of its response."""
 
-    def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
-        """Send a sequential Put with a TTL, and return the future of its result."""
+    def enqueue(
+        self, put: messages.Put, timeout_s: float, also: messages.Txn | None = None
+    ) -> asyncio.Future[WriteResult]:
+        """Send a sequential Put with a TTL, atomically with `also`. Returns a future result."""
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
         """Return the key that `enqueue` created."""

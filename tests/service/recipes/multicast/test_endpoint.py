@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+from collections.abc import AsyncIterator
 from dataclasses import make_dataclass
 from typing import Any
 from unittest import mock
@@ -13,7 +14,8 @@ from msgspec.structs import replace
 
 import quorate
 from quorate import AsyncGroup, Excluded, GroupMessage, GroupView, HealthReason
-from quorate.service.api.messages import BATCHES_FOLDER, batch_suffix
+from quorate.service.api.items import Change, KeyEvent
+from quorate.service.api.messages import BATCHES_FOLDER, VIEW_MARKER, batch_suffix
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.group import RETRY_S
 from quorate.service.recipes.multicast import inbox
@@ -170,15 +172,107 @@ async def test_a_removed_member_cannot_send_before_it_has_noticed(site: Site) ->
     assert await unread(ada) == [["ada"], "hello", quorate.LeaseExpired, ["ada"]]
 
 
+@contextlib.asynccontextmanager
+async def compacted_gap(site: Site, group: AsyncGroup) -> AsyncIterator[None]:
+    """Stop a member's watch during a block, and let it resume after a compaction."""
+    await unread(group)
+    table = group._core._transport._watches
+    watch = next(iter(table._watches.values()))
+    table.end(watch)
+    yield
+    await site.client.put("other", "")
+    await site.client.compact(await site.client.put("other", ""))
+    table._watches[watch.id] = watch
+    table._resume(watch)
+
+
 @on_site
-async def test_compacted_changes_are_not_skipped(site: Site) -> None:
+async def test_a_member_continues_after_a_compaction_if_nothing_has_happened(site: Site) -> None:
+    async with site.client.join_group("g", "first", messages=str):  # it has the view marker
+        ada = await join(site, "ada")
+        await ada.send("before")
+    for body in "once", "twice":
+        async with compacted_gap(site, ada):
+            pass
+        await asyncio.sleep(1)
+        await ada.send(body)
+        assert await unread(ada) == [body]
+
+
+@on_site
+async def test_a_member_continues_after_a_compaction_right_after_its_join(site: Site) -> None:
     async def compact(follow: Any) -> None:
         await site.client.put("other", "")
         await site.client.compact(await site.client.put("other", ""))
         await follow()
 
     site.intercept_once(Incarnation, "follow", compact)
+    assert await unread(await join(site, "ada")) == [["ada"]]
+
+
+@pytest.mark.parametrize(
+    "missed", ["message", "join", "leave", "visit", "listed visit", "unmarked visit"]
+)
+def test_a_member_is_told_of_any_event_that_was_compacted(
+    monkeypatch: pytest.MonkeyPatch, missed: str
+) -> None:
+    async def miss(site: Site) -> None:
+        ada = await join(site, "ada")
+        bo = await site.stack.enter_async_context(contextlib.AsyncExitStack())
+        await bo.enter_async_context(site.client.join_group("g", "bo", ttl=60))
+        async with compacted_gap(site, ada):
+            if missed == "message":
+                await ada.send("missed")
+            elif missed == "join":
+                await join(site, "cy", None)
+            elif missed == "leave":
+                await bo.aclose()
+            else:
+                kind = None if missed == "listed visit" else str
+                async with site.client.join_group("g", "cy", messages=kind):
+                    if missed == "unmarked visit":
+                        await site.client.delete(KEYS + VIEW_MARKER)
+        assert (await unread(ada))[:1] == [quorate.Compacted]
+
+    on_site(miss)(monkeypatch)
+
+
+@on_site
+async def test_a_stale_snapshot_proves_nothing(site: Site) -> None:
+    async def stale(receive: Any) -> Any:
+        items = await site.client.range(prefix=KEYS)
+        events = tuple(KeyEvent(item.key, item) for item in items)
+        return Change(items.revision - 1, events, True, items.store_id)
+
+    site.intercept_once(WatchBuffer, "next", stale)
     assert await unread(await join(site, "ada")) == [["ada"], quorate.Compacted, ["ada"]]
+
+
+@on_site
+async def test_the_creation_of_the_view_marker_is_retried(site: Site) -> None:
+    async def reject_next_write(create: Any) -> Any:
+        with mock.patch.object(ClientCore, "write", side_effect=quorate.Unavailable()):
+            return await create()
+
+    site.intercept_once(Incarnation, "_create_view_marker", reject_next_write)
+    await unread(await join(site, "ada"))
+    assert await site.client.count(prefix=KEYS + VIEW_MARKER) == 1
+
+
+@on_site
+async def test_health_warns_about_a_backlog_until_it_is_read(site: Site) -> None:
+    async def reasons_after_sending() -> list[HealthReason]:
+        await ada.send("x" * 1500)
+        await asyncio.sleep(1)
+        return [problem.reason for problem in site.client.health().problems]
+
+    site.patch(inbox, "UNREAD_BYTES_MAX", 10_000)
+    ada = await join(site, "ada")
+    assert await reasons_after_sending() == []
+    assert await reasons_after_sending() == [HealthReason.GROUP_BACKLOG]
+    assert site.client.health().ok
+    assert len(await unread(ada)) == 3
+    assert not site.client.health().problems
 
 
 @on_site
@@ -331,7 +425,7 @@ async def test_rejoining_is_retried_until_access_is_denied_or_the_client_is_clos
     began = site.world.now
     with pytest.raises(quorate.PermissionDenied):
         await unread(ada)
-    assert site.world.now - began >= RETRY_S
+    assert site.world.now - began >= RETRY_S / 4
 
     attempt.side_effect = quorate.Unavailable("no leader")
     await exclude_oldest(site)

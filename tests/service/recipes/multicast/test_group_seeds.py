@@ -15,6 +15,8 @@ def test_a_group_keeps_its_promises_under_faults(store: str) -> None:
     assert run.result
 
 
-@pytest.mark.parametrize("promise", ["fifo order", "view agreement"])
+@pytest.mark.parametrize(
+    "promise", ["fifo order", "view agreement", "a member that misses an event is told"]
+)
 def test_a_property_catches_its_mutant(promise: str) -> None:
     assert seed_that_catches(promise) is not None

@@ -49,7 +49,7 @@ async def test_a_rejected_batch_is_retried_only_while_a_caller_waits(world: Worl
     member = Member(Unavailable(), True, Unavailable(), Unavailable())
     await member.send("awaited")
     with pytest.raises(OutcomeUnknown) as caught:
-        await member.send("abandoned", RETRY_S / 2)
+        await member.send("abandoned", RETRY_S / 4)
     with pytest.raises(OutcomeUnknown):
         await outcome_of(caught.value, None)
     await member.send("next")
@@ -60,7 +60,7 @@ async def test_a_rejected_batch_is_retried_only_while_a_caller_waits(world: Worl
 async def test_sends_that_an_exclusion_has_failed_are_never_written(world: World) -> None:
     member = Member(Unavailable())
     rejected = member.send("rejected")
-    await asyncio.sleep(RETRY_S / 2)
+    await asyncio.sleep(RETRY_S / 4)
     queued = member.send("queued")
     await asyncio.sleep(0)
     member.sender.abandon(LeaseExpired())

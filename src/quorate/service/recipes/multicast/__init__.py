@@ -1,11 +1,16 @@
 """Process groups with virtual synchrony: one stream of views and messages for all members.
 
 The store puts all writes into one order, and a watch delivers that order to every member. That is
-uniform atomic broadcast, so a change of view needs no flush. A member has at most two keys, both on
+uniform atomic broadcast, so a change of view needs no flush. A member has two keys, both on
 its lease, and messages travel through the store's history:
 
     quorate/groups/chat/000000000000002a    its `info`; creating or deleting this key is a view
     quorate/groups/chat/sent/LEASE/batch    its latest batch; the key's version numbers the batches
+
+One member also has the group's *view marker* on its lease. The marker lets a member prove that it
+has missed nothing, when the store has compacted the history since its last event:
+
+    quorate/groups/chat/view                empty; each join rewrites this key
 
 | module | duty |
 | --- | --- |

@@ -18,7 +18,7 @@ from quorate.service.api.errors import (
 )
 from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.group import RETRY_S, UNLISTED, group_prefix
+from quorate.service.recipes.group import UNLISTED, group_prefix, rejoin_backoff
 from quorate.service.recipes.lease import LeasedKey
 from quorate.service.recipes.multicast.events import GroupView
 from quorate.service.recipes.multicast.inbox import Inbox
@@ -52,10 +52,11 @@ class GroupEndpoint:
         self._codec = codec
         self._sender = Sender(core)
         self._health = core.health.indicator(self._subject)
+        self._backlog_health = core.health.indicator(self._subject)
         self._error: Exception | None = None
 
     async def __aenter__(self) -> Self:
-        self.inbox = Inbox(self._codec, await self._join())
+        self.inbox = Inbox(self._codec, await self._join(), self._backlog_health)
         self._task = asyncio.create_task(self._run())
         return self
 
@@ -64,6 +65,7 @@ class GroupEndpoint:
         self._task.cancel()
         self._stop(Unavailable(f"this process has left {self._subject}", retryable=False))
         self._health.close()
+        self._backlog_health.close()
         await self._incarnation.lease.end()
         await asyncio.wait([self._task])
 
@@ -128,6 +130,7 @@ class GroupEndpoint:
         incarnation = self._incarnation
         tasks: list[asyncio.Task[Any]] = [
             asyncio.create_task(incarnation.follow(self._deliver)),
+            asyncio.create_task(incarnation.maintain_view_marker()),
             asyncio.create_task(self._sender.run(incarnation)),
             asyncio.create_task(incarnation.lease.expired.wait()),
         ]
@@ -164,6 +167,7 @@ class GroupEndpoint:
         return LeaseExpired(f"this process was excluded from {self._subject}; {READ_ON}")
 
     async def _rejoin(self) -> GroupView:
+        backoff = rejoin_backoff()
         while True:
             try:
                 # The client treats a lease as expired before the store does. While the old lease
@@ -174,4 +178,4 @@ class GroupEndpoint:
                 if self._core.closed or isinstance(error, ACCESS_ERRORS):
                     raise
                 self._health.report_error(error, UNLISTED)
-            await asyncio.sleep(RETRY_S)
+            await backoff.wait()

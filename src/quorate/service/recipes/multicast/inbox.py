@@ -11,10 +11,14 @@ import msgspec
 from quorate.errors import BadMessage, InvalidType
 from quorate.service.api.codec import Codec
 from quorate.service.api.errors import Overloaded, ServiceError
+from quorate.service.health.problems import HealthReason
+from quorate.service.health.registry import HealthIndicator
 from quorate.service.recipes.multicast.events import Excluded, GroupMember, GroupMessage, GroupView
 from quorate.service.recipes.multicast.incarnation import MessageBatch
 
 UNREAD_BYTES_MAX = 32 << 20
+WARNING_FRACTION = 1 / 4
+"""The fill level at which health warns. The warning ends at half of that level."""
 ENTRY_BYTES = 200
 """The approximate memory of a batch without its messages, or of a member in a view."""
 
@@ -33,12 +37,13 @@ class Inbox:
         has_read_exclusion: Clear from an exclusion until the reader has reached it.
     """
 
-    def __init__(self, codec: Codec, first: GroupView) -> None:
+    def __init__(self, codec: Codec, first: GroupView, health: HealthIndicator) -> None:
         self.view = first
         self.me = first.joined[0]
         self.has_read_exclusion = asyncio.Event()
         self.has_read_exclusion.set()
         self._codec = codec
+        self._health = health
         self._unread = deque[_Unread]()
         self._unread_bytes = 0
         self._decoded = deque[GroupEvent | InvalidType]([first])
@@ -51,9 +56,17 @@ class Inbox:
         if self._unread_bytes > UNREAD_BYTES_MAX:
             raise Overloaded(f"the program has left over {UNREAD_BYTES_MAX >> 20} MiB unread")
         self._append(entry)
+        if self._unread_bytes > WARNING_FRACTION * UNREAD_BYTES_MAX:
+            self._health.report(
+                HealthReason.GROUP_BACKLOG,
+                f"the program has left {self._unread_bytes / (1 << 20):.0f} MiB of events unread, "
+                f"and this process is excluded above {UNREAD_BYTES_MAX >> 20} MiB",
+                "read the group's events faster; a member that only sends must read, too",
+            )
 
     def add_exclusion(self, cause: ServiceError) -> None:
         """Append an exclusion, for which there is always room."""
+        self._health.close()  # the exclusion replaces the warning
         self.has_read_exclusion.clear()
         self._append(Excluded(cause))
 
@@ -94,6 +107,8 @@ class Inbox:
     def _advance(self) -> None:
         entry = self._unread.popleft()
         self._unread_bytes -= _size_bytes(entry)
+        if self._unread_bytes < WARNING_FRACTION / 2 * UNREAD_BYTES_MAX:
+            self._health.recover()
         match entry:
             case MessageBatch():
                 self._decoded += self._decode(entry)

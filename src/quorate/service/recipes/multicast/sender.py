@@ -7,6 +7,7 @@ from collections import OrderedDict
 
 import msgspec
 
+from quorate._util.backoff import Backoff
 from quorate.errors import InvalidValue
 from quorate.service.api.errors import (
     OutcomeUnknown,
@@ -21,6 +22,7 @@ from quorate.service.recipes.multicast.incarnation import Incarnation
 BATCH_BYTES_MAX = 256 << 10
 """Fits into a value on every kind of store."""
 RETRY_S = 0.1
+RETRY_MAX_S = 0.5
 
 
 class Sender:
@@ -110,6 +112,7 @@ class Sender:
         """Return when the batch is in the store, or is known never to get there."""
         # A batch in doubt is retried even after its callers have timed out. If the next batch took
         # its number, the late original could win, and be mistaken for the next batch.
+        backoff = Backoff(RETRY_S, RETRY_MAX_S)
         while not self._is_settled.is_set():
             was_in_doubt, self._may_be_written = self._may_be_written, True
             try:
@@ -126,7 +129,7 @@ class Sender:
                 is_awaited = not all(outcome.done() for outcome in self._batch)
                 if not (was_in_doubt or (error.retryable and is_awaited)):
                     return _fail(self._batch, error)
-            await asyncio.sleep(RETRY_S)
+            await backoff.wait()
 
 
 def _fail(outcomes: list[asyncio.Future[None]], error: Exception) -> None:

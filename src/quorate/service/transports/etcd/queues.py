@@ -41,7 +41,9 @@ class Queues:
         self._keys = keys
         self._leases = leases
 
-    async def join(self, put: messages.Put, deadline: float) -> WriteResult:
+    async def join(
+        self, put: messages.Put, deadline: float, also: messages.Txn | None = None
+    ) -> WriteResult:
         """Create a key at the end of the queue `put.key`, with a lease of its own."""
         while True:
             try:
@@ -50,14 +52,16 @@ class Queues:
                 raise Unavailable(str(error)) from None  # the key has not been written
             try:
                 with contextlib.suppress(LeaseExpired):  # it expired during an outage: start over
-                    return await self._create(put, lease, deadline)
+                    return await self._create(put, lease, deadline, also)
             except OutcomeUnknown as error:
                 raise OutcomeUnknown(str(error), partial(self._withdraw, lease)) from None
             except RequestFailed:
                 await self._leases.clean_up(partial(self._leases.revoke, lease), deadline)
                 raise
 
-    async def _create(self, put: messages.Put, lease: int, deadline: float) -> WriteResult:
+    async def _create(
+        self, put: messages.Put, lease: int, deadline: float, also: messages.Txn | None
+    ) -> WriteResult:
         key = queue_key(put.key, lease)
         queue = translation.span(put.key, prefix_end(put.key))
         is_new = schema.Compare(
@@ -65,9 +69,13 @@ class Queues:
         )
         count = schema.RequestOp(request_range=schema.RangeRequest(**queue, count_only=True))
         create = schema.PutRequest(key=key, value=put.value, lease=lease)
+        steps = [count, schema.RequestOp(request_put=create)]
+        if also is not None:
+            nested = translation.txn_request(also, lambda _: lease)
+            steps.append(schema.RequestOp(request_txn=nested))
         txn = schema.TxnRequest(
             compare=[is_new],
-            success=[count, schema.RequestOp(request_put=create)],
+            success=steps,
             failure=[schema.RequestOp(request_range=schema.RangeRequest(**queue, keys_only=True))],
         )
         response, store_id = await self._transact(txn, deadline)

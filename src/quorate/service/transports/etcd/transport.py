@@ -176,9 +176,11 @@ class EtcdTransport:
 
     # Queues.
 
-    def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
-        """Send a sequential Put with a TTL, and return the future of its result."""
-        return self._spawn(self._queues.join(put, self._deadline(timeout_s)))
+    def enqueue(
+        self, put: messages.Put, timeout_s: float, also: messages.Txn | None = None
+    ) -> asyncio.Future[WriteResult]:
+        """Send a sequential Put with a TTL, atomically with `also`. Returns a future result."""
+        return self._spawn(self._queues.join(put, self._deadline(timeout_s), also))
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
         """Return the key that `enqueue` created."""

@@ -217,9 +217,11 @@ class Dispatcher:
         prefixes = PermittedKeys(me).readable_prefixes()
         return [readable for readable in prefixes if readable.startswith(prefix)]
 
-    def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
-        """Queue a sequential Put."""
-        return self.write(put, timeout_s)
+    def enqueue(
+        self, put: messages.Put, timeout_s: float, also: messages.Txn | None = None
+    ) -> asyncio.Future[WriteResult]:
+        """Queue a sequential Put, in one transaction with `also`."""
+        return self.write(put if also is None else messages.Txn([], [put, also]), timeout_s)
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
         """Return the key that `enqueue` created."""

@@ -54,9 +54,22 @@ async def members_of_a_group_read_each_message_once_and_in_one_order(stage: Stag
             for name, bids in sent.items():
                 assert [message.body for message in messages if message.sender.info == name] == bids
             assert await stage.client.members(stage.name) == ["ada", "bo"]
-            assert await has_keys(4)
+            assert await has_keys(5)
         assert (await ada.receive()).left == (bo.me,)
     await eventually(partial(has_keys, 0))
+
+
+async def each_join_of_a_group_leaves_a_trace_that_outlasts_the_member(stage: Stage) -> None:
+    """A member needs that trace to tell whether it has missed anything before a compaction."""
+    prefix = f"quorate/groups/{stage.name}/"
+    async with stage.client.join_group(stage.name, "ada", messages=str, ttl=HANG_S):
+        member, marker = await stage.client.range(prefix=prefix)
+        async with stage.rival.join_group(stage.name, "bo", ttl=HANG_S):
+            joined_at = max(item.create_revision for item in await stage.rival.range(prefix=prefix))
+        rewritten = (await stage.client.range(prefix=prefix))[-1]
+        assert rewritten.key == marker.key
+        assert (rewritten.mod_revision, rewritten.lease) == (joined_at, member.lease)
+    await stage.outage()
 
 
 async def a_blocking_member_of_a_group_in_a_namespace_is_told_of_its_exclusion(
