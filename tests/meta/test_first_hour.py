@@ -39,7 +39,9 @@ README = (ROOT / "README.md").read_text()
 # If the README gains a command that no test runs, this fails, already in `make test`.
 TICKETS, PROGRAM, DJANGO_SETTINGS = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
 (
-    (CREATE_ENVIRONMENT, ACTIVATE, INSTALL, SELL),
+    (_MAKE_RUN, _MAKE_TEST),  # test_bank_demo.py runs the program of `make run`
+    (CREATE_ENVIRONMENT, ACTIVATE, INSTALL),
+    (SELL,),
     (INSTALL_LAB, CHECK),
 ) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
 *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS, PLAY, DOCTOR, UI = re.findall(

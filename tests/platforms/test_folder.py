@@ -50,7 +50,8 @@ def server_of(folder: Path) -> psutil.Process | None:
 
 
 def test_the_worker_of_the_readme_survives_its_first_process(directory: Path) -> None:
-    _, _, program = BLOCK.findall((ROOT / "README.md").read_text("utf-8"))[2]
+    blocks = BLOCK.findall((ROOT / "README.md").read_text("utf-8"))
+    (program,) = [text for _, _, text in blocks if "@client.singleton" in text]
     (directory / "worker.py").write_text(program, "utf-8")
     folder = directory / ".quorate"
     with running(directory, "worker.py") as first:

@@ -1,0 +1,98 @@
+"""Copies figures from benchmarks/results into the README: `python scripts/readme_figures.py`."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+from typing import Any
+
+ROOT = Path(__file__).parents[1]
+README = ROOT / "README.md"
+HEADER = "| Benchmark | Quorate | Other tools |\n| --- | --- | --- |\n"
+TABLE = re.compile(re.escape(HEADER) + r"(\|.*\n)*")
+
+Row = tuple[str, list[str], list[str]]
+"""A benchmark, the figures of Quorate, and the figures of the other tools."""
+
+
+def results(name: str, part: str, **wanted: object) -> list[dict[str, Any]]:
+    """Return the recorded rows of a benchmark that have the wanted values."""
+    rows = json.loads((ROOT / f"benchmarks/results/{name}.json").read_text("utf-8"))[part]
+    return [row for row in rows if wanted.items() <= row.items()]
+
+
+def beside_servers(title: str, items: int) -> Row:
+    """Compare both layers on PostgreSQL with a row of the same server, and with Redis."""
+    rows = results("objects", "servers", processes=3, items=items)
+    rates = {(row["system"], row["store"]): row["calls_per_s"] for row in rows}
+    return (
+        f"Increments per second: 3 processes, {title}",
+        [
+            f"object on PostgreSQL: {rates['MutableMapping', 'PostgreSQL']:,.0f}",
+            f"state machine on PostgreSQL: {rates['state machine', 'PostgreSQL']:,.0f}",
+        ],
+        [
+            f"PostgreSQL row: {rates['PostgreSQL row', '']:,.0f}",
+            f"Redis with fsync: {rates['Redis with fsync', '']:,.0f}",
+        ],
+    )
+
+
+def beside_pysyncobj(title: str, callers: int) -> Row:
+    """Compare both layers on a Paxos cluster with the faster tuning of PySyncObj."""
+    rows = results("objects", "pysyncobj", processes=3, callers=callers)
+    rates = {row["system"]: row["calls_per_s"] for row in rows if row["store"] == "Paxos"}
+    peer = max(row["calls_per_s"] for row in rows if row["system"].startswith("PySyncObj"))
+    return (
+        f"Increments per second: 3 processes with {title} each, one counter",
+        [
+            f"object on a cluster: {rates['MutableMapping']:,.0f}",
+            f"state machine on a cluster: {rates['state machine']:,.0f}",
+        ],
+        [f"PySyncObj, tuned: {peer:,.0f}"],
+    )
+
+
+def beside_etcd() -> Row:
+    """Compare writes with one connection for each client, which favours Quorate least."""
+    rows = results("service", "rows", operation="put", clients=64, connections=64)
+    rates = {row["system"]: row["per_second"] for row in rows}
+    return (
+        "Durable writes of a key per second: 64 clients",
+        [f"cluster: {rates['quorate']:,.0f}"],
+        [f"etcd: {rates['etcd']:,.0f}"],
+    )
+
+
+def beside_locks() -> Row:
+    """Compare the time to acquire and release a lock that nobody holds."""
+    times = {row["system"]: row.get("free_ms") for row in results("lock-costs", "rows")}
+    return (
+        "Time to acquire and release a free lock (lower is better)",
+        [
+            f"folder: {times['quorate_folder']:.2f} ms",
+            f"PostgreSQL: {times['quorate_postgres']:.2f} ms",
+        ],
+        [f"Redis: {times['redis_py']:.2f} ms", f"advisory lock: {times['postgresql']:.2f} ms"],
+    )
+
+
+def table() -> str:
+    """Format the README's table of figures."""
+    rows = (
+        beside_servers("50,000 counters", items=50_000),
+        beside_servers("one counter", items=100),  # of these 100 counters, all calls use the first
+        beside_pysyncobj("1 caller", callers=1),
+        beside_pysyncobj("64 callers", callers=64),
+        beside_etcd(),
+        beside_locks(),
+    )
+    return HEADER + "".join(
+        f"| {title} | {'<br>'.join(ours)} | {'<br>'.join(others)} |\n"
+        for title, ours, others in rows
+    )
+
+
+if __name__ == "__main__":
+    README.write_text(TABLE.sub(table(), README.read_text("utf-8")), "utf-8")
