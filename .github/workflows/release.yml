@@ -1,4 +1,4 @@
-# Publishes the package and the site. See "Making a release" in CONTRIBUTING.md.
+# Publishes the package and the site. See docs/project/releasing.md.
 name: Release
 
 on:

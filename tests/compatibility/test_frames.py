@@ -57,7 +57,7 @@ def test_the_records_of_recipes_may_get_further_fields() -> None:
 def test_the_newest_version_has_a_frame_of_each_type() -> None:
     known = {(row["format"], row["type"]) for row in recorded(VERSIONS[-1], "frames.json")}
     used = {(name, kind.__name__) for name, format in FORMATS.items() for kind in format.kinds}
-    assert sorted(used - known) == [], "record this version, as CONTRIBUTING.md says"
+    assert sorted(used - known) == [], "record this version, as docs/project/formats.md says"
 
 
 @each_version
