@@ -27,10 +27,10 @@ def beside_servers(title: str, items: int) -> Row:
     rows = results("objects", "servers", processes=3, items=items)
     rates = {(row["system"], row["store"]): row["calls_per_s"] for row in rows}
     return (
-        f"Increments per second: 3 processes, {title}",
+        f"Calls per second. Three processes increment {title}. The store is PostgreSQL.",
         [
-            f"object on PostgreSQL: {rates['MutableMapping', 'PostgreSQL']:,.0f}",
-            f"state machine on PostgreSQL: {rates['state machine', 'PostgreSQL']:,.0f}",
+            f"object: {rates['MutableMapping', 'PostgreSQL']:,.0f}",
+            f"state machine: {rates['state machine', 'PostgreSQL']:,.0f}",
         ],
         [
             f"PostgreSQL row: {rates['PostgreSQL row', '']:,.0f}",
@@ -45,10 +45,11 @@ def beside_pysyncobj(title: str, callers: int) -> Row:
     rates = {row["system"]: row["calls_per_s"] for row in rows if row["store"] == "Paxos"}
     peer = max(row["calls_per_s"] for row in rows if row["system"].startswith("PySyncObj"))
     return (
-        f"Increments per second: 3 processes with {title} each, one counter",
+        f"Calls per second. Three processes with {title} each increment one counter. "
+        "The store is a Paxos cluster.",
         [
-            f"object on a cluster: {rates['MutableMapping']:,.0f}",
-            f"state machine on a cluster: {rates['state machine']:,.0f}",
+            f"object: {rates['MutableMapping']:,.0f}",
+            f"state machine: {rates['state machine']:,.0f}",
         ],
         [f"PySyncObj, tuned: {peer:,.0f}"],
     )
@@ -59,8 +60,8 @@ def beside_etcd() -> Row:
     rows = results("service", "rows", operation="put", clients=64, connections=64)
     rates = {row["system"]: row["per_second"] for row in rows}
     return (
-        "Durable writes of a key per second: 64 clients",
-        [f"cluster: {rates['quorate']:,.0f}"],
+        "Durable writes of keys per second, from 64 clients.",
+        [f"Paxos cluster: {rates['quorate']:,.0f}"],
         [f"etcd: {rates['etcd']:,.0f}"],
     )
 
@@ -69,7 +70,7 @@ def beside_locks() -> Row:
     """Compare the time to acquire and release a lock that nobody holds."""
     times = {row["system"]: row.get("free_ms") for row in results("lock-costs", "rows")}
     return (
-        "Time to acquire and release a free lock (lower is better)",
+        "Time to acquire and release a free lock. Lower is better.",
         [
             f"folder: {times['quorate_folder']:.2f} ms",
             f"PostgreSQL: {times['quorate_postgres']:.2f} ms",
@@ -78,19 +79,23 @@ def beside_locks() -> Row:
     )
 
 
+def cell(figures: list[str]) -> str:
+    """Put each figure on one line with its label."""
+    return "<br>".join(figures).replace(" ", "\N{NO-BREAK SPACE}")
+
+
 def table() -> str:
     """Format the README's table of figures."""
     rows = (
-        beside_servers("50,000 counters", items=50_000),
-        beside_servers("one counter", items=100),  # of these 100 counters, all calls use the first
-        beside_pysyncobj("1 caller", callers=1),
-        beside_pysyncobj("64 callers", callers=64),
+        beside_servers("random counters among 50,000", items=50_000),
+        beside_servers("the same counter", items=100),  # all calls use the first of these 100
+        beside_pysyncobj("one caller", callers=1),
+        beside_pysyncobj("64 concurrent callers", callers=64),
         beside_etcd(),
         beside_locks(),
     )
     return HEADER + "".join(
-        f"| {title} | {'<br>'.join(ours)} | {'<br>'.join(others)} |\n"
-        for title, ours, others in rows
+        f"| {title} | {cell(ours)} | {cell(others)} |\n" for title, ours, others in rows
     )
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from docsite import decisions
 from quorate.cli.commands import all_commands, load
-from support.meta.source import PACKAGE, ROOT, tracked, tree
+from support.meta.source import BLOCK, PACKAGE, ROOT, tracked, tree
 
 DOCS = ROOT / "docs"
 PAGES = sorted([*ROOT.glob("*.md"), *DOCS.rglob("*.md")])
@@ -22,6 +22,7 @@ CREATED = {
     "./cluster",
     "./monday",
     "./saved",
+    ".venv/bin/nox",
     ".venv/bin/python",
     ".venv/bin/quorate",
     "build/site",
@@ -69,7 +70,8 @@ def test_every_file_that_a_page_mentions_exists() -> None:
     is_path = re.compile(r"[\w.-]+(/[\w.-]+)+/?|[\w-]+\.(py|toml|json)").fullmatch
 
     def missing(page: Path) -> list[str]:
-        paths = filter(is_path, code_words(page) - CREATED)
+        shown = {name for _, title, _ in BLOCK.findall(page.read_text()) for name in title.split()}
+        paths = filter(is_path, code_words(page) - CREATED - shown)
         missed = [path for path in paths if f"/{path.rstrip('/')}/" not in files]
         return [path for path in missed if not KEY.fullmatch(path)]
 
