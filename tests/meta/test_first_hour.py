@@ -44,7 +44,7 @@ TICKETS, PROGRAM, DJANGO_SETTINGS = [it[3] for it in BLOCK.finditer(README) if i
     (SELL,),
     (INSTALL_LAB, CHECK),
 ) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
-*SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS, PLAY, DOCTOR, UI = re.findall(
+DOCTOR, UI, *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS, PLAY = re.findall(
     r"`(quorate [^`]+)`", README
 )
 SYSTEMS = {
