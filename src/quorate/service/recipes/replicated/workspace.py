@@ -101,7 +101,7 @@ class Workspace:
                 return None
         item = self._document.item(name, key)
         read = self._read_of(name)
-        if read.stamp is None:
+        if read.stamp is None and key not in read.items:
             read.items[key] = fingerprint(item)
             if len(read.items) > ITEM_READS_MAX:
                 self._read_whole(name)
