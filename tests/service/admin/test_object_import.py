@@ -153,6 +153,22 @@ async def test_a_state_machine_is_restored_with_its_log(site: Site) -> None:
         await counter.submit(b"0")
 
 
+@on_site
+async def test_a_paused_copy_cannot_append_to_a_replaced_state_machine(site: Site) -> None:
+    async def import_first(append: Callable[[], Awaitable[bool]]) -> bool:
+        await import_object(site.log, export, force=True)
+        return await append()
+
+    counter = await site.open_machine(Counter())
+    await counter.submit(b"1")
+    export = await export_object(site.log)
+    await counter.submit(b"10")
+    site.intercept_once(ObjectLog, "append", import_first)
+    with pytest.raises(ObjectDeleted):
+        await counter.submit(b"100")
+    assert await (await site.open_machine(Counter())).submit(b"0") == b"1"
+
+
 def test_a_file_keeps_the_text_of_numbers_and_the_order_of_keys(tmp_path: Path) -> None:
     value = '{"z":[1.0,1e400,-0.0,0.10000000000000000001],"a":123456789012345678901234567890,"é":1}'
     file = tmp_path / "bank.json"

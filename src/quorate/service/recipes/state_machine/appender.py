@@ -180,7 +180,7 @@ class Appender:
         with contextlib.suppress(OutcomeUnknown):
             try:
                 is_added = await self._log.append(
-                    submission.segment, submission.id, entry, follower.store_id, timeout
+                    submission.segment, submission.id, entry, follower.origin, timeout
                 )
             except RequestFailed as error:
                 self._may_be_logged = was_in_doubt

@@ -28,6 +28,7 @@ from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.state_machine import lag
 from quorate.service.recipes.state_machine.log import (
     LogContents,
+    LogOrigin,
     LogPosition,
     Manifest,
     ObjectEntry,
@@ -141,6 +142,7 @@ class ObjectFollower:
         self._lag = lag.LagMonitor(log)
         self._watch: WatchBuffer | None = None
         self._listings = 0
+        self._created_at = 0
         self._large_entries: dict[str, int] = {}  # their positions, by their ids
         self._unreported_loss: WritesLost | None = None
         self._slice_ends_at = 0.0
@@ -157,6 +159,11 @@ class ObjectFollower:
             and self._unreported_loss is None
             and waiters.is_readable()
         )
+
+    @property
+    def origin(self) -> LogOrigin:
+        """The log to which `position` belongs."""
+        return LogOrigin(self.store_id, self._created_at)
 
     def check(self) -> None:
         """Raise the error of a copy that does not serve, or WritesLost once after each loss."""
@@ -326,6 +333,7 @@ class ObjectFollower:
             if previous and not has_only_lagged:
                 self._report_loss()
         self.store_id, self.revision = change.store_id, 0
+        self._created_at = contents.head.create_revision if contents.head else 0
         for entry in entries:
             await self._apply(entry)
         self.revision, self.is_loaded = revision, True

@@ -110,6 +110,13 @@ class Segment(NamedTuple):
     id: str
 
 
+class LogOrigin(NamedTuple):
+    """The store of a log, and the revision that has created its head, or 0 if that is unknown."""
+
+    store_id: int
+    created_at: int
+
+
 class LogPosition(NamedTuple):
     """A point between two entries of a log.
 
@@ -376,7 +383,7 @@ class ObjectLog(ObjectKeys):
         segment: Segment,
         entry_id: str,
         entry: ObjectEntry,
-        store_id: int,
+        origin: LogOrigin,
         timeout: float,
         seen_revision: int = 0,
     ) -> bool:
@@ -397,7 +404,20 @@ class ObjectLog(ObjectKeys):
                 for watched in (self._writer_key, self._manifest_key)
             ]
             writes.append(Put(self._writer_key, entry_id.encode()))
-        return (await self.core.write(Txn(conditions, writes, [], store_id), timeout)).succeeded
+        return (await self.core.write(self._txn_at(origin, conditions, writes), timeout)).succeeded
+
+    def _txn_at(
+        self, origin: LogOrigin, conditions: list[Comparison], writes: list[Operation]
+    ) -> Txn:
+        """Return a transaction that changes only the log that its writer has followed."""
+        # A restore or an import brings back an older log with the same segment. A paused copy could
+        # otherwise add an entry that follows the discarded ones, and no process could load the log.
+        if origin.created_at:
+            is_same = Comparison(
+                self.head_key, Target.CREATE_REVISION, Relation.EQUAL, origin.created_at
+            )
+            conditions = [*conditions, is_same]
+        return Txn(conditions, writes, [], origin.store_id)
 
     async def restore(self, items: list[Item]) -> bool:
         """Copy all keys of an object from another store. Returns False if the object exists."""

@@ -171,7 +171,7 @@ class Snapshotter:
                     submission.segment,
                     submission.id,
                     entry,
-                    follower.store_id,
+                    follower.origin,
                     log.timeout,
                     follower.revision,
                 )
@@ -205,7 +205,7 @@ class Snapshotter:
             return
         entry_id, entry = new_id() + RESERVE_ENTRY_MARK, next_entry(follower, [])
         segment, deadline = follower.position.segment, waiters.clock() + log.timeout
-        if await log.append(segment, entry_id, entry, follower.store_id, log.timeout):
+        if await log.append(segment, entry_id, entry, follower.origin, log.timeout):
             await waiters.wait(lambda: follower.checkpoint is not checkpoint, deadline)
 
     def _report_machine_error(self) -> None:
