@@ -1,6 +1,7 @@
 """When a snapshot is stored, by which process, and what happens if that fails."""
 
 import asyncio
+import contextlib
 from typing import Any
 
 import pytest
@@ -122,6 +123,28 @@ async def test_a_paused_writer_is_replaced_and_cannot_finish_later(site: Site) -
     await paused
     assert await covered_entries(site) == 5
     assert await (await site.open()).read(balance) == 3
+
+
+@on_site
+async def test_a_snapshot_is_not_finished_after_the_store_has_lost_a_part(site: Site) -> None:
+    async def lose_write(_write_part: Any) -> bool:
+        await change_store_id(site)
+        return True
+
+    async def begin(write_snapshot: Any) -> None:
+        site.intercept_once(ObjectLog, "_write_if", lose_write)
+        await write_snapshot()
+
+    bank = await site.open()
+    await deposit(bank)
+    site.patch(log, "VALUE_BYTES", 40)
+    site.intercept_once(ObjectLog, "write_snapshot", begin)
+    with contextlib.suppress(quorate.RequestFailed):
+        await store_snapshot(bank)
+    assert await (await site.open()).read(balance) == 1
+    await bank.read(balance)
+    await store_snapshot(bank)
+    assert await covered_entries(site) == 3
 
 
 @on_site

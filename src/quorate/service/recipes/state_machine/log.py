@@ -447,7 +447,12 @@ class ObjectLog(ObjectKeys):
     # Snapshots.
 
     async def write_snapshot(
-        self, checkpoint_id: str, manifest: Manifest, chunks: Iterable[bytes], covered: list[str]
+        self,
+        checkpoint_id: str,
+        manifest: Manifest,
+        chunks: Iterable[bytes],
+        covered: list[str],
+        origin: LogOrigin,
     ) -> None:
         """Store a snapshot and delete what it covers, unless another process has taken over.
 
@@ -456,6 +461,7 @@ class ObjectLog(ObjectKeys):
             manifest: The description, whose size and digest are filled in here.
             chunks: The snapshot, in pieces of any size. They are consumed as they are sent.
             covered: The ids of the large entries that precede the snapshot in its own segment.
+            origin: The log to which the checkpoint was added.
         """
         # Only the writer of the latest checkpoint may write. Suppose that a writer is paused, and
         # another process deletes its parts, stores a newer snapshot and deletes the entries before
@@ -471,7 +477,10 @@ class ObjectLog(ObjectKeys):
         manifest = parts.describe(manifest)
         puts = self._manifest_puts(manifest)
         older = Delete(self.snapshots, folder)
-        await self._write_if(is_writer, *unsent, *puts, older, Delete(self._writer_key))
+        # A failover can lose the latest parts and keep the checkpoint. If the writer then stored
+        # its manifest, it would replace the only whole snapshot with one that lacks those parts.
+        writes: list[Operation] = [*unsent, *puts, older, Delete(self._writer_key)]
+        await self.core.write(self._txn_at(origin, [is_writer], writes), self.timeout)
         await self.delete_covered_segments(manifest)
         is_latest = _holds(self._manifest_key, puts[0].value)
         segment = self._segment_folder(manifest.position.segment.number)

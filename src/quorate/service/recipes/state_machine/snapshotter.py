@@ -161,7 +161,7 @@ class Snapshotter:
         waiters.raise_error()
         if follower.checkpoint is not None:
             await log.abandon_snapshot(follower.checkpoint.id, follower.checkpoint.position)
-        manifest, checkpoint = follower.manifest, follower.checkpoint
+        manifest, checkpoint, origin = follower.manifest, follower.checkpoint, follower.origin
         submission = Submission(new_id() + RESERVE_ENTRY_MARK, follower.position.segment)
         entry = next_entry(follower, [], is_checkpoint=True)
         entry.ends_segment |= ends_segment
@@ -171,7 +171,7 @@ class Snapshotter:
                     submission.segment,
                     submission.id,
                     entry,
-                    follower.origin,
+                    origin,
                     log.timeout,
                     follower.revision,
                 )
@@ -190,7 +190,7 @@ class Snapshotter:
             follower.manifest, class_name=class_name, position=position
         )
         try:
-            await log.write_snapshot(submission.id, described, chunks, covered)
+            await log.write_snapshot(submission.id, described, chunks, covered, origin)
         except StoreFull:
             await log.abandon_snapshot(submission.id, position)  # its parts would fill the store
             await self._report_full_store(submission.id)
