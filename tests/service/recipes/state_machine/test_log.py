@@ -97,6 +97,28 @@ async def test_a_restore_fails_if_a_program_creates_the_object_halfway(site: Sit
 
 
 @on_site
+async def test_a_restore_fails_if_a_program_has_deleted_its_entries(site: Site) -> None:
+    async def pause_before_the_last_step(delete_segments: Any) -> None:
+        await delete_segments()
+        await asyncio.sleep(1)
+
+    async def open_and_write(*args: Any) -> bool:
+        if args[1].key == site.log.head_key:
+            site.intercept_once(ObjectLog, "_delete_segments", pause_before_the_last_step)
+            opening.append(asyncio.create_task(site.open()))
+            await asyncio.sleep(0.5)
+        return await write_if(*args)
+
+    await deposit(await site.open())
+    backup = await back_up(site)
+    await site.log.delete()
+    write_if, opening = site.log._write_if, []
+    site.patch(site.log, "_write_if", open_and_write)
+    is_restored = await site.log.restore(backup)
+    assert (is_restored, await (await opening[0]).read(balance)) == (False, 0)
+
+
+@on_site
 async def test_a_log_with_more_keys_than_one_command_may_delete_is_deleted(site: Site) -> None:
     site.patch(appender, "SEGMENT_ENTRIES_MAX", 2)
     bank = await site.open()

@@ -427,15 +427,23 @@ class ObjectLog(ObjectKeys):
             return True
         head, manifest = values.pop(self.head_key), values.pop(self._manifest_key)
         await self.finish_deletion()
-        if not await self._write_if(_absent(self._manifest_key), Put(self._manifest_key, manifest)):
+        # To `finish_deletion`, an unfinished copy looks like the remains of an object. That method
+        # deletes this claim together with any entries. Otherwise a program that tries to create the
+        # object could delete the copied entries, and the copy would still be completed.
+        claim = Put(self._writer_key, new_id().encode())
+        writer = values.pop(self._writer_key, None)
+        release = Delete(self._writer_key) if writer is None else Put(self._writer_key, writer)
+        first = Put(self._manifest_key, manifest)
+        if not await self._write_if(_absent(self._manifest_key), first, claim):
             return False
         # The head comes last. Until then the object counts as deleted, so that nobody can open it
         # with only some of its entries.
-        is_unchanged = _holds(self._manifest_key, manifest)
+        is_unchanged = _holds(claim.key, claim.value)
         for key, value in values.items():
             if not await self._write_if(is_unchanged, Put(key, value)):
                 return False
-        return await self._write_if(is_unchanged, Put(self.head_key, head), self._import_marker())
+        last = Put(self.head_key, head)
+        return await self._write_if(is_unchanged, last, release, self._import_marker())
 
     async def mark_imported(self) -> None:
         """Make the store audit an import that has changed the object with an ordinary entry."""
@@ -525,14 +533,14 @@ class ObjectLog(ObjectKeys):
         # The manifest goes last, because it prevents `create`. A new object of the same name would
         # otherwise replay the entries that an interrupted deletion has left.
         is_deleted = _absent(self.head_key)
-        await self._delete_segments(prefix_end(self.entries), is_deleted)
+        await self._delete_segments(prefix_end(self.entries), is_deleted, Delete(self._writer_key))
         await self._write_if(is_deleted, _delete_prefix(self.prefix))
 
-    async def _delete_segments(self, end: bytes, condition: Comparison) -> None:
+    async def _delete_segments(self, end: bytes, condition: Comparison, *also: Operation) -> None:
         first = Range(self.entries, end, limit=1)
         while items := (await self.core.page(first, self.timeout)).items:
             segment = items[0].key.rpartition(b"/")[0] + b"/"
-            if not await self._write_if(condition, _delete_prefix(segment)):
+            if not await self._write_if(condition, _delete_prefix(segment), *also):
                 return
 
     async def _write_if(self, condition: Comparison, *writes: Operation) -> bool:
