@@ -25,12 +25,14 @@ from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.tentative import TentativeLog
 from quorate.service.recipes.state_machine.appender import Appender
+from quorate.service.recipes.state_machine.follower import ObjectFollower
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.meta.source import ROOT
 from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
     back_up,
+    delayed,
     restore,
     store_snapshot,
     without_watch,
@@ -438,6 +440,25 @@ async def test_calls_go_on_after_the_store_has_lost_committed_ones(site: Site) -
         await room.read(Room.bookings)
     await room.call_tentative(Room.book, "bob", 9)
     assert (await room.wait_committed(2)).result() == 9
+
+
+@on_site
+async def test_a_restart_while_a_restored_object_is_loaded_does_not_damage_it(site: Site) -> None:
+    room = await open_room(site, online=True)
+    backup = await back_up(site)
+    await room.wait_committed((await room.call_tentative(Room.book, "ada", 9)).number)
+    await room.close()
+    await restore(site, backup)
+    site.intercept_once(ObjectLog, "read_snapshot", delayed(60))
+    room = await open_room(site, online=True)
+    await asyncio.sleep(2)
+    await room.close()
+
+    site.intercept_once(ObjectFollower, "_follow", delayed(1))
+    room = await site.open(Room, site.client, directory=site.world.host("app").directory / "a")
+    await room.call_tentative(Room.book, "bob", 10)
+    await room.wait_committed(2, wait=5)
+    assert await (await site.open(Room)).read(Room.bookings) == {10: "bob"}
 
 
 @on_site

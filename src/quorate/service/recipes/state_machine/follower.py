@@ -312,7 +312,7 @@ class ObjectFollower:
         if is_same_store and change.revision < self.revision:
             raise Unavailable("a replica that lags has sent the log")
         if self._local_log is not None:
-            self._local_log.bind(change.store_id, manifest)
+            self._local_log.bind(self.store_id, manifest)
         previous = self.manifest if self.is_loaded else None
         if is_same_store and previous and previous.object_id != (manifest and manifest.object_id):
             raise self._deleted()
@@ -334,6 +334,10 @@ class ObjectFollower:
                 self._report_loss()
         self.store_id, self.revision = change.store_id, 0
         self._created_at = contents.head.create_revision if contents.head else 0
+        # The store's id is saved only together with a state of that store. After a restart, the
+        # copy could otherwise append an entry that follows lost ones, which would damage the log.
+        if self._local_log is not None:
+            self._local_log.bind(self.store_id, manifest)
         for entry in entries:
             await self._apply(entry)
         self.revision, self.is_loaded = revision, True
