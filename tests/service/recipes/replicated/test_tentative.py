@@ -204,6 +204,9 @@ async def test_a_shared_or_copied_directory_is_an_error_and_loses_no_call(site: 
     kept = (await clone.tentative_calls())[-1]
     assert (kept.is_committed, kept.arguments) == (False, {"who": "b", "hours": [3]})
     assert await original.read(Room.bookings) == {1: "both", 2: "a"}
+    await original.call(Room.book, "a", 4)
+    await asyncio.sleep(3)
+    assert not copy_of(clone)._journal.is_dirty
 
 
 @on_site
@@ -219,6 +222,9 @@ async def test_a_call_that_cannot_be_saved_is_not_sent(site: Site) -> None:
     await asyncio.sleep(2)
     other = await site.open(Room)
     assert await other.read(Room.bookings) == {}
+    await other.call(Room.book, "bob", 9)
+    await asyncio.sleep(3)
+    assert not copy_of(room)._journal.is_dirty
     with pytest.raises(UsageError, match="directory="):
         await other.call_tentative(Room.book, "ada", 9)
 

@@ -234,7 +234,11 @@ class CallJournal:
         """Return when all changes so far are durable. After StorageError, each flush raises it."""
         earlier = self._flushing
         if earlier is not None:
-            await asyncio.shield(earlier)
+            try:
+                await asyncio.shield(earlier)
+            except StorageError:
+                self._queued.clear()  # nothing is written again, but the log's entries still arrive
+                raise
         if self._flushing is earlier and self._queued:
             statements, self._queued = self._queued, []
             self._flushing = self._in_thread(lambda: self._write(statements))

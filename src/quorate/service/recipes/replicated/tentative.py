@@ -284,8 +284,10 @@ class TentativeLog:
                     await backoff.wait()
 
     async def _commit_batch(self) -> None:
-        self._record_outcomes()
-        await self._journal.flush()
+        try:
+            self._record_outcomes()
+        finally:  # a copied directory commits nothing, but the log's entries still arrive
+            await self._journal.flush()
         if self._journal.pending:
             await self._copy.prepare_to_write()
             attempts: list[tuple[str, list[StoredOutcome]]] = []
