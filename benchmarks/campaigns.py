@@ -20,7 +20,7 @@ from typing import Any
 from benchmarks.machine import describe_machine
 from benchmarks.walks import correct_protocols, mutants
 from quorate.protocols import names
-from quorate.workbench.sim import executor_for
+from quorate.workbench.sim.parallel import executor_for
 
 RESULTS = Path(__file__).parent / "results"
 PROTOCOL_SEEDS = 2_000

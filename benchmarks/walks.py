@@ -13,8 +13,8 @@ from benchmarks.machine import describe_machine
 from quorate.kernel import Kind
 from quorate.protocols import all_protocols, build_world, names
 from quorate.workbench.mutants import find_mutants
-from quorate.workbench.sim import Task, simulate
-from quorate.workbench.sim.campaigns import followed_by_walks
+from quorate.workbench.sim import simulate
+from quorate.workbench.sim.campaigns import Task, followed_by_walks
 from quorate.workbench.sim.parallel import spread
 from quorate.workbench.sim.walk import is_walkable
 from quorate.workbench.sim.walk_schedulers import take_walk

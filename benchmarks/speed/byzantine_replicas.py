@@ -36,7 +36,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.config.files import Members, Protocol, load_members
 from quorate.service.transports.native.admin import status
 from quorate.workbench.adversary import STRATEGIES, strategy_of
-from quorate.workbench.history import KeyValue, Operation, Recorder, check_history
+from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history
 
 PORT = 17_301
 TRAITOR = "n1"  # the first primary
@@ -221,7 +221,7 @@ def _attacked(scratch: Path, names: list[str], clients: int, seconds: float) -> 
 
 async def _use(
     cluster: LocalCluster, victim: str, clients: int, seconds: float
-) -> tuple[list[User], tuple[Operation, ...]]:
+) -> tuple[list[User], tuple[RecordedOperation, ...]]:
     """Run users for some time; after a quarter of it, kill and restart one replica."""
     recorder = Recorder()
     ended = asyncio.Event()

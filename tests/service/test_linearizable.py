@@ -14,7 +14,7 @@ import pytest
 from benchmarks.speed.recorded_user import User
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.async_client import AsyncClient
-from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
+from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history, report
 
 CLIENTS = 6
 KILLS = 2
@@ -47,7 +47,7 @@ async def disturb(cluster: LocalCluster, users: list[User]) -> None:
     await progress(users, OPERATIONS_BETWEEN_KILLS)
 
 
-async def run(cluster: LocalCluster) -> tuple[Operation, ...]:
+async def run(cluster: LocalCluster) -> tuple[RecordedOperation, ...]:
     """Run users, each of which connects to an endpoint of its own."""
     recorder, ended = Recorder(), asyncio.Event()
     async with contextlib.AsyncExitStack() as stack, asyncio.TaskGroup() as tasks:

@@ -24,7 +24,7 @@ from quorate.service.config.files import Members, load_members
 from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.server.replica import Server
 from quorate.workbench.adversary import STRATEGIES
-from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
+from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history, report
 from support.servers.ports import free_port
 from support.service.cluster import replicas
 
@@ -32,7 +32,7 @@ USERS, EACH = 6, 8
 PATIENT_S = 300.0
 
 
-async def use(members: Members, kill: Any = None) -> tuple[Operation, ...]:
+async def use(members: Members, kill: Any = None) -> tuple[RecordedOperation, ...]:
     """What users see, each of whom does the same number of operations. `kill` runs halfway
     through."""
     recorder = Recorder()
@@ -54,14 +54,14 @@ async def use(members: Members, kill: Any = None) -> tuple[Operation, ...]:
     return recorder.operations()
 
 
-def judge(history: tuple[Operation, ...]) -> None:
+def judge(history: tuple[RecordedOperation, ...]) -> None:
     outcome = check_history(history, KeyValue())
     assert outcome.verdict == "holds", report(outcome)
 
 
 @pytest.mark.parametrize("name", STRATEGIES)
 def test_the_first_primary_is_a_traitor(tmp_path: Path, name: str) -> None:
-    async def body() -> tuple[Operation, ...]:
+    async def body() -> tuple[RecordedOperation, ...]:
         async with replicas(tmp_path, {"n1": name}) as cluster:
             return await use(cluster.members)
 

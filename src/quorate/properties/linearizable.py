@@ -25,7 +25,14 @@ from quorate.kernel import (
     eventually,
 )
 from quorate.properties.history.linearizability import check_history
-from quorate.properties.history.models import UNKNOWN, Counter, Model, Operation, Register, Value
+from quorate.properties.history.models import (
+    UNKNOWN,
+    Counter,
+    Model,
+    RecordedOperation,
+    Register,
+    Value,
+)
 
 
 class Called(Request, frozen=True):
@@ -63,7 +70,7 @@ class History(Observer, frozen=True):
         operations: The operations so far, by client and in order.
     """
 
-    operations: tuple[Operation, ...] = ()
+    operations: tuple[RecordedOperation, ...] = ()
 
     def see(self, node: NodeId, output: Output) -> Self:
         """Add an output to the history, if it is `Called` or `Returned`.
@@ -85,7 +92,7 @@ class History(Observer, frozen=True):
         mine = tuple(op for op in self.operations if op.process == node)
         if isinstance(output, Called):
             now += any(op.returned == now for op in self.operations)
-            call = Operation(
+            call = RecordedOperation(
                 process=node,
                 name=output.name,
                 argument=output.argument,
@@ -119,7 +126,7 @@ def linearizable(model: Model, name: str = "linearizable") -> Property:
     """
 
     @functools.lru_cache(maxsize=1 << 16)
-    def explained(operations: tuple[Operation, ...]) -> bool:
+    def explained(operations: tuple[RecordedOperation, ...]) -> bool:
         outcome = check_history(operations, model)
         if outcome.verdict == "unknown":
             raise UsageError(

@@ -20,7 +20,7 @@ are real, including those in `tmp_path`, and persist from one run to the next.
 
 Random faults are of all the kinds in `DEFAULT_FAULTS`, unless you choose some, for example
 `kinds=["crash", "pause", "partition"]`. `FaultKind` has every kind. To cause faults yourself, use
-the methods of `World`, `Host`, `Link`, `Disk` and `Clocks`:
+the methods of `World`, `Host`, `Link`, `HostDisk` and `HostClocks`:
 
     world.host("n1").crash()
     world.host("n2").disk.fill()
@@ -69,12 +69,12 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from quorate.testing.campaigns import Failed as Failed
     from quorate.testing.campaigns import simulate as simulate
-    from quorate.testing.clocks import Clocks as Clocks
+    from quorate.testing.clocks import HostClocks as HostClocks
     from quorate.testing.cluster import FaultyCluster as FaultyCluster
-    from quorate.testing.disk import Disk as Disk
+    from quorate.testing.disk import HostDisk as HostDisk
     from quorate.testing.event_queue import BypassWarning as BypassWarning
-    from quorate.testing.event_queue import Event as Event
     from quorate.testing.event_queue import SimulationError as SimulationError
+    from quorate.testing.event_queue import WorldEvent as WorldEvent
     from quorate.testing.faults import DATA_LOSS_FAULTS as DATA_LOSS_FAULTS
     from quorate.testing.faults import DEFAULT_FAULTS as DEFAULT_FAULTS
     from quorate.testing.faults import Fault as Fault
@@ -93,10 +93,10 @@ if TYPE_CHECKING:
 
 _EXPORTS = {
     "quorate.testing.campaigns": ("Failed", "simulate"),
-    "quorate.testing.clocks": ("Clocks",),
+    "quorate.testing.clocks": ("HostClocks",),
     "quorate.testing.cluster": ("FaultyCluster",),
-    "quorate.testing.disk": ("Disk",),
-    "quorate.testing.event_queue": ("BypassWarning", "Event", "SimulationError"),
+    "quorate.testing.disk": ("HostDisk",),
+    "quorate.testing.event_queue": ("BypassWarning", "WorldEvent", "SimulationError"),
     "quorate.testing.faults": ("DATA_LOSS_FAULTS", "DEFAULT_FAULTS", "Fault", "FaultKind"),
     "quorate.testing.host": ("Host",),
     "quorate.testing.isolation": ("isolate_unittests", "temporary_store"),

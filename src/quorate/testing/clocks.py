@@ -10,7 +10,7 @@ from quorate.testing.host_os import Machine
 BOOT_S = 1_700_000_000.0
 
 
-class Clocks:
+class HostClocks:
     """The clocks of a host. Created by its host, as `Host.clocks`.
 
     Timers follow the monotonic clock.

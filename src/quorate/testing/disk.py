@@ -9,7 +9,7 @@ from quorate.testing.file_system import SYNC_S, FileSystem
 from quorate.testing.host_os import Machine
 
 
-class Disk:
+class HostDisk:
     """The disk of a host: all files under its directory. Created by its host, as `Host.disk`."""
 
     def __init__(self, machine: Machine, files: FileSystem, draw: random.Random) -> None:

@@ -22,7 +22,7 @@ class BypassWarning(UserWarning):
     """A run passed, but a program did something that the simulation does not control."""
 
 
-class Event(NamedTuple):
+class WorldEvent(NamedTuple):
     """Something that happened to a host, or that one of its programs logged.
 
     Attributes:
@@ -46,7 +46,7 @@ class EventQueue:
         self.seed = seed
         self.now = 0.0
         self.draw = random.Random(f"{seed} network")
-        self.events: list[Event] = []
+        self.events: list[WorldEvent] = []
         self.bypasses: dict[str, None] = {}  # in order
         self.current: Any = None  # the process whose program is running
         self.leftover_files: set[int] = set()  # of processes that ended
@@ -59,7 +59,7 @@ class EventQueue:
 
     def note(self, host: str, what: str) -> None:
         """Add to `events`."""
-        self.events.append(Event(self.now, host, what))
+        self.events.append(WorldEvent(self.now, host, what))
 
     def note_bypass(self, host: str, what: str) -> None:
         """Record, once, that a program bypassed the simulation."""

@@ -8,8 +8,8 @@ from collections.abc import Callable, Coroutine
 from pathlib import Path
 from typing import Any, TypeVar, TypeVarTuple
 
-from quorate.testing.clocks import Clocks
-from quorate.testing.disk import Disk
+from quorate.testing.clocks import HostClocks
+from quorate.testing.disk import HostDisk
 from quorate.testing.network import Network
 from quorate.testing.process import Process
 from quorate.testing.programs import Programs
@@ -47,12 +47,12 @@ class Host:
         [0, 10]
     """
 
-    def __init__(self, process: Process, disk: Disk, network: Network) -> None:
+    def __init__(self, process: Process, disk: HostDisk, network: Network) -> None:
         self.name: str = process.name
         self.address: str = process.machine.address
         self.directory: Path = process.files.directory
         self.disk = disk
-        self.clocks: Clocks = process.clocks
+        self.clocks: HostClocks = process.clocks
         self._machine = process.machine
         self._process = process
         self._programs = Programs(process)

@@ -13,7 +13,7 @@ from functools import partial
 from types import FunctionType, ModuleType
 from typing import Any
 
-from quorate.testing.event_queue import Event
+from quorate.testing.event_queue import WorldEvent
 from quorate.testing.loaded_modules import LoadedModules, are_identical
 
 _MAPPINGS = (dict, defaultdict, OrderedDict, Counter)
@@ -25,7 +25,7 @@ _WITHOUT_PARTS = frozenset(
 
 
 @contextlib.contextmanager
-def restored(scenario: Callable[..., Any], events: list[Event]) -> Iterator[Snapshot]:
+def restored(scenario: Callable[..., Any], events: list[WorldEvent]) -> Iterator[Snapshot]:
     """Undo changes to module variables, except in test modules, which may collect results there.
     A large project has so many test modules that saving them would take longer than a run.
 

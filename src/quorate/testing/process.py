@@ -10,7 +10,7 @@ from collections.abc import Callable, Coroutine
 from functools import partial
 from typing import Any, TypeVar
 
-from quorate.testing.clocks import Clocks
+from quorate.testing.clocks import HostClocks
 from quorate.testing.file_system import FileSystem
 from quorate.testing.host_os import Machine, error_of
 from quorate.testing.loop import Loop
@@ -39,7 +39,7 @@ class Process:
         self.queue = machine.queue
         self.sockets: dict[int, Socket] = machine.sockets
         self.files = files
-        self.clocks = Clocks(machine, draw, self.wake)
+        self.clocks = HostClocks(machine, draw, self.wake)
         self.monotonic = self.clocks.monotonic
         self.wall = self.clocks.wall
         self.entropy = random.Random(f"{self.queue.seed} {self.name} entropy")

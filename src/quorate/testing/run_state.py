@@ -12,7 +12,7 @@ from collections.abc import Coroutine, Iterator
 from pathlib import Path
 from typing import Any, TypeVar
 
-from quorate.testing.disk import Disk
+from quorate.testing.disk import HostDisk
 from quorate.testing.event_queue import EventQueue, SimulationError
 from quorate.testing.faults import Nemesis
 from quorate.testing.file_system import FileSystem, close_file
@@ -50,7 +50,7 @@ class Simulation:
             files = FileSystem(machine, self.directory / name, draw)
             process = Process(machine, self.network, files, draw)
             self._processes[name] = process
-            self._hosts[name] = Host(process, Disk(machine, files, draw), self.network)
+            self._hosts[name] = Host(process, HostDisk(machine, files, draw), self.network)
             self.network.add(machine)
         return self._hosts[name]
 

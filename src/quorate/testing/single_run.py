@@ -21,7 +21,7 @@ from quorate._platform.requirements import require_unix
 from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
 from quorate.testing import syscalls
-from quorate.testing.event_queue import BypassWarning, Event
+from quorate.testing.event_queue import BypassWarning, WorldEvent
 from quorate.testing.faults import Fault
 from quorate.testing.module_state import restored
 from quorate.testing.native_resources import NativeResources
@@ -58,7 +58,7 @@ class SeedRun(msgspec.Struct, Generic[T], frozen=True):
     digest: str
     faults: list[Fault]
     counts: Counter[str]
-    events: list[Event]
+    events: list[WorldEvent]
 
 
 def run_seed(

@@ -6,7 +6,7 @@ import random
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 
-from quorate.testing.event_queue import Event
+from quorate.testing.event_queue import WorldEvent
 from quorate.testing.faults import DEFAULT_FAULTS, LASTS_S, Fault, FaultKind
 from quorate.testing.host import Host
 from quorate.testing.network import Link, names_of
@@ -29,7 +29,7 @@ class World:
         self._simulation = simulation
         self.seed: int = simulation.queue.seed
         self.draw: random.Random = simulation.queue.draw
-        self.events: list[Event] = simulation.queue.events
+        self.events: list[WorldEvent] = simulation.queue.events
         self.faults: list[Fault] = simulation.nemesis.faults
         self.counts: Counter[str] = simulation.nemesis.counts
 

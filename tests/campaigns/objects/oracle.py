@@ -20,7 +20,7 @@ from campaigns.objects.subjects import (
 )
 from quorate import AsyncClient
 from quorate.properties.history.linearizability import check_history
-from quorate.properties.history.models import UNKNOWN, Model, Operation
+from quorate.properties.history.models import UNKNOWN, Model, RecordedOperation
 from support.service.workload.setting import Violated
 
 READS = ("read", "read_local")
@@ -133,7 +133,7 @@ async def check(
     final, model = await _final_state(client, subject)
     latest = {record.number: record for record in records if record.subject is subject}.values()
     history = [
-        Operation(
+        RecordedOperation(
             process=record.number,
             name=record.name,
             argument=(record.number, *record.arguments),

@@ -16,7 +16,7 @@ from quorate.__main__ import main
 from quorate.cli import run
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import Header, Trace
-from quorate.workbench.sim import Task
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.determinism import comparing_processes
 
 PROTOCOL = """

@@ -13,7 +13,7 @@ from quorate.workbench.history import (
     UNKNOWN,
     Counter,
     Model,
-    Operation,
+    RecordedOperation,
     Set,
     TextRegister,
     UnorderedQueue,
@@ -28,10 +28,10 @@ def verdict(model: Model, *calls: Call) -> str:
     return check_history([operation(i, call) for i, call in enumerate(calls)], model).verdict
 
 
-def operation(process: int, call: Call) -> Operation:
+def operation(process: int, call: Call) -> RecordedOperation:
     name, argument, result, called, returned = call
     given = UNKNOWN if returned is None else result
-    return Operation(
+    return RecordedOperation(
         process=process,
         name=name,
         argument=argument,

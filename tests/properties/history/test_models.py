@@ -23,10 +23,10 @@ from quorate.workbench.history import (
     CasRegister,
     FifoQueue,
     KeyValue,
-    Lock,
+    LockModel,
     Model,
     Mutex,
-    Operation,
+    RecordedOperation,
     Register,
     check_history,
 )
@@ -54,13 +54,13 @@ def after(model: Model, *steps: Step) -> Any:
         (CasRegister(), [("cas", (None, 1), True)], ("cas", (1, 2), False)),
         (CasRegister(), [("cas", (3, 1), False)], ("read", None, 1)),
         (CasRegister(), [("cas", (3, 1), UNKNOWN)], ("read", None, 1)),
-        (Lock(), [("acquire", None, 5)], ("acquire", None, 6)),
-        (Lock(), [("acquire", None, 5), ("release", 5, True)], ("acquire", None, 5)),
-        (Lock(), [("acquire", None, 5), ("release", 4, False)], ("release", 4, True)),
-        (Lock(), [("acquire", None, 5)], ("release", 5, False)),
-        (Lock(), [("acquire", None, UNKNOWN)], ("acquire", None, 1)),
-        (Lock(), [("acquire", None, UNKNOWN)], ("release", 1, True)),
-        (Lock(), [], ("acquire", None, None)),
+        (LockModel(), [("acquire", None, 5)], ("acquire", None, 6)),
+        (LockModel(), [("acquire", None, 5), ("release", 5, True)], ("acquire", None, 5)),
+        (LockModel(), [("acquire", None, 5), ("release", 4, False)], ("release", 4, True)),
+        (LockModel(), [("acquire", None, 5)], ("release", 5, False)),
+        (LockModel(), [("acquire", None, UNKNOWN)], ("acquire", None, 1)),
+        (LockModel(), [("acquire", None, UNKNOWN)], ("release", 1, True)),
+        (LockModel(), [], ("acquire", None, None)),
         (Mutex(), [("acquire", None, None)], ("acquire", None, None)),
         (Mutex(), [("acquire", None, UNKNOWN)], ("acquire", None, None)),
         (Mutex(), [], ("release", None, None)),
@@ -80,15 +80,15 @@ def test_an_impossible_result_is_rejected(model: Model, steps: list[Step], wrong
 
 def test_fencing_tokens_increase_and_may_skip_numbers() -> None:
     steps = [("acquire", None, 3), ("release", 3, True), ("acquire", None, 9)]
-    assert after(Lock(), *steps) == (9, 9)
-    assert after(Lock(), *steps, ("acquire", None, None)) == (9, 9)
+    assert after(LockModel(), *steps) == (9, 9)
+    assert after(LockModel(), *steps, ("acquire", None, None)) == (9, 9)
 
 
 @pytest.mark.parametrize(
     ("model", "steps", "wrong"),
     [
-        (Lock(), [("acquire", None, 1), ("release", 1, None)], ("release", 1, True)),
-        (Lock(), [("acquire", None, 1), ("release", 9, None)], ("acquire", None, 2)),
+        (LockModel(), [("acquire", None, 1), ("release", 1, None)], ("release", 1, True)),
+        (LockModel(), [("acquire", None, 1), ("release", 9, None)], ("acquire", None, 2)),
         (MODELS["counter"], [("add", None, None)], ("read", None, 0)),
     ],
 )
@@ -154,18 +154,20 @@ class Counter(Model):
 
 def test_a_queue_distinguishes_true_from_1() -> None:
     history = [
-        Operation(process=0, name="enqueue", argument=1, result=UNKNOWN, called=1, returned=None),
-        Operation(
+        RecordedOperation(
+            process=0, name="enqueue", argument=1, result=UNKNOWN, called=1, returned=None
+        ),
+        RecordedOperation(
             process=1, name="enqueue", argument=True, result=UNKNOWN, called=2, returned=None
         ),
-        Operation(process=2, name="dequeue", result=True, called=3, returned=4),
+        RecordedOperation(process=2, name="dequeue", result=True, called=3, returned=4),
     ]
     assert check_history(history, FifoQueue()).verdict == "holds"
 
 
 def test_a_custom_model_is_a_dozen_lines() -> None:
-    def add(amount: int, total: int, called: int, returned: int) -> Operation:
-        return Operation(
+    def add(amount: int, total: int, called: int, returned: int) -> RecordedOperation:
+        return RecordedOperation(
             process=called,
             name="add",
             argument=amount,

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from quorate.errors import UsageError
 from quorate.properties.history.edn import Symbol, Tagged, read_edn
 from quorate.workbench.history import (
-    Operation,
+    RecordedOperation,
     Recorder,
     Register,
     check_history,
@@ -66,7 +66,7 @@ SAME = {
 }
 
 
-def read(folder: Path, text: str, independent: bool | None = None) -> tuple[Operation, ...]:
+def read(folder: Path, text: str, independent: bool | None = None) -> tuple[RecordedOperation, ...]:
     utf = "utf-16-le" if text.startswith("\ufeff") else "utf-8"
     (folder / "history").write_bytes(text.encode(utf))
     return read_history(folder / "history", independent)

@@ -9,7 +9,7 @@ import pytest
 from quorate.errors import UsageError
 from quorate.workbench.history import (
     UNKNOWN,
-    Operation,
+    RecordedOperation,
     Recorder,
     Register,
     check_history,
@@ -34,12 +34,16 @@ def recorded() -> Recorder:
 
 MAP = frozenset({("of", (1, 2))})
 EXPECTED = (
-    Operation(process="a", name="write", argument=1, key="x", called=1, returned=3),
-    Operation(
+    RecordedOperation(process="a", name="write", argument=1, key="x", called=1, returned=3),
+    RecordedOperation(
         process="b", name="read", result=frozenset({("of", (1, 2))}), key="y", called=5, returned=8
     ),
-    Operation(process="c", name="write", argument=3, result=UNKNOWN, called=6, returned=None),
-    Operation(process="a", name="write", argument=4, result=UNKNOWN, called=9, returned=None),
+    RecordedOperation(
+        process="c", name="write", argument=3, result=UNKNOWN, called=6, returned=None
+    ),
+    RecordedOperation(
+        process="a", name="write", argument=4, result=UNKNOWN, called=9, returned=None
+    ),
 )
 
 

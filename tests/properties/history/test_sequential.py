@@ -11,11 +11,11 @@ from msgspec import structs
 
 from quorate.errors import UsageError
 from quorate.properties.history.linearizability import check_history
-from quorate.properties.history.models import UNKNOWN, Operation, Register
+from quorate.properties.history.models import UNKNOWN, RecordedOperation, Register
 from quorate.properties.history.sequential import check_sequential
 
 
-def history(*lines: str) -> list[Operation]:
+def history(*lines: str) -> list[RecordedOperation]:
     """One process per line: wx1 writes 1 to x, rx1 reads it, rx- finds nothing; wx1? never ends."""
     operations = []
     for process, line in enumerate(lines):
@@ -23,7 +23,7 @@ def history(*lines: str) -> list[Operation]:
             value = None if word[2] == "-" else word[2]
             is_write, is_open = word[0] == "w", word.endswith("?")
             operations.append(
-                Operation(
+                RecordedOperation(
                     process=process,
                     name="write" if is_write else "read",
                     argument=value if is_write else None,
@@ -61,7 +61,7 @@ def test_true_is_not_one() -> None:
     assert check_sequential([written, one]).verdict == "violated"
 
 
-def is_sequential(operations: list[Operation]) -> bool:
+def is_sequential(operations: list[RecordedOperation]) -> bool:
     """Whether an order of the returned and some open operations explains the history."""
     ended = [op for op in operations if op.returned is not None]
     unknown = [op for op in operations if op.returned is None and op.name == "write"]
@@ -72,7 +72,7 @@ def is_sequential(operations: list[Operation]) -> bool:
     return False
 
 
-def explains(order: tuple[Operation, ...]) -> bool:
+def explains(order: tuple[RecordedOperation, ...]) -> bool:
     held: dict[object, object] = {}
     last: dict[object, int] = {}
     for op in order:
@@ -117,7 +117,7 @@ def test_a_register_that_is_wrong_is_found_although_another_is_hard() -> None:
     assert check_sequential(history(*writes, *reads, "wy1 ry-"), 5_000).verdict == "violated"
 
 
-def served(stale: bool) -> list[Operation]:
+def served(stale: bool) -> list[RecordedOperation]:
     """A thousand calls of ten clients on fifty registers. If `stale`, one client still reads its
     own value, although another one has overwritten it."""
     draw = random.Random(1)
@@ -131,7 +131,7 @@ def served(stale: bool) -> list[Operation]:
     if stale:
         calls += [(1, "write", "z", "a"), (2, "write", "z", "b"), (1, "read", "z", "a")]
     return [
-        Operation(
+        RecordedOperation(
             process=process,
             name=name,
             argument=value if name == "write" else None,
@@ -151,6 +151,6 @@ def test_a_thousand_calls_of_ten_clients_can_be_judged(stale: bool) -> None:
 
 
 def test_only_registers_are_judged() -> None:
-    strange = Operation(process=1, name="cas", called=1, returned=2)
+    strange = RecordedOperation(process=1, name="cas", called=1, returned=2)
     with pytest.raises(UsageError, match="'cas'"):
         check_sequential([strange])

@@ -14,16 +14,18 @@ from quorate.workbench.history import (
     CasRegister,
     FifoQueue,
     Model,
-    Operation,
+    RecordedOperation,
     Register,
     check_history,
     report,
 )
 
 
-def operation(process: int, name: str, value: Any, called: int, returned: int | None) -> Operation:
+def operation(
+    process: int, name: str, value: Any, called: int, returned: int | None
+) -> RecordedOperation:
     puts = name in ("write", "enqueue")
-    return Operation(
+    return RecordedOperation(
         process=process,
         name=name,
         argument=value if puts else None,
@@ -33,10 +35,10 @@ def operation(process: int, name: str, value: Any, called: int, returned: int | 
     )
 
 
-def drawn(draw: random.Random, put: str, take: str) -> list[Operation]:
+def drawn(draw: random.Random, put: str, take: str) -> list[RecordedOperation]:
     """Two to seven calls at random times. Some have equal times, even in one process, and a few
     writes never returned."""
-    history: list[Operation] = []
+    history: list[RecordedOperation] = []
     for value in range(draw.randint(2, 7)):
         called, returned = sorted(draw.choices(range(12), k=2))
         process = value
@@ -74,7 +76,7 @@ def test_a_violation_is_reduced_to_a_few_operations(
     assert told["holds"] > 0.15 * count
 
 
-def rounds(clients: int, pause: int = 1) -> list[Operation]:
+def rounds(clients: int, pause: int = 1) -> list[RecordedOperation]:
     """Several times, all clients write at once and then read at once, perhaps without a pause."""
     draw, history, now = random.Random(1), [], 0
     for turn in range(3):

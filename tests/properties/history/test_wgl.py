@@ -23,7 +23,7 @@ from quorate.workbench.history import (
     FifoQueue,
     KeyValue,
     Model,
-    Operation,
+    RecordedOperation,
     Register,
     check_history,
     read_history,
@@ -84,8 +84,8 @@ def results(model: Model, name: str, argument: Any) -> list[Any]:
 
 def operation(
     name: str, argument: Any, result: Any, called: int, returned: int | None, key: Any = None
-) -> Operation:
-    return Operation(
+) -> RecordedOperation:
+    return RecordedOperation(
         process=called,
         name=name,
         argument=argument,
@@ -97,7 +97,7 @@ def operation(
 
 
 @st.composite
-def histories(draw: st.DrawFn, model: Model) -> list[Operation]:
+def histories(draw: st.DrawFn, model: Model) -> list[RecordedOperation]:
     """Up to six operations at random times. Their results come from one order, and some are then
     replaced, so that about half of the histories are linearizable."""
     count = draw(st.integers(1, 6))
@@ -119,7 +119,7 @@ def histories(draw: st.DrawFn, model: Model) -> list[Operation]:
     return history
 
 
-def explained(history: Sequence[Operation], model: Model) -> bool:
+def explained(history: Sequence[RecordedOperation], model: Model) -> bool:
     """Whether an order of a subset of the operations explains the history. Tries all of them."""
     certain = [op for op in history if op.returned is not None]
     open_ended = [op for op in history if op.returned is None]
@@ -131,7 +131,9 @@ def explained(history: Sequence[Operation], model: Model) -> bool:
     )
 
 
-def fits(order: Sequence[Operation], model: Model, guessed: Sequence[str] = GUESSED) -> bool:
+def fits(
+    order: Sequence[RecordedOperation], model: Model, guessed: Sequence[str] = GUESSED
+) -> bool:
     for i, op in enumerate(order):
         if any(later.returned is not None and later.returned < op.called for later in order[i:]):
             return False
@@ -161,7 +163,7 @@ def test_the_search_finds_an_order_if_and_only_if_there_is_one(
         assert_stuck(outcome.counterexample, model.partition(history)[None], model)
 
 
-def assert_stuck(stuck: Counterexample, history: Sequence[Operation], model: Model) -> None:
+def assert_stuck(stuck: Counterexample, history: Sequence[RecordedOperation], model: Model) -> None:
     """The order is valid, no other has more of the returned operations, and none of `next` can
     follow, although one must."""
     assert fits(stuck.order, model, ())
@@ -178,7 +180,7 @@ def assert_stuck(stuck: Counterexample, history: Sequence[Operation], model: Mod
     assert most == stuck.total - stuck.left
 
 
-def skips(order: Sequence[Operation], history: Sequence[Operation]) -> bool:
+def skips(order: Sequence[RecordedOperation], history: Sequence[RecordedOperation]) -> bool:
     """Whether an operation in an order must come after one that is not in it."""
     left = [op for op in history if op not in order and op.returned is not None]
     return any(op.returned < placed.called for op in left for placed in order)
@@ -206,13 +208,13 @@ def test_a_history_of_etcd_is_judged_as_porcupine_judges_it(name: str) -> None:
     assert (outcome.counterexample is None) == VERDICTS[name]
 
 
-def many(count: int, keys: int, clients: int, seed: int) -> list[Operation]:
+def many(count: int, keys: int, clients: int, seed: int) -> list[RecordedOperation]:
     """A history of sequential clients on correct registers."""
     draw = random.Random(seed)
     values: dict[int, Any] = {}
     free = list(range(clients))
     running: list[tuple[int, str, Any, int, int, Any]] = []
-    history: list[Operation] = []
+    history: list[RecordedOperation] = []
     clock = itertools.count()
     while len(history) < count:
         begins = free and len(history) + len(running) < count
@@ -281,7 +283,7 @@ def test_backtracking_does_not_build_reports() -> None:
     assert (stuck.left, Costly.count) == (1, 1)
 
 
-def hard(count: int) -> list[Operation]:
+def hard(count: int) -> list[RecordedOperation]:
     """Concurrent writes, and then reads of two of the values. The search must try every subset."""
     writes = [operation("write", i // 2, None, i, 2 * count) for i in range(count)]
     end = 2 * count + 1

@@ -14,7 +14,8 @@ from quorate.protocols.byzantine.byzantine_generals import ATTACK, RETREAT, Says
 from quorate.protocols.consensus.interactive_consistency import Collector
 from quorate.workbench.modelcheck import check
 from quorate.workbench.modelcheck.world_model import Model
-from quorate.workbench.sim import Faults, Task, campaign, simulate
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.campaigns import Task, campaign
 from quorate.workbench.studies.lockstep import Lockstep, Seat
 from support.pins import pin
 

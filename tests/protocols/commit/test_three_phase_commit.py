@@ -22,7 +22,7 @@ from quorate.protocols.commit.three_phase_commit import (
     Status,
 )
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim import Task, campaign
+from quorate.workbench.sim.campaigns import Task, campaign
 from support.pins import counts, pin
 
 RMS = ("rm1", "rm2", "rm3")

@@ -45,7 +45,8 @@ from quorate.protocols.detectors.failure_detector import (
     world,
 )
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim import Faults, Task, campaign, simulate
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.campaigns import Task, campaign
 from support.pins import pin
 
 GROUP = Threshold(("n1", "n2"), 1)

@@ -16,7 +16,7 @@ from quorate.protocols.detectors.failure_detector import Back, Patience, Watch
 from quorate.protocols.detectors.heartbeat import Beat
 from quorate.protocols.detectors.phi_accrual import FAR, Node, phi
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim import Task, campaign
+from quorate.workbench.sim.campaigns import Task, campaign
 from support.pins import pin
 
 GROUP = Threshold(("n1", "n2"), 1)

@@ -36,7 +36,7 @@ from quorate.protocols.detectors.swim import (
     Status,
 )
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim import Task, campaign
+from quorate.workbench.sim.campaigns import Task, campaign
 from quorate.workbench.studies.detectors.quality import periods_to_ask
 from support.pins import pin
 

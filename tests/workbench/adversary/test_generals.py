@@ -17,7 +17,7 @@ from quorate.protocols import build_world
 from quorate.protocols.byzantine.byzantine_generals import ATTACK, RETREAT, Lieutenant, Says
 from quorate.workbench.modelcheck import Result, check
 from quorate.workbench.modelcheck.world_model import Model
-from quorate.workbench.sim import Task, campaign
+from quorate.workbench.sim.campaigns import Task, campaign
 from quorate.workbench.studies.lockstep import Lockstep, Seat
 from support.protocols.generals import Lie, Path, decisions, slots
 

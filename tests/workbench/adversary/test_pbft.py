@@ -17,7 +17,8 @@ from quorate.protocols.byzantine.pbft.messages import Commit, Prepare, PrePrepar
 from quorate.protocols.byzantine.pbft.state import batch_digest
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants.byzantine.pbft import A, B, with_byzantine_primary
-from quorate.workbench.sim import Faults, Task, simulate
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.campaigns import Task
 
 SHORT = {"unsafe_ms": 3_000}
 EACH = 6

@@ -37,7 +37,8 @@ from quorate.protocols.byzantine.pbft.messages import (
 )
 from quorate.protocols.byzantine.pbft.state import Batch, Operation, Stamp, batch_digest, digest
 from quorate.workbench.mutants.byzantine.pbft import with_byzantine_primary
-from quorate.workbench.sim import Faults, Task, simulate
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.campaigns import Task
 from support.protocols.manual_network import Cast
 
 Universe = dict[NodeId, tuple[tuple[NodeId, Message], ...]]

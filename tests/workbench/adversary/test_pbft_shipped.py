@@ -16,7 +16,8 @@ from quorate.workbench.adversary import STRATEGIES, with_adversaries
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.byzantine.pbft import ComparesNoDigest, IgnoresVotes
-from quorate.workbench.sim import Faults, Task, simulate
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.campaigns import Task
 from support.pins import pin
 from workbench.adversary.test_pbft import ROWS, SHORT, failures
 

@@ -33,20 +33,14 @@ from quorate.kernel import (
 )
 from quorate.protocols import build_world, names
 from quorate.protocols.paxos.paxos import Accept, Acceptor, Prepare, Promise
-from quorate.workbench.adversary import (
-    STRATEGIES,
-    Equivocator,
-    Reciprocal,
-    Selfish,
-    Silent,
-    Strategy,
-    reciprocal,
-    with_adversaries,
-    with_strategy,
-)
-from quorate.workbench.adversary.reciprocal import CREDIT
-from quorate.workbench.adversary.selfish import omitting
-from quorate.workbench.sim import Faults, Task, campaign, simulate
+from quorate.workbench.adversary import STRATEGIES, reciprocal, with_adversaries
+from quorate.workbench.adversary.equivocator import Equivocator
+from quorate.workbench.adversary.reciprocal import CREDIT, Reciprocal
+from quorate.workbench.adversary.selfish import Selfish, omitting
+from quorate.workbench.adversary.silent import Silent
+from quorate.workbench.adversary.strategy import Strategy, with_strategy
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.campaigns import Task, campaign
 
 NAMES = ("a", "b", "c", "d")
 

@@ -20,7 +20,7 @@ from quorate.workbench.playground.links import Playthrough, fragment_of, run_in
 from quorate.workbench.playground.session import Session
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.playground.verdicts import Status, verdicts
-from quorate.workbench.sim import Task
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.studies.lecture import claims, find_claim
 from quorate.workbench.studies.lecture.evidence import gives_up
 from quorate.workbench.trace_world import world_of

@@ -10,15 +10,9 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorate.workbench.sim import (
-    Campaign,
-    Task,
-    campaign,
-    executor_for,
-    simulate,
-)
-from quorate.workbench.sim.campaigns import run_seeds
-from quorate.workbench.sim.parallel import spread
+from quorate.workbench.sim import simulate
+from quorate.workbench.sim.campaigns import Campaign, Task, campaign, run_seeds
+from quorate.workbench.sim.parallel import executor_for, spread
 
 MUTANT = Task(
     protocol="multi_paxos",
@@ -172,7 +166,7 @@ def test_closing_early_cancels_pending_work() -> None:
 
 KILLED = """
 import os, time
-from quorate.workbench.sim import executor_for
+from quorate.workbench.sim.parallel import executor_for
 with executor_for(2) as executor:
     print(executor.submit(os.getpid).result(), flush=True)
     os.kill(os.getpid(), 9)

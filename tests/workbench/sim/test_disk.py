@@ -13,8 +13,8 @@ from quorate.errors import StorageError, UsageError
 from quorate.kernel import Actor, Crash, Lazy, Map, Message, Receive, Stable, Start
 from quorate.kernel import Context as Ctx
 from quorate.protocols import build_world
-from quorate.workbench.sim import Faults, SimulationResult, Task, campaign
-from quorate.workbench.sim.campaigns import run_seeds
+from quorate.workbench.sim import Faults, SimulationResult
+from quorate.workbench.sim.campaigns import Task, campaign, run_seeds
 from quorate.workbench.sim.disk import SimDisk, _Log
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_budget import FaultBudget

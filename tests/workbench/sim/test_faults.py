@@ -9,7 +9,8 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.protocols import build_world
-from quorate.workbench.sim import Faults, Task
+from quorate.workbench.sim import Faults
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.fault_options import format_setting
 from quorate.workbench.sim.partitions import Shape
 

@@ -9,7 +9,8 @@ import msgspec
 import pytest
 
 from quorate.kernel import Actor, Context, Header, Message, Network, NodeId, World, always
-from quorate.workbench.sim import Faults, Task, simulate
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.shrinker import shrink_in
 
 

@@ -13,7 +13,9 @@ import msgspec
 import pytest
 
 from quorate.errors import UsageError
-from quorate.workbench.sim import Task, campaign, executor_for, parallel
+from quorate.workbench.sim import parallel
+from quorate.workbench.sim.campaigns import Task, campaign
+from quorate.workbench.sim.parallel import executor_for
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow

@@ -34,8 +34,9 @@ from quorate.kernel import (
 )
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
-from quorate.workbench.sim import Faults, faults_in, replay, shrink, simulate
-from quorate.workbench.sim.shrinker import Shrunk, shrink_in
+from quorate.workbench.sim import Faults, replay, simulate
+from quorate.workbench.sim.fault_summary import faults_in
+from quorate.workbench.sim.shrinker import Shrunk, shrink, shrink_in
 from quorate.workbench.sim.trace_executor import Execution
 from support.workbench.sim.toys import HEADER, Clumsy, Counter, Got, Ping, Pong, Sender, run, world
 

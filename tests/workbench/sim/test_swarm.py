@@ -7,7 +7,8 @@ from collections.abc import Callable
 import pytest
 
 from quorate.protocols import names, worlds_of
-from quorate.workbench.sim import Task, campaign, executor_for
+from quorate.workbench.sim.campaigns import Task, campaign
+from quorate.workbench.sim.parallel import executor_for
 
 SHORT = {"unsafe_ms": 5_000}
 SOME, MANY = 10, 20

@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 
 from quorate.kernel import Actor, Context, NodeId, Output, Receive, Timed, Timeout
-from quorate.workbench.sim import Faults, SimulationResult, Task, campaign, simulate
+from quorate.workbench.sim import Faults, SimulationResult, simulate
+from quorate.workbench.sim.campaigns import Task, campaign
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_options import Timing
 from support.workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, world

@@ -24,7 +24,9 @@ from quorate.kernel import (
     always,
 )
 from quorate.protocols import build_world, names
-from quorate.workbench.sim import Task, campaign, replay, shrink
+from quorate.workbench.sim import replay
+from quorate.workbench.sim.campaigns import Task, campaign
+from quorate.workbench.sim.shrinker import shrink
 from quorate.workbench.sim.walk import Allowance, is_walkable
 from quorate.workbench.sim.walk_schedulers import SCHEDULERS, WAVES, take_walk
 

@@ -17,7 +17,9 @@ from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, tr
 from quorate.kernel import Kind, Noted
 from quorate.workbench import display
 from quorate.workbench.lint.world_warnings import find_warnings
-from quorate.workbench.sim import Campaign, Shrunk, SimulationResult, Task, campaign
+from quorate.workbench.sim import SimulationResult
+from quorate.workbench.sim.campaigns import Campaign, Task, campaign
+from quorate.workbench.sim.shrinker import Shrunk
 
 FAILURES_SHOWN = 5
 SEEDS_FOR_WARNINGS = 20

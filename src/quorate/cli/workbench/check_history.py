@@ -32,7 +32,7 @@ from quorate.workbench.history import (
     UNKNOWN,
     LinearizabilityResult,
     Model,
-    Operation,
+    RecordedOperation,
     Register,
     check_history,
     report,
@@ -44,7 +44,10 @@ SYNONYMS = {"get": "read", "put": "write", "set": "write"}
 
 File = Annotated[
     Path,
-    Argument(metavar="FILE", help="Jepsen's history.edn or log, or JSON lines; - reads stdin."),
+    Argument(
+        metavar="FILE",
+        help="Jepsen's history.edn or log, or a file of JSON lines. Pass - to read from stdin.",
+    ),
 ]
 ModelName = Annotated[
     str | None,
@@ -126,8 +129,8 @@ def _read(history: Path, independent: bool | None) -> Sequence[Entry]:
 
 
 def _adapted(
-    model: Model | None, recorded: Sequence[Operation]
-) -> tuple[Model, Sequence[Operation]]:
+    model: Model | None, recorded: Sequence[RecordedOperation]
+) -> tuple[Model, Sequence[RecordedOperation]]:
     """The model, and the operations under its names. Raises UsageError if it lacks some."""
     operations = _translated(model, recorded)
     if model is None or not {op.name for op in operations} <= set(model.operations):
@@ -137,7 +140,9 @@ def _adapted(
     return model, operations
 
 
-def _translated(model: Model | None, operations: Sequence[Operation]) -> Sequence[Operation]:
+def _translated(
+    model: Model | None, operations: Sequence[RecordedOperation]
+) -> Sequence[RecordedOperation]:
     """The same operations, under the names that the model has for them. Deleting a key means to
     write the initial value of its register."""
     names = {
@@ -160,7 +165,7 @@ def _translated(model: Model | None, operations: Sequence[Operation]) -> Sequenc
     ]
 
 
-def _require_arguments(operations: Sequence[Operation]) -> None:
+def _require_arguments(operations: Sequence[RecordedOperation]) -> None:
     """Raise UsageError if only the ends of calls have the written values: then the calls would seem
     to write nothing, and reads of the values would seem wrong."""
     for name in ("write", "put", "set", "enqueue"):
@@ -260,7 +265,7 @@ def _is_model_class(value: object) -> bool:
     return isinstance(value, type) and issubclass(value, Model) and value is not Model
 
 
-def _wrong_model_error(model: Model | None, operations: Sequence[Operation]) -> UsageError:
+def _wrong_model_error(model: Model | None, operations: Sequence[RecordedOperation]) -> UsageError:
     """The error for a model that lacks operations of the history, or is missing. Names others."""
     fitting = [
         name
@@ -281,7 +286,7 @@ def _wrong_model_error(model: Model | None, operations: Sequence[Operation]) -> 
 def _advise(
     result: LinearizabilityResult,
     model: Model,
-    operations: Sequence[Operation],
+    operations: Sequence[RecordedOperation],
     initial: str | None,
     entries: Sequence[Entry],
     ends: float | None,
@@ -292,7 +297,7 @@ def _advise(
     if result.verdict != "violated":
         return
 
-    def would_hold(operations: Sequence[Operation], model: Model = model) -> bool:
+    def would_hold(operations: Sequence[RecordedOperation], model: Model = model) -> bool:
         steps_max = len(operations) + ADVICE_MAX
         left_s = None if ends is None else max(0.0, ends - time.perf_counter())
         operations = _translated(model, operations)

@@ -10,7 +10,7 @@ import msgspec
 from quorate._util import terminal
 from quorate.workbench.modelcheck import Status, check
 from quorate.workbench.mutants import Mutant, find_mutants
-from quorate.workbench.sim import Task, campaign
+from quorate.workbench.sim.campaigns import Task, campaign
 
 SEEDS_MAX = 1_000
 

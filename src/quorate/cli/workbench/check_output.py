@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from quorate.workbench.modelcheck import Result, Verdict, specs
 
 
-def print_verdicts(verdicts: Sequence[Verdict] | Sequence[specs.Verdict]) -> None:
+def print_verdicts(verdicts: Sequence[Verdict] | Sequence[specs.SpecVerdict]) -> None:
     """Print a table of verdicts, if there are any.
 
     After a violation, the undecided properties share one line below the table, so that they do not
@@ -40,7 +40,7 @@ def print_verdicts(verdicts: Sequence[Verdict] | Sequence[specs.Verdict]) -> Non
             terminal.say(f"Undecided: {names} ({'; '.join(reasons)}).")
 
 
-def print_scope(result: Result | specs.Result) -> None:
+def print_scope(result: Result | specs.SpecResult) -> None:
     """Print what the verdicts assume and leave out."""
     if result.scope:
         print()
@@ -48,7 +48,7 @@ def print_scope(result: Result | specs.Result) -> None:
         terminal.say(sentence)
 
 
-def print_warnings(result: Result | specs.Result) -> None:
+def print_warnings(result: Result | specs.SpecResult) -> None:
     """Print what keeps a search from ending, and likely mistakes."""
     if result.growing:
         names = " and ".join(result.growing)

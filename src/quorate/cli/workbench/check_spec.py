@@ -20,7 +20,7 @@ from quorate.workbench import display
 from quorate.workbench.spec import Spec, broken_property
 
 if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.result import Step, Verdict
+    from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
 
 
 def spec_in(target: str) -> type[Spec] | None:
@@ -89,7 +89,7 @@ def check_spec_file(
     return result.exit_code
 
 
-def print_counterexample(violation: Verdict, is_shortest: bool) -> None:
+def print_counterexample(violation: SpecVerdict, is_shortest: bool) -> None:
     """Print how a property is violated."""
     count = len(violation.steps) - 1
     detail = f" in as few as {count} steps" if is_shortest else f" after {count} steps"

@@ -22,7 +22,7 @@ from quorate.protocols import worlds_of
 from quorate.workbench import display
 from quorate.workbench.modelcheck import Result, Status, Verdict, check
 from quorate.workbench.mutants import build_world
-from quorate.workbench.sim import Task
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.traces.export import is_replayable
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from quorate._util import terminal
-from quorate.workbench.sim import Task
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.determinism import Divergence, comparing_processes
 
 

@@ -31,7 +31,7 @@ from quorate.workbench.labs.report import StageReport
 from quorate.workbench.labs.stages import Grade, Mark
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.lint.world_warnings import find_warnings
-from quorate.workbench.sim import Shrunk, shrink
+from quorate.workbench.sim.shrinker import Shrunk, shrink
 from quorate.workbench.trace_world import world_of
 
 IMPORT_TIMEOUT_S = 30.0

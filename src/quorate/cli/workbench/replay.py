@@ -14,7 +14,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Header
 from quorate.workbench import display
 from quorate.workbench.explanation import explained_diagram
-from quorate.workbench.sim import Task
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.replayer import load_recording, replay
 from quorate.workbench.trace_world import open_trace
 from quorate.workbench.traces.diagram_model import build_diagram
@@ -35,7 +35,7 @@ Model = Annotated[
 ]
 Unlogged = Annotated[
     list[str],
-    Option(metavar="ACTION", help="An action that may be missing from the log; repeatable."),
+    Option(metavar="ACTION", help="An action that may be missing from the log. Can be repeated."),
 ]
 
 
@@ -65,11 +65,12 @@ def replay_command(
     --record`, are merged first; pass one file for each start of a node. The trace of a
     specification is checked against the current version of that specification.
 
-    A trace is only data. If it was recorded from your own file, name that file with --import.
+    A trace contains only data, and no code. If it was recorded from your own file, name that file
+    with --import.
 
-    With --model, a log of any system, in JSON lines, is validated against a specification. The exit
-    code is 0 if the specification allows every line, 1 if it does not, and 2 if the result is
-    unknown.
+    With --model, the command validates a log against a specification. The log can come from any
+    system, and must be in JSON lines. The exit code is 0 if the specification allows every line, 1
+    if it does not, and 2 if the result is unknown.
     """
     if step is not None and (model or json or len(traces) > 1 or not _is_of_world(traces[0])):
         raise UsageError(

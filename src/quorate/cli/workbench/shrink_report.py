@@ -13,7 +13,8 @@ from quorate.errors import UsageError
 from quorate.kernel import Kind, Trace
 from quorate.workbench import display
 from quorate.workbench.explanation import explained_diagram
-from quorate.workbench.sim import Shrunk, faults_in, shrink
+from quorate.workbench.sim.fault_summary import faults_in
+from quorate.workbench.sim.shrinker import Shrunk, shrink
 from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.export import is_replayable
 from quorate.workbench.traces.text_diagram import step_marks, text_diagram

@@ -21,9 +21,10 @@ from quorate.protocols import names, settings_of, unknown
 from quorate.workbench import display
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants import with_mutants, world_maker
-from quorate.workbench.sim import Faults, Task, executor_for
-from quorate.workbench.sim.campaigns import WALKS_MAX, has_walks
+from quorate.workbench.sim import Faults
+from quorate.workbench.sim.campaigns import WALKS_MAX, Task, has_walks
 from quorate.workbench.sim.fault_options import format_setting
+from quorate.workbench.sim.parallel import executor_for
 from quorate.workbench.studies.mutant_search import find_all, searches
 from quorate.workbench.studies.scenarios.command import LIST, list_scenarios, play
 
@@ -34,7 +35,9 @@ MUTANT_SEEDS = 1_000
 
 
 Protocol = Annotated[str | None, Argument(metavar="PROTOCOL", help=display.PROTOCOL_HELP)]
-Everything = Annotated[bool, Option("--all", help="Divide the seeds over all protocols.")]
+Everything = Annotated[
+    bool, Option("--all", help="Simulate all protocols, and divide the seeds among them.")
+]
 WorldName = Annotated[str, Option(metavar="NAME", help="The world to run.")]
 Seed = Annotated[int | None, Option(help="Run only this seed.")]
 Seeds = Annotated[int | None, Option(min=1, help=f"Run seeds 0 to N-1. [default: {SEEDS}]")]
@@ -61,7 +64,7 @@ Adversaries = Annotated[
     Option(
         "--adversary",
         metavar="NAME=NODE",
-        help=f"Give a node a Byzantine strategy: {', '.join(STRATEGIES)}. Repeatable.",
+        help=f"Give a node a Byzantine strategy: {', '.join(STRATEGIES)}. Can be repeated.",
     ),
 ]
 ScenarioName = Annotated[
@@ -105,12 +108,14 @@ def simulate_command(
     trace: display.TraceFile = None,
     json: terminal.Json = False,
 ) -> int:
-    """Simulate a protocol in virtual time under seeded faults, then heal and check liveness.
+    """Simulate a protocol in virtual time, with random faults that a seed determines.
 
-    Each seed also takes a few walks: short runs without time, which find deep violations of
-    invariants. For a protocol with quorums, --waves finds more of them. With --calm or a fault
-    setting, there are only timed runs. The command ends with the first seed that violates a
-    property, unless --keep-going is given.
+    At the end of each run, the faults stop and the command checks liveness.
+
+    For each seed, the command also takes a few walks. A walk is a short run that ignores time, and
+    can find violations of invariants that need many steps. For a protocol with quorums, --waves
+    finds more of these violations. With --calm or a fault setting, the command takes no walks. It
+    stops at the first seed that violates a property, unless you pass --keep-going.
 
     --set accepts both fault settings and settings of the world. PROTOCOL may be a built-in protocol
     or your own FILE.py.

@@ -12,7 +12,7 @@ from quorate.cli.workbench.check_spec import print_counterexample
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.workbench import display
 from quorate.workbench.modelcheck.specs.trace import check_spec_trace_name
-from quorate.workbench.modelcheck.specs.walks import STEPS_MAX, Walks, simulate_spec
+from quorate.workbench.modelcheck.specs.walks import STEPS_MAX, SpecWalks, simulate_spec
 
 
 def simulate_spec_file(
@@ -49,7 +49,7 @@ def simulate_spec_file(
     return 1 if violation else 0
 
 
-def _report(target: SpecTarget, walks: Walks, steps_max: int | None) -> None:
+def _report(target: SpecTarget, walks: SpecWalks, steps_max: int | None) -> None:
     terminal.say(target.title)
     terminal.say(f"{format_count(walks.walks, 'random walk')}, {walks.steps:,} steps")
     print_verdicts(walks.verdicts)

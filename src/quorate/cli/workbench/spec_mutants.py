@@ -10,7 +10,7 @@ from quorate.cli.workbench.check_mutants import MutantResult, report_mutants
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.protocols import configured
 from quorate.workbench.modelcheck.result import Status
-from quorate.workbench.modelcheck.specs import Verdict, check_spec, simulate_spec
+from quorate.workbench.modelcheck.specs import SpecVerdict, check_spec, simulate_spec
 from quorate.workbench.spec import Spec, broken_property
 
 Findings = dict[str, Any]
@@ -75,7 +75,7 @@ def _by_walks(seeds: range, steps_max: int, spec: Spec, breaks: str) -> Findings
     return {"by": "random walks", **found}
 
 
-def _named(verdicts: Iterable[Verdict], name: str) -> list[Verdict]:
+def _named(verdicts: Iterable[SpecVerdict], name: str) -> list[SpecVerdict]:
     """The verdicts on a property, for any arguments."""
     return [
         connection
@@ -84,5 +84,5 @@ def _named(verdicts: Iterable[Verdict], name: str) -> list[Verdict]:
     ]
 
 
-def _expected(verdicts: Iterable[Verdict], breaks: str) -> Verdict | None:
+def _expected(verdicts: Iterable[SpecVerdict], breaks: str) -> SpecVerdict | None:
     return next((v for v in _named(verdicts, breaks) if v.verdict is Status.VIOLATED), None)

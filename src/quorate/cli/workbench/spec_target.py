@@ -13,7 +13,7 @@ from quorate.protocols import configured, load_module, unknown
 from quorate.workbench.spec import Spec, broken_property
 
 if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.result import Step, Verdict
+    from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
 
 
 class SpecTarget:
@@ -58,7 +58,9 @@ class SpecTarget:
             kind = mutants[self.mutant]
         return configured(kind, self.settings)
 
-    def write_trace(self, path: Path, violation: Verdict | None, run: Sequence[Step] = ()) -> None:
+    def write_trace(
+        self, path: Path, violation: SpecVerdict | None, run: Sequence[Step] = ()
+    ) -> None:
         """Write a counterexample, or else `run`. Warns if there is neither."""
         from quorate.workbench.modelcheck.specs.trace import SpecTrace, write_spec_trace
 

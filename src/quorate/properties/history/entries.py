@@ -19,7 +19,7 @@ from typing import Any, Literal
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.properties.history.models import UNKNOWN, Operation
+from quorate.properties.history.models import UNKNOWN, RecordedOperation
 from quorate.properties.history.timestamps import positions
 from quorate.properties.history.values import freeze
 
@@ -39,7 +39,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     time: Any = None
 
 
-def operations_of(entries: Sequence[Entry]) -> tuple[Operation, ...]:
+def operations_of(entries: Sequence[Entry]) -> tuple[RecordedOperation, ...]:
     """The operations of a log, in order of their calls; those that failed are left out.
 
     Raises UsageError if a process ends an operation that it did not begin, or begins two at once.
@@ -95,8 +95,8 @@ def _require_same_operation(call: Entry, end: Entry, at: int) -> None:
             )
 
 
-def _operation(call: Entry, called: int, returned: int | None, result: Any) -> Operation:
-    return Operation(
+def _operation(call: Entry, called: int, returned: int | None, result: Any) -> RecordedOperation:
+    return RecordedOperation(
         process=call.process,
         name=call.f,
         argument=freeze(call.value),

@@ -15,7 +15,7 @@ from typing import Literal
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.properties.history.models import Model, Operation, fields_of, validate_model
+from quorate.properties.history.models import Model, RecordedOperation, fields_of, validate_model
 from quorate.properties.history.wgl import Budget, BudgetExceeded, Counterexample, Search
 
 STEPS_MAX = 2_000_000  # each takes about 200 bytes
@@ -48,7 +48,7 @@ class LinearizabilityResult(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def check_history(
-    history: Sequence[Operation],
+    history: Sequence[RecordedOperation],
     model: Model,
     *,
     steps_max: int = STEPS_MAX,

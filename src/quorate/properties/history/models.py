@@ -34,7 +34,7 @@ class Unknown(enum.Enum):
 UNKNOWN = Unknown.UNKNOWN
 
 
-class Operation(msgspec.Struct, frozen=True, kw_only=True):
+class RecordedOperation(msgspec.Struct, frozen=True, kw_only=True):
     """An operation of a history, with its result.
 
     It precedes another operation if it returned before that one was called, or if it comes
@@ -133,7 +133,7 @@ class Model:
         """
         return brief(state)
 
-    def specialized(self, operations: Sequence[Operation]) -> Model:
+    def specialized(self, operations: Sequence[RecordedOperation]) -> Model:
         """Adapt the model to one part of a history, before the search begins.
 
         Override this for a `step` that rejects operations that never returned, if no result in this
@@ -147,7 +147,7 @@ class Model:
         """
         return self
 
-    def pruned(self, operations: Sequence[Operation]) -> Model:
+    def pruned(self, operations: Sequence[RecordedOperation]) -> Model:
         """Adapt the model to one part of a history whose search is taking long.
 
         The new model's `step` may reject operations that never returned in states where they cannot
@@ -161,7 +161,9 @@ class Model:
         """
         return self
 
-    def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
+    def partition(
+        self, operations: Sequence[RecordedOperation]
+    ) -> Mapping[Hashable, Sequence[RecordedOperation]]:
         """Split a history into parts that can be checked separately.
 
         A history is linearizable if its part on each object is (Herlihy and Wing 1990, theorem 1;
@@ -173,13 +175,13 @@ class Model:
         Returns:
             The operations of each part; by default one part for each key.
         """
-        parts: dict[Any, list[Operation]] = {}
+        parts: dict[Any, list[RecordedOperation]] = {}
         for operation in operations:
             parts.setdefault(operation.key, []).append(operation)
         return parts
 
 
-def _revision(op: Operation) -> int:
+def _revision(op: RecordedOperation) -> int:
     """The revision of a KeyValue that the result names; 0 if none."""
     named = op.result[2] if type(op.result) is tuple and len(op.result) == 4 else op.result
     return named if type(named) is int else 0
@@ -269,7 +271,7 @@ class TextRegister(Register):
     def __init__(self, value: Value = "") -> None:
         super().__init__(value)
 
-    def specialized(self, operations: Sequence[Operation]) -> Model:
+    def specialized(self, operations: Sequence[RecordedOperation]) -> Model:
         model = type(self)(self.initial[0])
         model._read = tuple({op.result for op in operations if type(op.result) is str})
         return model
@@ -336,7 +338,7 @@ class KeyValue(Model):
     _stays: Mapping[Any, int] = MappingProxyType({})
     """By key and revision of its last change: the revision until which it surely did not change."""
 
-    def pruned(self, operations: Sequence[Operation]) -> Model:
+    def pruned(self, operations: Sequence[RecordedOperation]) -> Model:
         ended = sorted((op.returned, _revision(op)) for op in operations if op.returned is not None)
         ends = [end for end, _ in ended]
         highest = [0, *accumulate((revision for _, revision in ended), max)]
@@ -415,7 +417,7 @@ class Counter(Model):
         return after if says_nothing or result == after else None
 
 
-class Lock(Model):
+class LockModel(Model):
     """A lock with fencing tokens.
 
     `acquire` → a token higher than all earlier ones, or None if it is held; `release` token → True,
@@ -429,7 +431,7 @@ class Lock(Model):
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         return result is False or (name == "acquire" and result is None)
 
-    def specialized(self, operations: Sequence[Operation]) -> Model:
+    def specialized(self, operations: Sequence[RecordedOperation]) -> Model:
         if any(op.name == "release" and op.argument is None for op in operations):
             raise UsageError(
                 "release must have the token as its argument; for a lock without tokens, use "
@@ -494,9 +496,11 @@ class FifoQueue(Model):
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         return name == "dequeue" and result is None
 
-    def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
+    def partition(
+        self, operations: Sequence[RecordedOperation]
+    ) -> Mapping[Hashable, Sequence[RecordedOperation]]:
         # An enqueue that never returned matters only if its value came out.
-        parts: dict[Hashable, Sequence[Operation]] = {}
+        parts: dict[Hashable, Sequence[RecordedOperation]] = {}
         for key, part in super().partition(operations).items():
             out = {with_type(op.result) for op in part if op.name == "dequeue"}
             parts[key] = [
@@ -506,7 +510,7 @@ class FifoQueue(Model):
             ]
         return parts
 
-    def pruned(self, operations: Sequence[Operation]) -> Model:
+    def pruned(self, operations: Sequence[RecordedOperation]) -> Model:
         entered = collections.Counter(
             with_type(op.argument) for op in operations if op.name == "enqueue"
         )
@@ -552,9 +556,11 @@ class UnorderedQueue(Model):
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         return result is UNKNOWN or (result is None and name == "dequeue")
 
-    def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
+    def partition(
+        self, operations: Sequence[RecordedOperation]
+    ) -> Mapping[Hashable, Sequence[RecordedOperation]]:
         # If a value surely entered before it left, its stay is made minimal.
-        parts: dict[Hashable, Sequence[Operation]] = {}
+        parts: dict[Hashable, Sequence[RecordedOperation]] = {}
         for key, part in (
             super().partition([step for op in operations for step in _single(op)]).items()
         ):
@@ -596,18 +602,18 @@ class UnorderedQueue(Model):
         return _listed(state[0].items, state[1].items)
 
 
-def _single(op: Operation) -> Iterable[Operation]:
+def _single(op: RecordedOperation) -> Iterable[RecordedOperation]:
     """The operation, or those that a drain consists of."""
     if op.name != "drain" or type(op.result) is not tuple:
         return [op]
     return [replace(op, name="dequeue", result=value) for value in (*op.result, None)]
 
 
-def _value(op: Operation) -> Any:
+def _value(op: RecordedOperation) -> Any:
     return with_type(op.argument if op.name == "enqueue" else op.result)
 
 
-def _narrowed(op: Operation) -> Operation:
+def _narrowed(op: RecordedOperation) -> RecordedOperation:
     """The same operation, as late as possible if it enqueues, otherwise as early as possible."""
     if op.name == "enqueue":
         return replace(op, called=op.returned)
@@ -629,10 +635,12 @@ class Set(Model):
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         return name == "read" or result is UNKNOWN
 
-    def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
+    def partition(
+        self, operations: Sequence[RecordedOperation]
+    ) -> Mapping[Hashable, Sequence[RecordedOperation]]:
         # A value is added as early as possible if no later read lacks it; otherwise as late as
         # possible, if no earlier read has it.
-        parts: dict[Hashable, Sequence[Operation]] = {}
+        parts: dict[Hashable, Sequence[RecordedOperation]] = {}
         for key, part in super().partition(operations).items():
             reads: list[Any] = [
                 op for op in part if op.name == "read" and type(op.result) in COLLECTIONS
@@ -681,7 +689,9 @@ class Set(Model):
         return _listed(state[0].items, state[1])
 
 
-def _moved(op: Operation, lacked: Mapping[Any, int], seen: Mapping[Any, int]) -> Operation:
+def _moved(
+    op: RecordedOperation, lacked: Mapping[Any, int], seen: Mapping[Any, int]
+) -> RecordedOperation:
     value = with_type(op.argument)
     if op.returned is None:
         return op
@@ -702,8 +712,8 @@ def _listed(values: Iterable[Any], late: Iterable[Any]) -> str:
 MODELS: dict[str, Model] = {
     model.name: model
     for model in (
-        Register(), CasRegister(), TextRegister(), KeyValue(), Lock(), Mutex(), Counter(), Set(),
-        FifoQueue(), UnorderedQueue(),
+        Register(), CasRegister(), TextRegister(), KeyValue(), LockModel(), Mutex(), Counter(),
+        Set(), FifoQueue(), UnorderedQueue(),
     )
 }  # fmt: skip
 """The built-in models, by the names that `quorate check-history --model` takes."""

@@ -20,7 +20,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
 from quorate.properties.history.entries import Entry, operations_of, pair_entries
-from quorate.properties.history.models import Operation
+from quorate.properties.history.models import RecordedOperation
 from quorate.properties.history.timestamps import to_number
 from quorate.properties.history.values import to_json_value
 
@@ -30,7 +30,9 @@ GZIP = b"\x1f\x8b"
 UTF_16 = (b"\xff\xfe", b"\xfe\xff")  # as PowerShell writes it
 
 
-def read_history(path: Path | str, independent: bool | None = None) -> tuple[Operation, ...]:
+def read_history(
+    path: Path | str, independent: bool | None = None
+) -> tuple[RecordedOperation, ...]:
     """Read a history from a file, for `check_history`.
 
     Args:

@@ -11,7 +11,7 @@ from typing import Any
 import msgspec
 
 from quorate.properties.history.entries import Entry, operations_of
-from quorate.properties.history.models import Operation
+from quorate.properties.history.models import RecordedOperation
 from quorate.properties.history.values import to_json_value
 
 
@@ -69,7 +69,7 @@ class Recorder:
             self._time_ns = max(self._time_ns, time.time_ns())  # the clock may be set back
             self._entries.append(msgspec.structs.replace(entry, time=self._time_ns))
 
-    def operations(self) -> tuple[Operation, ...]:
+    def operations(self) -> tuple[RecordedOperation, ...]:
         """Return the history so far, for `check_history`.
 
         Returns:

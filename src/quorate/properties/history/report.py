@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from quorate.kernel import brief
 from quorate.properties.history.linearizability import LinearizabilityResult
-from quorate.properties.history.models import UNKNOWN, Operation
+from quorate.properties.history.models import UNKNOWN, RecordedOperation
 from quorate.properties.history.values import format_value
 from quorate.properties.history.wgl import Counterexample
 
@@ -65,7 +65,7 @@ def _explain(counterexample: Counterexample, last: int | None) -> Iterator[str]:
         yield f"    ✗  {_shown(operation)}, from {operation.called} to {operation.returned}"
 
 
-def _shown(operation: Operation) -> str:
+def _shown(operation: RecordedOperation) -> str:
     words = [operation.name]
     if operation.argument is not None:
         words.append(format_value(operation.argument))

@@ -27,7 +27,7 @@ from quorate.properties.history.linearizability import (
     LinearizabilityResult,
     check_history,
 )
-from quorate.properties.history.models import Operation, Register
+from quorate.properties.history.models import RecordedOperation, Register
 from quorate.properties.history.values import with_type
 from quorate.properties.history.wgl import Budget, BudgetExceeded
 
@@ -48,7 +48,7 @@ class _Point(NamedTuple):
 
 
 def check_sequential(
-    history: Sequence[Operation], steps_max: int = STEPS_MAX, timeout_s: float | None = None
+    history: Sequence[RecordedOperation], steps_max: int = STEPS_MAX, timeout_s: float | None = None
 ) -> LinearizabilityResult:
     """Check whether a history of registers, one for each key, is sequentially consistent.
 
@@ -89,13 +89,13 @@ def check_sequential(
 class _Late(NamedTuple):
     """A write that never returned, its process, and the number of operations before it there."""
 
-    write: Operation
+    write: RecordedOperation
     process: int
     place: int
 
 
 class _Search:
-    def __init__(self, history: Sequence[Operation]) -> None:
+    def __init__(self, history: Sequence[RecordedOperation]) -> None:
         keys = sorted({op.key for op in history}, key=repr)
         self._at = {key: index for index, key in enumerate(keys)}
         inorder = [
@@ -104,7 +104,7 @@ class _Search:
             )
             for op in sorted(history, key=lambda op: op.called)
         ]
-        processes: dict[Any, list[Operation]] = {op.process: [] for op in inorder}
+        processes: dict[Any, list[RecordedOperation]] = {op.process: [] for op in inorder}
         numbers = {process: number for number, process in enumerate(processes)}
         self.unknown: list[_Late] = []
         for op in inorder:
@@ -180,12 +180,12 @@ class _Search:
         writes.sort(key=itemgetter(0), reverse=True)
         return (after for _, after in writes)
 
-    def _unknown(self, read: Operation) -> Iterator[int]:
+    def _unknown(self, read: RecordedOperation) -> Iterator[int]:
         """The writes that never returned and may have written the value of a read."""
         for number, (write, _, _) in enumerate(self.unknown):
             if (write.key, write.argument) == (read.key, read.result):
                 yield number
 
-    def _written(self, point: _Point, write: Operation) -> Contents:
+    def _written(self, point: _Point, write: RecordedOperation) -> Contents:
         at = self._at[write.key]
         return (*point.contents[:at], write.argument, *point.contents[at + 1 :])

@@ -17,7 +17,7 @@ from quorate.properties.history.models import (
     CasRegister,
     FifoQueue,
     Model,
-    Operation,
+    RecordedOperation,
     Register,
     TextRegister,
 )
@@ -26,7 +26,9 @@ from quorate.properties.history.values import with_type
 REGISTERS = (Register, CasRegister, TextRegister)
 
 
-def find_violation(model: Model, operations: Sequence[Operation]) -> Sequence[Operation] | None:
+def find_violation(
+    model: Model, operations: Sequence[RecordedOperation]
+) -> Sequence[RecordedOperation] | None:
     """A few operations that no order explains, whatever the others did.
 
     Returns an empty sequence if some order explains all operations, and None if only a search can
@@ -47,9 +49,11 @@ def find_violation(model: Model, operations: Sequence[Operation]) -> Sequence[Op
     return _of_register(model.initial, operations)
 
 
-def _read_before_write(initial: Any, operations: Sequence[Operation]) -> Sequence[Operation]:
+def _read_before_write(
+    initial: Any, operations: Sequence[RecordedOperation]
+) -> Sequence[RecordedOperation]:
     """A read of a value that no call had tried to write yet, with the later writes of it."""
-    sources: dict[Any, list[Operation]] = {}
+    sources: dict[Any, list[RecordedOperation]] = {}
     for op in operations:
         if op.name == "append":
             return ()  # it leaves any text
@@ -65,7 +69,7 @@ def _read_before_write(initial: Any, operations: Sequence[Operation]) -> Sequenc
     return ()
 
 
-def _ends(op: Operation) -> float:
+def _ends(op: RecordedOperation) -> float:
     return math.inf if op.returned is None else op.returned
 
 
@@ -77,19 +81,21 @@ class _Zone(NamedTuple):
 
     ends: float
     begins: float
-    write: Sequence[Operation]
-    first: Operation
-    last: Operation
-    operations: Sequence[Operation]
+    write: Sequence[RecordedOperation]
+    first: RecordedOperation
+    last: RecordedOperation
+    operations: Sequence[RecordedOperation]
 
     @property
-    def evidence(self) -> list[Operation]:
+    def evidence(self) -> list[RecordedOperation]:
         return [*self.write, self.first, self.last]
 
 
-def _of_register(initial: Any, operations: Sequence[Operation]) -> Sequence[Operation] | None:
+def _of_register(
+    initial: Any, operations: Sequence[RecordedOperation]
+) -> Sequence[RecordedOperation] | None:
     writes = {with_type(op.argument): op for op in operations if op.name == "write"}
-    reads: dict[Any, list[Operation]] = {}
+    reads: dict[Any, list[RecordedOperation]] = {}
     for op in operations:
         if op.name == "read" and op.returned is not None:
             reads.setdefault(with_type(op.result), []).append(op)
@@ -118,7 +124,7 @@ def _of_register(initial: Any, operations: Sequence[Operation]) -> Sequence[Oper
 
 
 def _process_order(
-    operations: Sequence[Operation], spans: Sequence[_Zone]
+    operations: Sequence[RecordedOperation], spans: Sequence[_Zone]
 ) -> Iterator[tuple[int, int]]:
     """Pairs of spans, by number, whose order is known although their times do not show it."""
     number = {id(op): at for at, span in enumerate(spans) for op in span.operations}
@@ -129,9 +135,11 @@ def _process_order(
             yield one, other
 
 
-def _back_to_back(operations: Sequence[Operation]) -> Iterator[tuple[Operation, Operation]]:
+def _back_to_back(
+    operations: Sequence[RecordedOperation],
+) -> Iterator[tuple[RecordedOperation, RecordedOperation]]:
     """Pairs of operations of one process, the second called just when the first returned."""
-    former: dict[Any, Operation] = {}
+    former: dict[Any, RecordedOperation] = {}
     for op in operations:
         if op.returned is not None:
             before = former.get(op.process)
@@ -179,10 +187,10 @@ def _in_some_order(spans: Sequence[_Zone], pairs: Iterable[tuple[int, int]]) -> 
     return True
 
 
-def _of_queue(operations: Sequence[Operation]) -> Sequence[Operation] | None:
+def _of_queue(operations: Sequence[RecordedOperation]) -> Sequence[RecordedOperation] | None:
     """See `find_violation`. If a dequeue never returned, the result is never an empty sequence."""
     entered = {with_type(op.argument): op for op in operations if op.name == "enqueue"}
-    left: dict[Any, Operation] = {}
+    left: dict[Any, RecordedOperation] = {}
     took = [op for op in operations if op.name == "dequeue"]
     for op in took:
         value = with_type(op.result)
@@ -208,8 +216,8 @@ def _of_queue(operations: Sequence[Operation]) -> Sequence[Operation] | None:
 class _Stay(NamedTuple):
     """A value of a queue: the operation that put it in, and the one that took it out, if any."""
 
-    put: Operation
-    take: Operation | None
+    put: RecordedOperation
+    take: RecordedOperation | None
 
     @property
     def until(self) -> float:
@@ -217,11 +225,11 @@ class _Stay(NamedTuple):
         return self.take.called if self.take else math.inf
 
     @property
-    def evidence(self) -> Sequence[Operation]:
+    def evidence(self) -> Sequence[RecordedOperation]:
         return [self.put, self.take] if self.take else [self.put]
 
 
-def _overtaken(through: Sequence[_Stay]) -> Sequence[Operation]:
+def _overtaken(through: Sequence[_Stay]) -> Sequence[RecordedOperation]:
     """The operations on two values that did not leave in the order in which they entered."""
     waiting = sorted(through, key=lambda stay: _ends(stay.put), reverse=True)
     latest = None
@@ -235,7 +243,9 @@ def _overtaken(through: Sequence[_Stay]) -> Sequence[Operation]:
     return ()
 
 
-def _not_empty(through: Sequence[_Stay], empty: Sequence[Operation]) -> Sequence[Operation]:
+def _not_empty(
+    through: Sequence[_Stay], empty: Sequence[RecordedOperation]
+) -> Sequence[RecordedOperation]:
     """A dequeue that found the queue empty although it surely was not, and what proves that."""
     chains: list[list[_Stay]] = []  # each value of a chain entered before the previous one left
     for stay in sorted(through, key=lambda stay: _ends(stay.put)):
@@ -258,6 +268,6 @@ def _not_empty(through: Sequence[_Stay], empty: Sequence[Operation]) -> Sequence
     return ()
 
 
-def _by_call_time(operations: Iterable[Operation]) -> Sequence[Operation]:
+def _by_call_time(operations: Iterable[RecordedOperation]) -> Sequence[RecordedOperation]:
     """The operations in order of their calls, without duplicates."""
     return sorted({id(op): op for op in operations}.values(), key=lambda op: op.called)

@@ -20,7 +20,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import brief
-from quorate.properties.history.models import UNKNOWN, Model, Operation
+from quorate.properties.history.models import UNKNOWN, Model, RecordedOperation
 from quorate.properties.history.unique_writes import find_violation
 from quorate.properties.history.values import with_type
 
@@ -43,9 +43,9 @@ class Counterexample(msgspec.Struct, frozen=True):
     """
 
     key: Any
-    order: tuple[Operation, ...]
+    order: tuple[RecordedOperation, ...]
     state: str
-    next: tuple[Operation, ...]
+    next: tuple[RecordedOperation, ...]
     left: int
     total: int
     alone: bool = False
@@ -97,7 +97,7 @@ class Search:
         self,
         model: Model,
         key: Any,
-        operations: Sequence[Operation],
+        operations: Sequence[RecordedOperation],
         budget: Budget,
         alone: bool = False,
     ) -> None:
@@ -272,7 +272,7 @@ class Search:
                 raise self._step_error(op, state, error) from error
         return False
 
-    def _step_error(self, op: Operation, state: Any, error: Exception) -> UsageError:
+    def _step_error(self, op: RecordedOperation, state: Any, error: Exception) -> UsageError:
         result = "an unknown result" if op.result is UNKNOWN else f"result {brief(op.result)}"
         return UsageError(
             f"model {self._model.name} failed on {op.name} {brief(op.argument)} of process "

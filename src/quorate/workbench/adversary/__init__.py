@@ -8,7 +8,6 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, World, roles_of
-from quorate.workbench.adversary.arbitrary_sender import Traitor, with_traitors
 from quorate.workbench.adversary.delayer import Delayer
 from quorate.workbench.adversary.equivocator import Equivocator
 from quorate.workbench.adversary.mutator import Corruptor, Mutator
@@ -17,28 +16,10 @@ from quorate.workbench.adversary.replayer import Replayer
 from quorate.workbench.adversary.selective import Selective
 from quorate.workbench.adversary.selfish import Selfish, omitting
 from quorate.workbench.adversary.silent import Silent
-from quorate.workbench.adversary.strategy import Anonymous, Strategy, is_faithful, with_strategy
+from quorate.workbench.adversary.strategy import Anonymous, Strategy, with_strategy
 from quorate.workbench.adversary.twins import Twins
 
-__all__ = [
-    "STRATEGIES",
-    "Anonymous",
-    "Corruptor",
-    "Delayer",
-    "Equivocator",
-    "Mutator",
-    "Reciprocal",
-    "Replayer",
-    "Selective",
-    "Selfish",
-    "Silent",
-    "Strategy",
-    "Traitor",
-    "Twins",
-    "strategy_of",
-    "with_adversaries",
-    "with_strategy",
-]
+__all__ = ["STRATEGIES", "with_adversaries"]
 
 STRATEGIES: dict[str, type[Strategy]] = {
     "silent": Silent,

@@ -68,7 +68,7 @@ class Strategy(Actor, gc=False):
 
     Example:
         >>> from quorate.kernel import Actor, Message, Start
-        >>> from quorate.workbench.adversary import Strategy, with_strategy
+        >>> from quorate.workbench.adversary.strategy import Strategy, with_strategy
         >>> class Stutterer(Strategy, gc=False):
         ...     def act(self, event, effects):
         ...         return effects + effects

@@ -13,7 +13,7 @@ import msgspec
 
 from quorate.kernel import Actor, Authenticated, Effect, Event, Message, NodeId, Signed, roles_of
 from quorate.kernel.records import field_names, with_fields
-from quorate.workbench.adversary import Strategy
+from quorate.workbench.adversary.strategy import Strategy
 
 FORGERIES_MAX = 8
 

@@ -17,7 +17,7 @@ from quorate.kernel import (
     roles_of,
     unwrapped,
 )
-from quorate.workbench.adversary import Traitor
+from quorate.workbench.adversary.arbitrary_sender import Traitor
 from quorate.workbench.adversary.strategy import MEMORY, Strategy, is_faithful
 from quorate.workbench.explanation import explain
 from quorate.workbench.playground.moves import (

@@ -356,7 +356,7 @@ def campaign(
         The failures and the totals, which do not depend on the executor.
 
     Example:
-        >>> from quorate.workbench.sim import Task, campaign
+        >>> from quorate.workbench.sim.campaigns import Task, campaign
         >>> result = campaign(Task(protocol="two_phase_commit"), first=0, count=5)
         >>> result.seeds, result.failures
         (5, ())

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 
 from quorate.kernel import NodeId, QuorumSystem, World, roles_of
 from quorate.kernel.records import field_names
-from quorate.workbench.adversary import Traitor
+from quorate.workbench.adversary.arbitrary_sender import Traitor
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.node import SimNode

@@ -92,7 +92,8 @@ def replay(world: World, trace: Trace) -> Replay:
         The first difference, if any, and the violated property.
 
     Example:
-        >>> from quorate.workbench.sim import Task, replay
+        >>> from quorate.workbench.sim import replay
+        >>> from quorate.workbench.sim.campaigns import Task
         >>> task = Task(protocol="two_phase_commit")
         >>> run, trace = task.traced(seed=3)
         >>> replay(task.build(), trace).verdict

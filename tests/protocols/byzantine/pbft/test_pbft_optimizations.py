@@ -44,7 +44,8 @@ from quorate.workbench.adversary import delayer, with_adversaries
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.byzantine.pbft_read_worlds import isolation, stale_reads, versions
-from quorate.workbench.sim import Faults, Task, simulate
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.network import Links

@@ -40,7 +40,7 @@ from quorate.service.replication.paxos.membership import (
     Membership,
 )
 from quorate.service.transports.native.admin import status
-from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
+from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history, report
 from support.servers.ports import free_port
 from support.service.fakes import config_of, fake_node
 from support.service.reports import reported
@@ -97,7 +97,7 @@ async def replace_everybody(cluster: LocalCluster, port: int) -> None:
         cluster.crash(node)
 
 
-async def run(cluster: LocalCluster, port: int) -> tuple[Operation, ...]:
+async def run(cluster: LocalCluster, port: int) -> tuple[RecordedOperation, ...]:
     """What users see meanwhile. The early ones know only the first three addresses, and another
     joins later.
 

@@ -11,7 +11,14 @@ from typing import Any, ClassVar
 
 from quorate import AsyncClient, Item, OutcomeUnknown, RequestFailed, ServiceError, Unavailable
 from quorate.service.api.errors import outcome_of
-from quorate.workbench.history import UNKNOWN, Model, Operation, Recorder, check_history, report
+from quorate.workbench.history import (
+    UNKNOWN,
+    Model,
+    RecordedOperation,
+    Recorder,
+    check_history,
+    report,
+)
 from support.service.workload.etcd_client import EtcdClient
 from support.service.workload.journal import Journal
 from support.service.workload.remote_client import RemoteClient
@@ -33,9 +40,11 @@ class Key(Model):
     operations: ClassVar[tuple[str, ...]] = ("get", "put", "delete", "cas")
     initial = (None, 0, 0)
 
-    def partition(self, operations: Sequence[Operation]) -> Mapping[Any, Sequence[Operation]]:
+    def partition(
+        self, operations: Sequence[RecordedOperation]
+    ) -> Mapping[Any, Sequence[RecordedOperation]]:
         """Each key by itself."""
-        parts: dict[Any, list[Operation]] = {}
+        parts: dict[Any, list[RecordedOperation]] = {}
         for each in operations:
             key = each.argument[0] if isinstance(each.argument, tuple) else each.argument
             parts.setdefault(key, []).append(each)

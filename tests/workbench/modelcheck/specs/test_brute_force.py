@@ -17,7 +17,7 @@ import pytest
 
 from quorate.workbench import check_spec
 from quorate.workbench import spec as language
-from quorate.workbench.modelcheck.specs import Verdict
+from quorate.workbench.modelcheck.specs import SpecVerdict
 from quorate.workbench.spec import Map, Spec, action, leads_to, refines
 
 Edge = tuple[int, int]
@@ -232,7 +232,7 @@ class Model:
         found |= dict.fromkeys(violated & {*names}, "violated")
         return found | ({"no deadlock": "violated"} if self.deadlocks() else {})
 
-    def refutes(self, verdict: Verdict) -> bool:
+    def refutes(self, verdict: SpecVerdict) -> bool:
         """Whether a counterexample is a run of the model that violates its property."""
         run = [decoded(step.state) for step in verdict.steps]
         if run[0] not in self.graph.initials or not {*pairwise(run)} <= self.steps:

@@ -11,7 +11,7 @@ from quorate.cli.workbench.check_spec import spec_in
 from quorate.errors import UsageError
 from quorate.protocols import configured
 from quorate.workbench import check_spec
-from quorate.workbench.modelcheck.specs import Result, budget, successors, variables
+from quorate.workbench.modelcheck.specs import SpecResult, budget, successors, variables
 from quorate.workbench.spec import Map, Spec, action, always, every_step
 from workbench.modelcheck.specs.test_checker import Lock
 from workbench.modelcheck.specs.test_gallery import GALLERY, MODELS
@@ -32,14 +32,14 @@ def fallback(request: pytest.FixtureRequest) -> dict[tuple[Any, str], float]:
     return choices[request.param]
 
 
-def check_with(constants: dict[tuple[Any, str], float], spec: Spec, **how: Any) -> Result:
+def check_with(constants: dict[tuple[Any, str], float], spec: Spec, **how: Any) -> SpecResult:
     with pytest.MonkeyPatch.context() as patch:
         for (module, name), value in constants.items():
             patch.setattr(module, name, value)
         return check_spec(spec, keep_going=True, **how)
 
 
-def findings(result: Result) -> tuple[Any, ...]:
+def findings(result: SpecResult) -> tuple[Any, ...]:
     """All that must not depend on how the search was done. Only a finite run is a shortest one."""
     verdicts = [
         (each.name, each.verdict, each.reason, each.loop is None and len(each.steps))

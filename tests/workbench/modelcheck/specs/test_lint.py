@@ -10,7 +10,7 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.workbench.modelcheck.specs.checker import check_spec
-from quorate.workbench.modelcheck.specs.result import Result
+from quorate.workbench.modelcheck.specs.result import SpecResult
 from quorate.workbench.spec import Map, Spec, action, always, at_rest, eventually, leads_to
 
 
@@ -32,7 +32,7 @@ def with_(base: type[Spec] = Count, **more: Any) -> Any:
     return type("More", (base,), more)()
 
 
-def verdict_of(found: Result, name: str) -> tuple[str, str]:
+def verdict_of(found: SpecResult, name: str) -> tuple[str, str]:
     (verdict,) = [each for each in found.verdicts if each.name == name]
     return verdict.verdict, verdict.reason
 

@@ -12,7 +12,7 @@ from quorate import workbench
 from quorate.cli import run
 from quorate.errors import UsageError
 from quorate.workbench import check_spec
-from quorate.workbench.modelcheck.specs import Verdict
+from quorate.workbench.modelcheck.specs import SpecVerdict
 from quorate.workbench.spec import (
     Spec,
     action,
@@ -57,7 +57,7 @@ def verdicts(spec: Spec, **options: Any) -> dict[str, str]:
     return {v.name: v.verdict for v in check_spec(spec, keep_going=True, **options).verdicts}
 
 
-def violation(spec: Spec, **options: Any) -> Verdict:
+def violation(spec: Spec, **options: Any) -> SpecVerdict:
     found = check_spec(spec, **options).violation
     assert found is not None
     return found

@@ -9,14 +9,14 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.workbench import check_spec, simulate_spec
-from quorate.workbench.modelcheck.specs import Verdict
+from quorate.workbench.modelcheck.specs import SpecVerdict
 from quorate.workbench.modelcheck.specs.replay import replay_spec
 from quorate.workbench.modelcheck.specs.trace import RecordedStep, SpecTrace, exact_state
 from quorate.workbench.spec import Map, Spec, action, always, sometimes
 from workbench.modelcheck.specs.test_brute_force import Model
 
 
-def trace_of(verdict: Verdict) -> SpecTrace:
+def trace_of(verdict: SpecVerdict) -> SpecTrace:
     return SpecTrace(
         specification="",
         violated=verdict.name,

@@ -14,7 +14,7 @@ from quorate.kernel import truth
 from quorate.workbench.modelcheck.search import GRAPH_MAX, STATES_MAX, Limits, Progress
 from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
 from quorate.workbench.modelcheck.specs.lint import find_warnings, require_all_declared
-from quorate.workbench.modelcheck.specs.result import Result
+from quorate.workbench.modelcheck.specs.result import SpecResult
 from quorate.workbench.modelcheck.specs.search import SpecSearch, SpecStates
 from quorate.workbench.modelcheck.specs.variables import MustBeKeptWhole, Variables
 from quorate.workbench.modelcheck.specs.verdicts import STEP_KINDS, Judge, needs_runs
@@ -31,7 +31,7 @@ def check_spec(
     symmetry: bool = False,
     progress: Progress | None = None,
     graph_max: int = GRAPH_MAX,
-) -> Result:
+) -> SpecResult:
     """Explore every state of a specification, and give a verdict on each of its properties.
 
     A deadlock that the specification does not expect is a violation, and so is an exception in an
@@ -101,7 +101,7 @@ def _check(
     symmetry: bool,
     progress: Progress | None,
     graph_max: int,
-) -> Result:
+) -> SpecResult:
     if symmetry:
         process_states.use_symmetry()
     properties = properties_of(type(spec), process_states.actions.constants())
@@ -119,7 +119,7 @@ def _check(
             search.require_deterministic()
         judge = Judge(search, properties, stats.ending)
         verdicts = judge.verdicts()
-    return Result(
+    return SpecResult(
         distinct=stats.distinct,
         generated=stats.transitions,
         depth=stats.depth,

@@ -15,7 +15,7 @@ from quorate.kernel import truth
 from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.modelcheck.specs.lint import require_all_declared
 from quorate.workbench.modelcheck.specs.memo import require_result
-from quorate.workbench.modelcheck.specs.result import Step, Verdict
+from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
 from quorate.workbench.modelcheck.specs.verdicts import NO_DEADLOCK, NO_FAILURE, location_of
 from quorate.workbench.spec import (
     LIVENESS_KINDS,
@@ -110,7 +110,7 @@ class Monitor:
         self._rules = rules
         self.steps: list[Step] = []
         self.moves: list[Move] = []
-        self.violations: dict[str, Verdict] = {}
+        self.violations: dict[str, SpecVerdict] = {}
         self.witnessed: set[str] = set()
         self.is_cut = False
         self._moves_at: list[list[Move]] = []
@@ -198,7 +198,7 @@ class Monitor:
     def _violate(self, name: str, kind: PropertyKind, reason: str = "", **how: Any) -> None:
         if name not in self.violations:
             how.setdefault("steps", tuple(self.steps))
-            self.violations[name] = Verdict(name, kind, Status.VIOLATED, reason, **how)
+            self.violations[name] = SpecVerdict(name, kind, Status.VIOLATED, reason, **how)
 
     def _violate_refinement(self, prop: Property, reason: str, **how: Any) -> None:
         steps = (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from quorate.workbench.modelcheck.specs.monitor import Monitor, Rules
-from quorate.workbench.modelcheck.specs.result import Step, Verdict
+from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
 from quorate.workbench.modelcheck.specs.trace import RecordedStep, SpecTrace, exact_state
 from quorate.workbench.spec import Spec
 
@@ -15,7 +15,7 @@ class Replay(NamedTuple):
 
     steps: tuple[Step, ...]
     difference: str | None
-    violation: Verdict | None
+    violation: SpecVerdict | None
 
 
 def replay_spec(spec: Spec, trace: SpecTrace) -> Replay:

@@ -24,7 +24,7 @@ class Step(msgspec.Struct, frozen=True):
     image: Spec | None = None
 
 
-class Verdict(msgspec.Struct, frozen=True):
+class SpecVerdict(msgspec.Struct, frozen=True):
     """The verdict on one property of a specification.
 
     Attributes:
@@ -59,7 +59,7 @@ class Verdict(msgspec.Struct, frozen=True):
         return msgspec.structs.asdict(self) | {"steps": steps}
 
 
-class Result(msgspec.Struct, frozen=True, kw_only=True):
+class SpecResult(msgspec.Struct, frozen=True, kw_only=True):
     """The result of `check_spec`, with counts like those of TLC.
 
     Attributes:
@@ -85,13 +85,13 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
     seconds: float
     stop_reason: str | None
     growing: tuple[str, ...]
-    verdicts: tuple[Verdict, ...]
+    verdicts: tuple[SpecVerdict, ...]
     cut: int = 0
     scope: tuple[str, ...] = ()
     warnings: tuple[str, ...] = ()
 
     @property
-    def violation(self) -> Verdict | None:
+    def violation(self) -> SpecVerdict | None:
         """The verdict on the first violated property; None if there is none."""
         return next((v for v in self.verdicts if v.verdict is Status.VIOLATED), None)
 

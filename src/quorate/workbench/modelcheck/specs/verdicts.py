@@ -15,7 +15,7 @@ from quorate._util.sizes import format_count
 from quorate.workbench.modelcheck.result import BOUNDED, Status
 from quorate.workbench.modelcheck.search import StateRef
 from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
-from quorate.workbench.modelcheck.specs.result import Step, Verdict
+from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
 from quorate.workbench.modelcheck.specs.search import SpecSearch
 from quorate.workbench.modelcheck.specs.symmetry import trimmed
 from quorate.workbench.modelcheck.specs.variables import Row
@@ -48,7 +48,7 @@ class Judge:
         self._has_graph = search.kept is not None
         self._judged_runs = False
 
-    def verdicts(self) -> tuple[Verdict, ...]:
+    def verdicts(self) -> tuple[SpecVerdict, ...]:
         """The verdicts on all properties, after that on an exception and before a deadlock."""
         found = [self._verdict(prop) for prop in self._properties]
         if self._search.failure is not None:
@@ -100,8 +100,8 @@ class Judge:
         ]
         return f"Runs assume {' and '.join(parts)}." if parts else "No action is fair."
 
-    def _verdict(self, prop: Property) -> Verdict:
-        verdict = Verdict(prop.name, prop.kind, Status.UNKNOWN)
+    def _verdict(self, prop: Property) -> SpecVerdict:
+        verdict = SpecVerdict(prop.name, prop.kind, Status.UNKNOWN)
         evaluator = self._evaluator
         if prop.name in evaluator.violations:
             steps = self._steps(self._search.run_to(evaluator.violations[prop.name]))
@@ -127,7 +127,7 @@ class Judge:
         never_rests = prop.kind is PropertyKind.AT_REST and not evaluator.has_rested
         return self._holds(verdict, "no state is at rest" if never_rests else "")
 
-    def _holds(self, verdict: Verdict, remark: str) -> Verdict:
+    def _holds(self, verdict: SpecVerdict, remark: str) -> SpecVerdict:
         remarks = (remark, BOUNDED if self._search.cut else "")
         return replace(verdict, verdict=Status.HOLDS, reason=" ".join(filter(None, remarks)))
 
@@ -138,7 +138,7 @@ class Judge:
 
         return SpecGraph(self._search)
 
-    def _verdict_on_runs(self, prop: Property, unknown: Verdict) -> Verdict:
+    def _verdict_on_runs(self, prop: Property, unknown: SpecVerdict) -> SpecVerdict:
         if not self._has_graph:
             reason = f"this needs the graph of over {self._search.keep_max:,} states"
             return replace(unknown, reason=reason)
@@ -165,7 +165,7 @@ class Judge:
             return replace(unknown, reason="it fails only where `within` ends a run")
         return self._holds(unknown, remark)
 
-    def _with_images(self, verdict: Verdict) -> Verdict:
+    def _with_images(self, verdict: SpecVerdict) -> SpecVerdict:
         """Add the abstract states to the counterexample of a refinement."""
         refinement = self._evaluator.refinements.get(verdict.name)
         if refinement is None or not verdict.steps:
@@ -175,9 +175,9 @@ class Judge:
         reason = verdict.reason or f"{refinement.abstract.__name__} does not allow the {what}"
         return replace(verdict, steps=steps, reason=reason)
 
-    def _violation(self, name: str, end: StateRef, reason: str) -> Verdict:
+    def _violation(self, name: str, end: StateRef, reason: str) -> SpecVerdict:
         steps = self._steps(self._search.run_to(end))
-        return Verdict(name, PropertyKind.ALWAYS, Status.VIOLATED, reason, steps)
+        return SpecVerdict(name, PropertyKind.ALWAYS, Status.VIOLATED, reason, steps)
 
     def _steps(self, rows: list[Row]) -> tuple[Step, ...]:
         """The states of a run, each with the action that led to it."""

@@ -11,14 +11,14 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.modelcheck.specs.monitor import Monitor, Rules
-from quorate.workbench.modelcheck.specs.result import Step, Verdict
+from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
 from quorate.workbench.modelcheck.specs.trace import exact_state
 from quorate.workbench.spec import LIVENESS_KINDS, Property, PropertyKind, Spec
 
 STEPS_MAX = 100
 
 
-class Walks(msgspec.Struct, frozen=True, kw_only=True):
+class SpecWalks(msgspec.Struct, frozen=True, kw_only=True):
     """The result of `simulate_spec`.
 
     Attributes:
@@ -39,10 +39,10 @@ class Walks(msgspec.Struct, frozen=True, kw_only=True):
     cut: int
     seed: int
     last: tuple[Step, ...]
-    verdicts: tuple[Verdict, ...]
+    verdicts: tuple[SpecVerdict, ...]
 
     @property
-    def violation(self) -> Verdict | None:
+    def violation(self) -> SpecVerdict | None:
         """The verdict on the first violated property; None if there is none."""
         return next(
             (verdict for verdict in self.verdicts if verdict.verdict is Status.VIOLATED), None
@@ -56,7 +56,7 @@ def simulate_spec(
     steps_max: int = STEPS_MAX,
     shrink: bool = True,
     progress: Callable[[int], None] | None = None,
-) -> Walks:
+) -> SpecWalks:
     """Take random walks through a specification, and judge them as `check_spec` would.
 
     Each step picks one of the enabled actions, and then one of its results. A liveness property is
@@ -115,7 +115,9 @@ def simulate_spec(
         raise UsageError("seeds must not be empty")
     found = {name: _shrunk(rules, v) if shrink else v for name, v in run.violations.items()}
     verdicts = [found.pop(p.name, _unrefuted(p, witnessed)) for p in rules.properties]
-    return Walks(**counts, seed=seed, last=tuple(run.steps), verdicts=(*verdicts, *found.values()))
+    return SpecWalks(
+        **counts, seed=seed, last=tuple(run.steps), verdicts=(*verdicts, *found.values())
+    )
 
 
 def _walk(rules: Rules, initials: list[Spec], draw: random.Random, steps_max: int) -> Monitor:
@@ -143,14 +145,14 @@ def _order(state: Spec) -> Any:
     return tuple(exact_state(state).values())
 
 
-def _unrefuted(prop: Property, witnessed: set[str]) -> Verdict:
+def _unrefuted(prop: Property, witnessed: set[str]) -> SpecVerdict:
     if prop.name in witnessed:
-        return Verdict(prop.name, prop.kind, Status.HOLDS)
+        return SpecVerdict(prop.name, prop.kind, Status.HOLDS)
     verb = "shows" if prop.kind is PropertyKind.SOMETIMES else "violates"
-    return Verdict(prop.name, prop.kind, Status.UNKNOWN, f"no walk {verb} it")
+    return SpecVerdict(prop.name, prop.kind, Status.UNKNOWN, f"no walk {verb} it")
 
 
-def _shrunk(rules: Rules, violation: Verdict) -> Verdict:
+def _shrunk(rules: Rules, violation: SpecVerdict) -> SpecVerdict:
     """The same violation by a run that always goes to the latest state that it can reach."""
     steps = violation.steps
     if violation.loop is not None or violation.stutters or len(steps) < 3:

@@ -16,7 +16,7 @@ import msgspec
 from quorate.kernel import NodeId, Observer, Output, World
 from quorate.properties.convergence import Dot, Held
 from quorate.properties.history.linearizability import check_history
-from quorate.properties.history.models import Operation, Register, Value
+from quorate.properties.history.models import RecordedOperation, Register, Value
 from quorate.properties.history.sequential import check_sequential
 from quorate.properties.linearizable import Called, History, Returned
 from quorate.properties.register import Conflict
@@ -126,7 +126,7 @@ def calls_of(transcript: Transcript) -> list[Call]:
     return calls
 
 
-def history_of(transcript: Transcript) -> tuple[Operation, ...]:
+def history_of(transcript: Transcript) -> tuple[RecordedOperation, ...]:
     """The operations of the clients."""
     history = History("history")
     for node, output in transcript:
@@ -195,7 +195,7 @@ def _keep_what_they_saw(transcript: Transcript) -> bool:
     return True
 
 
-def _agree_in_the_end(operations: Iterable[Operation]) -> bool:
+def _agree_in_the_end(operations: Iterable[RecordedOperation]) -> bool:
     """Return whether the last reads of each key returned the same to all clients."""
     reads = [op for op in operations if op.name == "read" and op.returned is not None]
     last = {(op.process, op.key): op.result for op in reads}

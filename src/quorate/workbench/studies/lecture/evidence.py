@@ -13,8 +13,7 @@ from quorate.kernel import Header, Network, NodeId, Trace, World
 from quorate.protocols import configured
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world, find_mutant
-from quorate.workbench.sim import Task, campaign
-from quorate.workbench.sim.campaigns import CHUNK
+from quorate.workbench.sim.campaigns import CHUNK, Task, campaign
 from quorate.workbench.sim.editable_trace import violation_kind
 from quorate.workbench.sim.fault_script import Fault, run_scripted
 from quorate.workbench.studies.flp.trilemma import flp

@@ -13,10 +13,12 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import Header, Trace
 from quorate.protocols import find
-from quorate.workbench.sim import Faults, Task, shrink, simulate
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.failure_free import failure_free_run
 from quorate.workbench.sim.fault_script import UNTIL_MS, Fault, run_scripted
 from quorate.workbench.sim.monitor import NO_DEADLOCK
+from quorate.workbench.sim.shrinker import shrink
 from quorate.workbench.studies.lecture.claim import Example
 from quorate.workbench.trace_world import world_of
 

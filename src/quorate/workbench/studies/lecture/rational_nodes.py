@@ -14,7 +14,7 @@ from quorate.kernel import NodeId, Output, World, roles_of
 from quorate.properties.replication import Accepted
 from quorate.protocols import build_world
 from quorate.workbench.adversary import with_adversaries
-from quorate.workbench.sim import Task
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.fault_script import run_scripted
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding

@@ -6,7 +6,8 @@ from collections.abc import Mapping
 
 from quorate.kernel import Header, Receive, Trace, World, core
 from quorate.protocols import build_world, find
-from quorate.workbench.sim import Faults, Task, replay, simulate
+from quorate.workbench.sim import Faults, replay, simulate
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scripted
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.topology import FULL

@@ -14,7 +14,8 @@ from quorate.errors import UsageError
 from quorate.kernel import Trace, World, brief
 from quorate.protocols import build_world
 from quorate.workbench import display
-from quorate.workbench.sim import Faults, SimulationResult, Task, simulate
+from quorate.workbench.sim import Faults, SimulationResult, simulate
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.fault_schedule import Scenario, read_scenario
 from quorate.workbench.studies.scenarios.builtin import find_scenario, scenarios_of
 from quorate.workbench.trace_world import world_of
