@@ -35,7 +35,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "health": Command(
             f"{SERVICE}.health:health_command",
-            "Check the workers of this container, as a probe.",
+            "Check the health of the workers in this container.",
             ["quorate health", "quorate health --live", "quorate health --dir /run/app --json"],
         ),
         "objects": Command(
@@ -50,7 +50,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "objects export": Command(
             f"{SERVICE}.objects:export_command",
-            "Write an object to a JSON file, also from a backup.",
+            "Export an object from the store or a backup as JSON.",
             [
                 "quorate objects export bank bank.json",
                 "quorate objects export bank bank.json --backup nightly.backup",
@@ -208,7 +208,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "doctor": Command(
             f"{SERVICE}.doctor:doctor_command",
-            "Diagnose problems of a store, its jobs or a database.",
+            "Diagnose problems in a store, its jobs or a database.",
             [
                 "quorate doctor --endpoints host1,host2,host3",
                 "quorate doctor postgresql://app@db1/orders",
@@ -222,7 +222,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "schema": Command(
             f"{SERVICE}.schema:schema_command",
-            "Print the SQL for a store in PostgreSQL.",
+            "Print the SQL that creates a store in PostgreSQL.",
             ["quorate schema", "quorate schema --grant shop > quorate.sql"],
         ),
         "init": Command(
@@ -420,7 +420,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "show": Command(
             f"{WORKBENCH}.protocols:show",
-            "Describe a protocol: messages, properties, cost.",
+            "Describe a protocol's messages, properties and cost.",
             ["quorate show paxos", "quorate show two_phase_commit --source"],
         ),
         "check": Command(
@@ -469,7 +469,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
     "Studies": {
         "lecture": Command(
             f"{STUDIES}.lecture.command:lecture_command",
-            "Show claims of the lecture.",
+            "Check the lecture's claims by running them.",
             ["quorate lecture --list", "quorate lecture three-generals"],
         ),
         "lab": Command(
@@ -493,7 +493,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "flp": Command(
             f"{STUDIES}.flp.command:flp_command",
-            "Show what a protocol gives up under FLP.",
+            "Apply the FLP impossibility theorem to a protocol.",
             ["quorate flp two_phase_commit", "quorate flp paxos"],
         ),
         "impossible": Command(
@@ -503,7 +503,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "bench cost": Command(
             f"{STUDIES}.cost:cost_command",
-            "Measure messages and forced writes.",
+            "Count a protocol's messages and forced disk writes.",
             ["quorate bench cost two_phase_commit"],
         ),
         "bench detectors": Command(

@@ -52,7 +52,7 @@ def completion_command(
 ) -> None:
     """Print a script that completes commands, options and protocol names when you press Tab.
 
-    Add it to the start-up file of your shell, and open a new shell.
+    Add the script to the start-up file of your shell, and open a new shell.
     """
     print(SCRIPTS[shell].strip())
 

@@ -40,8 +40,9 @@ def print_main_help() -> None:
     )
     print(format_examples(EXAMPLES), end="\n\n")
     terminal.say(
-        "See quorate COMMAND --help. Exit codes: 0 done or holds, 1 not found or violated, "
-        "2 unknown, 3 no leader, 254 bad arguments, 255 crash (--debug shows the traceback)."
+        "Run quorate COMMAND --help for details. Exit codes: 0 success, 1 not found or "
+        "property violated, 2 outcome unknown, 3 no leader, 254 invalid arguments, 255 "
+        "crash (--debug shows the traceback)."
     )
 
 

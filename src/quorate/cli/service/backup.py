@@ -44,7 +44,8 @@ def backup_command(
         Path,
         Argument(
             metavar="FILE",
-            help="The backup file to create, or a directory in which to name it after the time.",
+            help="The backup file to create. If you pass a directory, the file is created there, "
+            "with the time in its name.",
         ),
     ],
     endpoints: Endpoints = DEFAULT_FOLDER,
@@ -60,16 +61,17 @@ def backup_command(
         bool,
         Option(
             "--retire",
-            help="First close the store for good, because its data is moving. Programs that still "
-            "use it get an error. Fails if a lock is held.",
+            help="Close the store permanently before the backup, so that you can move its data. "
+            "Programs that still use the store get an error. The command fails if a lock is "
+            "held.",
         ),
     ] = False,
     partial: Annotated[
         bool,
         Option(
             "--partial",
-            help="For a store in PostgreSQL whose log is damaged: save it as it was before the "
-            "first entry that cannot be decoded. All later writes are left out.",
+            help="If the log of a store in PostgreSQL is damaged, save the store as it was before "
+            "the first entry that cannot be decoded. All later writes are left out.",
         ),
     ] = False,
     keep: Annotated[
@@ -77,8 +79,8 @@ def backup_command(
         Option(
             min=1,
             metavar="COUNT",
-            help="With a directory: after a successful backup, delete all but this many of the "
-            "files that this command has named there.",
+            help="When backing up to a directory, keep only this many backups. After a successful "
+            "backup, the command deletes the older files that it has named there.",
             show_default="all",
         ),
     ] = None,
@@ -177,18 +179,20 @@ def restore_command(
         list[str] | None,
         Option(
             metavar="NODE",
-            help="For the same cluster: remove a replica whose host is gone. Can be repeated.",
+            help="When restoring the same cluster, remove a replica whose host is gone. Can be "
+            "repeated.",
         ),
     ] = None,
 ) -> None:
     """Restore a backup: to the same cluster, a new cluster, a new folder or PostgreSQL.
 
-    With the directory of `quorate init`, this restores the same cluster. It keeps its name,
-    certificates, users and settings, and running programs continue with their connection strings.
-    Stop the replicas first, and copy their new files to them afterwards.
+    If you pass the directory that `quorate init` created, the command restores the same cluster.
+    The cluster keeps its name, certificates, users and settings, and running programs continue with
+    their connection strings. Stop the replicas first, and copy their new files to them afterwards.
 
-    Otherwise it creates a new store, and never overwrites one. Stop the old store first, or make
-    the backup with --retire: the new store does not know which locks the old one grants.
+    Otherwise, the command creates a new store. It never overwrites an existing store. Stop the old
+    store first, or make the backup with --retire, because the new store does not know which locks
+    the old store grants.
 
     Locks and group memberships are not restored.
     """

@@ -66,7 +66,8 @@ def issue_command(
 ) -> None:
     """Issue a client certificate, which authenticates a user without a token.
 
-    Prints a connection string that uses the certificate. The file also contains the private key.
+    The command prints a connection string that uses the certificate. The PEM file also contains the
+    private key.
     """
     from quorate.service.admin.certificates import Authority
 
@@ -86,7 +87,7 @@ def issue_command(
 def list_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json = False) -> None:
     """List the certificates that the CA has issued, with the IDs by which they can be revoked.
 
-    This reads the directory, and does not ask the replicas.
+    The command reads only the cluster's directory, and does not contact the replicas.
     """
     from quorate.service.admin.certificates import read_issued
     from quorate.service.admin.rollout import Rollout

@@ -26,8 +26,9 @@ NamedUrls = Annotated[
         "--database",
         envvar="QUORATE_DATABASES",
         metavar="NAME=URL",
-        help="A database; repeat the option for each one. Use env:VARIABLE in place of the URL to "
-        "read it from the environment, which keeps the password out of the process list.",
+        help="The URL of a database. Repeat the option for each database. Use env:VARIABLE in "
+        "place of the URL to read it from the environment, which keeps the password out "
+        "of the process list.",
     ),
 ]
 

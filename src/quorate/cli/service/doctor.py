@@ -40,28 +40,30 @@ def doctor_command(
 ) -> int:
     """Diagnose problems and suggest how to fix them. Exits with 1 if any problem is found.
 
-    Detects unreachable replicas, a missing leader and its cause, broken links between replicas,
-    diverged data, mismatched versions, full disks, a full store, clock skew, certificates and CAs
-    that expire soon, and a low limit on open files. Each replica also verifies its files and
-    repairs corrupt ones.
+    The command detects unreachable replicas, a missing leader and its cause, broken links between
+    replicas, diverged data, mismatched versions, full disks, a full store, clock skew, certificates
+    and CAs that expire soon, and a low limit on open files. Each replica also verifies its files
+    and repairs corrupt ones.
 
-    In a Byzantine cluster, reports each replica whose responses or checkpoints differ from the
-    others'.
+    In a Byzantine cluster, the command reports each replica whose responses or checkpoints differ
+    from those of the other replicas.
 
-    For a store in PostgreSQL, tries a write, and names the session that blocks it. Also reports a
-    full disk, asynchronous standbys, a recent failover, fsync being off, a connection pooler,
-    failing notifications, clock skew, and a store or a log that grows too large. Warnings are
-    marked with !, and do not change the exit code.
+    For a store in PostgreSQL, the command tries a write, and names any session that blocks the
+    write. It also reports a full disk, asynchronous standbys, a recent failover, fsync being off, a
+    connection pooler, failing notifications, clock skew, and a store or a log that grows too large.
+    Warnings are marked with !, and do not change the exit code.
 
-    Reports each job that keeps failing, hangs, has no worker, or is defined by two programs,
-    and transactions in doubt and outbox messages that are late or dead. With --database, also
-    reports messages for which no relay exists.
+    The command reports each job that keeps failing, hangs, has no worker, or is defined by two
+    programs. It reports transactions that are in doubt, and outbox messages that are late or dead.
+    With --database, it also reports messages that have no relay.
 
-    Loads each replicated object and state machine, and reports those that are damaged, are not
-    being compacted, or are nearing the store's quota. On etcd, only jobs and objects are checked.
+    The command loads each replicated object and state machine, and reports those that are damaged,
+    are not being compacted, or are nearing the store's quota. On etcd, only jobs and objects are
+    checked.
 
-    Given a database URL, checks only whether that database supports two-phase commit, and lists
-    the settings to change. To check a store in that database, pass the URL in QUORATE instead.
+    If you pass a database URL, the command checks only whether that database supports two-phase
+    commit, and lists the settings to change. To check a store in that database, pass the URL in
+    QUORATE instead.
     """
     if url is not None:
         return _check_database(read_url(url), json)

@@ -41,7 +41,7 @@ def import_command(
 
     Keys with a lease and keys under quorate/ are skipped, because their owners recreate them.
     Nothing is deleted, so the command is safe to retry. Fences that were used with etcd reject the
-    new store until you move them; their error says how.
+    new store until you move them to it. Their error message says how to do that.
 
     Exit codes: 1 if a key is too large or exists with a different value (these keys are listed,
     and all others are copied); 3 if the import was interrupted, possibly after copying some keys.

@@ -30,13 +30,16 @@ def health_command(
     ] = 15.0,
     json: terminal.Json = False,
 ) -> int:
-    """Check the worker processes of this container. Exits with 0 if all are healthy, else with 1.
+    """Check the health of the worker processes in this container.
+
+    Use this command as a liveness or readiness probe. It exits with 0 if all workers are healthy,
+    and with 1 otherwise.
 
     If QUORATE_HEALTH_DIR is set, each process that runs jobs writes a heartbeat file there every
     second. This command reads only those files, and does not connect to the store.
 
-    It fails if there is no worker, or if a worker is hung, has died or has stopped its jobs.
-    Without --live, it also fails if a worker reports an error, such as an unreachable store.
+    The check fails if there is no worker, or if a worker is hung, has died or has stopped its jobs.
+    Without --live, the check also fails if a worker reports an error, such as an unreachable store.
     """
     if directory is None:
         raise UsageError(

@@ -21,7 +21,11 @@ from quorate.service.config.location import resolve, split_endpoints
 
 DEFAULT_DIRECTORY = Path("cluster")
 Insecure = Annotated[
-    bool, Option("--insecure", help="Disable TLS and authentication: trust the network.")
+    bool,
+    Option(
+        "--insecure",
+        help="Disable TLS and authentication. Use this only on a network that you trust.",
+    ),
 ]
 Etcd = Annotated[bool, Option("--etcd", help="Also serve the etcd API, on the client port + 300.")]
 
@@ -33,7 +37,11 @@ def init_command(
     ] = DEFAULT_DIRECTORY,
     name: Annotated[str, Option(help="The name of the cluster.", show_default="random")] = "",
     protocol: Annotated[
-        Protocol, Option(help="pbft tolerates one Byzantine replica in four.")
+        Protocol,
+        Option(
+            help="The replication protocol. With four replicas, pbft tolerates one that is "
+            "Byzantine."
+        ),
     ] = "multi_paxos",
     insecure: Insecure = False,
     etcd: Etcd = False,
@@ -41,9 +49,11 @@ def init_command(
 ) -> None:
     """Write the configuration and certificates of a new cluster, and print its connection string.
 
-    Replicas listen on port 7001 for clients, on 7101 for each other, and on 7201 for metrics and
-    probes. With HOST:PORT, these are PORT, PORT + 100 and PORT + 200. They are named n1, n2, and so
-    on, unless you write NAME=HOST. With pbft, clients use both 7001 and 7101.
+    Replicas listen on port 7001 for clients, on 7101 for other replicas, and on 7201 for metrics
+    and probes. If you write HOST:PORT, the ports are PORT, PORT + 100 and PORT + 200. With pbft,
+    clients use both 7001 and 7101.
+
+    The replicas are named n1, n2, and so on, unless you write NAME=HOST.
     """
     connection = init_cluster(
         directory,

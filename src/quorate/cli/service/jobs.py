@@ -53,7 +53,9 @@ def jobs_command(
 
 def show_command(
     name: Name,
-    limit: Annotated[int, Option(min=1, help="Records to show; up to 100 are kept.")] = 20,
+    limit: Annotated[
+        int, Option(min=1, help="The number of records to show. The store keeps up to 100.")
+    ] = 20,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
@@ -96,8 +98,8 @@ def trigger_command(
 ) -> None:
     """Ask a worker to run a job now. This does not wait for the run.
 
-    A scheduled job gets an extra run, even while it is paused. A singleton restarts if it has
-    returned, or is backing off after a failure.
+    A scheduled job gets an extra run, even while it is paused. A singleton restarts if its function
+    has returned, or if it is waiting to retry after a failure.
     """
     with connect(endpoints, timeout, namespace) as client:
         has_no_worker = any(job.name == name and job.workers == 0 for job in client.jobs.list())
@@ -146,7 +148,7 @@ def forget_command(
 ) -> None:
     """Delete the state and the records of a job that has been removed from the program.
 
-    Fails if the job still has a worker.
+    The command fails if the job still has a worker.
     """
     with connect(endpoints, timeout, namespace) as client:
         client.jobs.forget(name)

@@ -45,7 +45,7 @@ Previous = Annotated[bool, Option("--previous", help="Also print the previous ke
 
 def put_command(
     key: Key,
-    value: Annotated[str, Argument(help="The value as text; - reads it from stdin.")],
+    value: Annotated[str, Argument(help="The value, as text. Pass - to read it from stdin.")],
     ttl: Annotated[
         float | None, time_option("Let the key expire after this time.", least_s=0.001)
     ] = None,
@@ -185,7 +185,7 @@ def range_command(
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Print keys and values in key order, one line each, all as of one revision.
+    """Print keys and values in key order, one per line. All are read at the same revision.
 
     If values contain line breaks, use --json.
     """
@@ -216,7 +216,11 @@ def watch_command(
         Option(min=0, help="Start after this revision, instead of with the current keys."),
     ] = None,
     resync: Annotated[
-        bool, Option("--resync", help="After missed changes, warn and print the differences.")
+        bool,
+        Option(
+            "--resync",
+            help="If changes were missed, print a warning and the differences, and continue.",
+        ),
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
@@ -227,7 +231,7 @@ def watch_command(
 
     Each line contains the revision, the key and the value, separated by tabs. A line without a
     value means that the key was deleted. The lines of one revision are printed together; with
-    --json, `last` marks the last of them.
+    --json, the field `last` marks the final line of each revision.
 
     No change is lost or duplicated when the leader changes. Exits with 4 if changes were missed,
     because the history that the watch needs was compacted or the store was replaced.

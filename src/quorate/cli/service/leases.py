@@ -28,7 +28,7 @@ def list_command(
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """List the leases, with their users and the first of their keys."""
+    """List the leases. Each is shown with its user and its first key."""
     with connect(endpoints, timeout, writes=False) as client:
         leases = client.users.leases(user=user)
     if json:

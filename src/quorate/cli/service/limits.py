@@ -29,7 +29,7 @@ def limits_command(
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Print the size and the limits of the store, after applying any changes to the limits.
+    """Print the size and the limits of the store. Use the options to change the limits first.
 
     The limits are part of the store: they apply to all replicas, and survive restarts.
     """
@@ -57,6 +57,9 @@ def compact_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:
-    """Discard the history before a revision. A full history is also compacted automatically."""
+    """Discard the history before a revision.
+
+    The store also does this automatically when the history reaches its limit.
+    """
     with connect(endpoints, timeout) as client:
         client.compact(revision)

@@ -64,7 +64,7 @@ def lock_command(
     The command receives the lock's fencing token in the environment variable QUORATE_FENCING_TOKEN.
     The token increases with each holder, so a database can reject late writes from former holders.
     Signals are forwarded to the command, and its exit code is returned. If the lock is lost or this
-    process is killed, the command is terminated; on Windows, without a grace period.
+    process is killed, the command is terminated. On Windows, the command gets no grace period.
 
     Other exit codes: 75 if --wait timed out; 76 if the lock was lost; 69 if the store is
     unavailable; 126 if the command is not executable; 127 if it was not found.
@@ -77,7 +77,7 @@ def lock_command(
 def locks_command(
     to_break: Annotated[
         str | None,
-        Option("--break", metavar="NAME", help="Break this lock: take it from its holder."),
+        Option("--break", metavar="NAME", help="Take this lock away from its current holder."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
@@ -86,11 +86,13 @@ def locks_command(
 ) -> int:
     """List the processes that hold or are waiting for a lock, in queue order.
 
-    `since` is when a process requested the lock, by its own clock. A semaphore can have several
-    holders. `token` is the fencing token. A client of etcd's API is listed with its IP address.
+    The column `since` shows when a process requested the lock, according to that process's clock.
+    The column `token` shows the fencing token. A semaphore can have several holders. A client of
+    etcd's API is listed with its IP address.
 
     With --break, the next waiter acquires the lock immediately, although the former holder may
-    still be running: this is safe only with fencing. Exits with 1 if the lock was not held.
+    still be running. Breaking a lock is therefore safe only if you use fencing. Exits with 1 if the
+    lock was not held.
     """
     with connect(endpoints, timeout, namespace, writes=to_break is not None) as client:
         if to_break is not None:

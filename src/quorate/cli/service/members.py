@@ -40,7 +40,10 @@ def add_command(
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
 ) -> int:
-    """Add a member. It can be started before or after this, and votes once it has caught up."""
+    """Add a member to a cluster.
+
+    You can start the new member before or after this command. It votes once it has caught up.
+    """
     from quorate.service.admin.cluster_init import checked_name
     from quorate.service.admin.member_change_files import authority_beside, create_config_file
 
@@ -68,7 +71,7 @@ def add_command(
 def remove_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
     """Remove a member, even the leader. Stop its process afterwards.
 
-    Fails if too few of the remaining members respond to form a majority.
+    The command fails unless a majority of the remaining members responds.
     """
     return _change(endpoints, Reconfigure(MemberAction.REMOVE, node))
 
@@ -90,14 +93,18 @@ def replace_command(
     ] = None,
     endpoints: Annotated[
         str,
-        Option(metavar="HOST,…", help="Other members, if those in its file no longer exist."),
+        Option(
+            metavar="HOST,…",
+            help="Other members to contact, if the members in the TOML file no longer exist.",
+        ),
     ] = "",
 ) -> int:
     """Prepare a member whose data is corrupt or lost to rejoin. Run this on the member's host.
 
     The old data is moved aside. When the member restarts, it copies the state from the other
     members, and votes again once they have readmitted it. Environment variables override the
-    file as they do for `quorate serve`, so run this with those of the replica.
+    configuration file, as they do for `quorate serve`. So run this command with the same
+    environment variables as the replica.
     """
     # Imported lazily, because loading the runtime would slow down the other commands' startup.
     from quorate.runtime.disk import used_mark

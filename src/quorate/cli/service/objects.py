@@ -54,7 +54,7 @@ def objects_command(
 ) -> None:
     """List replicated objects and state machines, with the space that they take in the store.
 
-    The total includes the snapshot, the log, and a snapshot that is still unfinished. The
+    The total size includes the snapshot, the log, and any snapshot that is still being written. The
     subcommands show, export, import and delete act on a single object.
     """
     with connect(endpoints, timeout, namespace) as client:
@@ -77,7 +77,9 @@ def _row(summary: ObjectSummary) -> list[str]:
 
 def show_command(
     name: Name,
-    state: Annotated[bool, Option(help="Print only the whole current state, as JSON.")] = False,
+    state: Annotated[
+        bool, Option(help="Print the complete current state as JSON, and nothing else.")
+    ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
@@ -125,15 +127,15 @@ def export_command(
     ] = None,
     backup: Annotated[
         Path | None,
-        Option(metavar="FILE", help="Read a file of `quorate backup` instead of the store."),
+        Option(metavar="FILE", help="Read the object from this backup file instead of the store."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
 ) -> None:
-    """Write the current state of an object as JSON, without loss. This needs no code of yours.
+    """Export the complete current state of an object as JSON. Your class is not needed for this.
 
-    Your fields are under "state". You may edit them, and put the file back with
+    The object's fields are under the key "state". You can edit them, and then load the file with
     `quorate objects import`. A state machine is written in Base64, and cannot be edited. The file
     is readable only by its owner.
     """
@@ -156,23 +158,30 @@ def export_command(
 
 def import_command(
     name: Name,
-    file: Annotated[Path, Argument(metavar="FILE", help="A file of `quorate objects export`.")],
+    file: Annotated[
+        Path, Argument(metavar="FILE", help="A file that `quorate objects export` has written.")
+    ],
     force: Annotated[
-        bool, Option(help="Overwrite the changes since the export, or replace a damaged object.")
+        bool,
+        Option(
+            help="Overwrite changes that were made after the export, or replace a damaged object."
+        ),
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Give an object the state in an exported file, atomically and while programs run.
+    """Replace the state of an object with the state in an exported file.
+
+    The import is atomic, and your programs can keep running.
 
     If the object has changed since the export, nothing is imported without --force. If the object
     does not exist, it is created. The command does not know your class, so it cannot check that
     edited values have the right types.
 
-    A damaged object or a changed state machine is deleted and then created from the file, and
-    programs must open it again.
+    To import a damaged object, or a state machine that has changed, the command deletes it and then
+    creates it from the file. Programs must then open it again.
     """
     export = read_export(file)
     with connect(endpoints, timeout, namespace) as client:
@@ -190,13 +199,15 @@ def import_command(
 
 def delete_command(
     name: Name,
-    yes: Annotated[bool, Option(help="Confirm that the state is to be lost.")] = False,
+    yes: Annotated[
+        bool, Option(help="Confirm that you want to delete the object's state permanently.")
+    ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Delete an object and its state. Copies that are open stop serving."""
+    """Delete an object and its state. Programs can no longer use their open copies of it."""
     if not yes:
         raise UsageError(
             f"deleting the object {name!r} cannot be undone; save it with "

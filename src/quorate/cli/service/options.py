@@ -17,17 +17,17 @@ Endpoints = Annotated[
     Option(
         envvar="QUORATE",
         metavar="HOST,…|FOLDER",
-        help="The store: a connection string, a file that contains one, replica addresses, a "
-        "folder, postgresql://HOST/DATABASE or etcd://HOST. With NAME@HOST, the cluster must have "
-        "that name.",
+        help="The store to use. This can be a connection string, a file that contains one, "
+        "replica addresses, a folder, postgresql://HOST/DATABASE or etcd://HOST. With "
+        "NAME@HOST, the cluster must have that name.",
     ),
 ]
 Namespace = Annotated[
     str | None,
     Option(
         metavar="NAME",
-        help="The namespace of the keys, locks and jobs; '' for the whole store. The default is "
-        "$QUORATE_NAMESPACE.",
+        help="The namespace of the keys, locks and jobs. Pass '' for the whole store. The "
+        "default is $QUORATE_NAMESPACE.",
     ),
 ]
 Timeout = Annotated[float, time_option("The timeout of a request, with retries.", least_s=0.1)]

@@ -33,9 +33,10 @@ Database = Annotated[
     Option(
         envvar="QUORATE_OUTBOX_DATABASE",
         metavar="URL",
-        help="The database of the outbox. env:VARIABLE reads the URL from the environment, which "
-        "keeps the password out of the process list. With `manage.py quorate`, this may be an "
-        "alias, and is `default` by default.",
+        help="The database of the outbox. env:VARIABLE reads the URL from the environment, "
+        "which keeps the password out of the process list. With `manage.py quorate`, you "
+        "can pass a Django database alias. The alias `default` is used if you pass "
+        "nothing.",
     ),
 ]
 AllDead = Annotated[bool, Option("--dead", help="Select all dead messages.")]
@@ -71,16 +72,18 @@ def list_command(
         MessageState | None, Option(help="List only the messages in this state.")
     ] = None,
     limit: Annotated[
-        int, Option(min=1, metavar="N", help="The most messages to list in each state.")
+        int,
+        Option(min=1, metavar="N", help="The maximum number of messages to list for each state."),
     ] = 20,
     database: Database = None,
     json: terminal.Json = False,
 ) -> None:
-    """List the messages of an outbox. This changes nothing, and needs no relay and no store.
+    """List the messages of an outbox. This only reads the database, and needs no relay or store.
 
     A waiting message is being delivered, is next in line, or awaits a retry. A scheduled or
-    repeating one waits for its time. A dead one has used up its attempts, and blocks its key.
-    Times are in UTC. With --json, the payloads and headers are included.
+    repeating message waits until it is due. A dead message has used up its attempts, and blocks
+    later messages with the same key. Times are in UTC. With --json, the payloads and headers are
+    included.
     """
     states = [state] if state else list(MessageState)
 
@@ -111,10 +114,13 @@ def retry_command(
     database: Database = None,
     json: terminal.Json = False,
 ) -> int:
-    """Retry messages at once. They keep their ids, and their places in the order of their keys.
+    """Retry messages immediately.
 
-    A dead message gets a fresh count of attempts. For one that awaits a retry, the delay ends. The
-    exit code is 1 if some id belongs to neither kind; the other messages are still retried.
+    Each message keeps its id, and its position among the messages with the same key.
+
+    For a dead message, the count of attempts is reset. For a message that is waiting for a retry,
+    the remaining delay is skipped. If an id belongs to neither kind of message, the command still
+    retries the other messages, and exits with 1.
     """
 
     async def retry(id: str, messages: MessageTable, scheduled: ScheduledTable) -> _Change:
@@ -134,17 +140,19 @@ def discard_command(
     outbox: Name,
     ids: Annotated[
         list[str] | None,
-        Argument(metavar="ID…", help="The ids of messages, or names of scheduled ones."),
+        Argument(metavar="ID…", help="The ids of messages, or the names of scheduled messages."),
     ] = None,
     dead: AllDead = False,
     database: Database = None,
     json: terminal.Json = False,
 ) -> int:
-    """Delete messages in any state. Later messages with their keys can then be delivered.
+    """Delete messages in any state. Later messages with the same keys can then be delivered.
 
-    This cannot be undone. To cancel a repeating message, give its name: an id belongs to one of its
-    times, and once that time has come, discarding the id leaves the later times. The exit code is
-    1 if some message is not found; the others are still discarded.
+    This cannot be undone. To cancel a repeating message, pass its name instead of an id. An id
+    identifies only one occurrence. Once that occurrence is due, discarding its id does not cancel
+    the later occurrences.
+
+    If a message is not found, the command still discards the other messages, and exits with 1.
     """
 
     async def discard(id: str, messages: MessageTable, scheduled: ScheduledTable) -> _Change:

@@ -16,7 +16,9 @@ from quorate.service.sql.two_phase.participant import AnyParticipant
 NamedDirectories = Annotated[
     list[str] | None,
     Option(
-        "--directory", metavar="NAME=PATH", help="A FileDirectory; repeat the option for each one."
+        "--directory",
+        metavar="NAME=PATH",
+        help="The path of a FileDirectory. Repeat the option for each directory.",
     ),
 ]
 NamedParticipants = Annotated[
@@ -24,8 +26,8 @@ NamedParticipants = Annotated[
     Option(
         "--participant",
         metavar="NAME=OBJECT",
-        help="A participant of your own, as in stock=shop:stock, which imports `stock` from "
-        "shop.py; repeat the option for each one.",
+        help="One of your own participants. For example, stock=shop:stock imports `stock` from "
+        "shop.py. Repeat the option for each participant.",
     ),
 ]
 

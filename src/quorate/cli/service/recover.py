@@ -29,9 +29,9 @@ def recover_command(
     """Replace the keys of a Byzantine cluster's replica, and verify its state.
 
     The other replicas reject the old keys immediately. The command then waits until you have copied
-    the new files to the replica's host and restarted it, and until it has the same checkpoint as
-    the others. Recover one replica at a time. Exits with 1 if another replica has not received the
-    new keys.
+    the new files to the replica's host and restarted it, and until the replica has the same
+    checkpoint as the others. Recover one replica at a time. Exits with 1 if another replica has not
+    received the new keys.
     """
     from quorate.service.admin import pbft_rekey
 
@@ -75,8 +75,8 @@ async def _recover(
 def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json = False) -> None:
     """Sign the cluster.toml of a Byzantine cluster after you have edited its settings.
 
-    This also writes the settings into each replica's file. Copy each to its host, and restart all
-    replicas.
+    This also writes the settings into each replica's file. Copy each file to its host, and restart
+    all replicas.
     """
     from quorate.service.admin import pbft_rekey
 

@@ -58,24 +58,30 @@ class Confirmation(enum.StrEnum):
 
 
 def rotate_command(
-    what: Annotated[list[Credential], Argument(metavar="WHAT…", help="ca, secret, or both.")],
+    what: Annotated[
+        list[Credential], Argument(metavar="WHAT…", help="What to replace: ca, secret, or both.")
+    ],
     directory: Directory = DEFAULT_DIRECTORY,
     deploy: Deploy = None,
     timeout: Wait = TIMEOUT_S,
     skip: Skip = None,
     confirm: Annotated[
         list[Confirmation] | None,
-        Option(help="Take this step: the programs that it affects have been updated."),
+        Option(
+            help="Confirm that the programs affected by this step have been updated, and take the "
+            "step."
+        ),
     ] = None,
     json: terminal.Json = False,
 ) -> int:
     """Replace the CA or the secret of a running cluster, without an outage.
 
-    There are three steps. Each rewrites the replicas' files in the directory, runs --deploy, and
-    waits until all replicas have loaded them. Without --deploy, copy the files yourself while the
-    command waits. Connection strings keep working.
+    A rotation has three steps. Each step rewrites the replicas' files in the directory, runs
+    --deploy, and waits until all replicas have loaded them. Without --deploy, copy the files
+    yourself while the command waits. Connection strings keep working.
 
-    Exits with 3 if a replica has not taken a step in time. Run the same command again to continue.
+    Exits with 3 if a replica has not completed a step in time. Run the same command again to
+    continue.
     """
     from quorate.service.admin.rotation import Rotation  # --help needs no extra
 
@@ -126,7 +132,8 @@ def revoke_command(
     The command rewrites the replicas' files in the directory, runs --deploy, and waits until all
     replicas have loaded them. A replica whose certificate is revoked gets a new one.
 
-    Exits with 3 if a replica has not loaded its files in time. It then still accepts them.
+    Exits with 3 if a replica has not loaded its files in time. That replica then still accepts the
+    revoked certificates.
     """
     from quorate.service.admin import revocation
 

@@ -25,9 +25,10 @@ def schema_command(
 ) -> None:
     """Print the SQL that creates the schema, tables and functions of a store in PostgreSQL.
 
-    Programs run it themselves on first use, if their role may create a schema and no publication
-    would include the tables. Otherwise, pipe it to psql, or put it into a migration. It can be run
-    again, and keeps the data. This command does not connect to any database.
+    Programs run this SQL themselves on first use, if their role may create a schema and no
+    publication would include the tables. Otherwise, pipe the output to psql, or put it into a
+    migration. Running the SQL again is safe, and keeps the data. This command does not connect to
+    any database.
     """
     check_name("schema", name)
     sql = "\n".join((create_sql(name), *(grant_sql(name, role) for role in grant or ())))

@@ -35,7 +35,12 @@ from quorate.service.config.files import (
 from quorate.service.server.main import MISSING_HTTP_PACKAGES, can_serve_http, run_replica
 
 ALLOW_BYZANTINE = "--allow-byzantine"
-AllowByzantine = Annotated[bool, Option(ALLOW_BYZANTINE, help="Required with --adversary.")]
+AllowByzantine = Annotated[
+    bool,
+    Option(
+        ALLOW_BYZANTINE, help="Confirm that a replica should misbehave. Required with --adversary."
+    ),
+]
 POLL_INTERVAL_S = 0.2
 
 
@@ -62,7 +67,10 @@ def up_command(
     port: Annotated[
         int | None,
         Option(
-            min=0, max=65_000, help="The first client port; 0: any free ports.", show_default="7001"
+            min=0,
+            max=65_000,
+            help="The client port of the first replica. Pass 0 to use any free ports.",
+            show_default="7001",
         ),
     ] = None,
     etcd: Etcd = False,
@@ -72,7 +80,10 @@ def up_command(
     ] = None,
     allow_byzantine: AllowByzantine = False,
 ) -> None:
-    """Run a cluster on this machine, as real processes, until Ctrl-C. Run it again to resume."""
+    """Run a cluster of real processes on this machine, until you press Ctrl-C.
+
+    Run the command again to restart the cluster with the same data.
+    """
     stopping = stop_signal()
     options = {}
     for setting in adversary or []:
@@ -123,7 +134,11 @@ def serve_command(
     ] = None,
     adversary: Annotated[
         str | None,
-        Option(metavar="NAME", help="Be Byzantine, for exercises: silent, equivocator, …"),
+        Option(
+            metavar="NAME",
+            help="For exercises: make the replica Byzantine, with a strategy such as silent or "
+            "equivocator.",
+        ),
     ] = None,
     allow_byzantine: AllowByzantine = False,
     with_parent: Annotated[
@@ -132,8 +147,9 @@ def serve_command(
 ) -> None:
     """Run one replica until SIGTERM or Ctrl-C.
 
-    Environment variables override the file: QUORATE_DIRECTORY for `directory`, QUORATE_TLS_CERT for
-    `cert` in the table `tls`, and so on. If they provide all settings, no file is needed.
+    Environment variables override the settings in the configuration file. For example,
+    QUORATE_DIRECTORY overrides `directory`, and QUORATE_TLS_CERT overrides `cert` in the table
+    `tls`. If the environment provides all settings, you do not need a file.
     """
     if config is None and "QUORATE_NODE" not in os.environ:
         raise UsageError("--config is required; `quorate init` creates the configuration files")
@@ -150,7 +166,8 @@ def serve_command(
 def as_byzantine(replica: Actor, name: str, replicas: tuple[NodeId, ...]) -> Actor:
     """Return a replica that follows the attack strategy of that name."""
     from quorate.protocols.byzantine import pbft
-    from quorate.workbench.adversary import strategy_of, with_strategy
+    from quorate.workbench.adversary import strategy_of
+    from quorate.workbench.adversary.strategy import with_strategy
 
     faulty: Any = with_strategy(replica, strategy_of(name), replicas, hosted=True, alike=replicas)
     if isinstance(faulty.twin, pbft.Replica):

@@ -34,10 +34,10 @@ def raise_format_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:
-    """Enable the features of a newer version. Afterwards, there is no way back to an older one.
+    """Enable the features of a newer version. Afterwards, you cannot downgrade.
 
-    Fails unless each replica is running and can apply FORMAT. On PostgreSQL, all programs must
-    have been upgraded. A format never decreases, so the command is safe to retry.
+    The command fails unless every replica is running and supports FORMAT. On PostgreSQL, all
+    programs must have been upgraded. A format never decreases, so the command is safe to retry.
     """
     validate(RaiseFormat(format))
     admin = admin_of(require_store(endpoints))

@@ -47,11 +47,13 @@ def list_command(
 ) -> None:
     """List the prepared transactions in databases and participants. This changes nothing.
 
-    With --database, --directory or --participant, the command queries those, and shows the outcome
-    of each branch, which is unknown until it is decided. The list includes commits that are in
-    progress. Only PostgreSQL reports a branch's age.
+    With --database, --directory or --participant, the command queries those databases and
+    participants. It shows the outcome of each branch, which is the part of a transaction in one
+    database or participant. The outcome is unknown until the transaction is decided. The list
+    includes commits that are in progress. Only PostgreSQL reports a branch's age.
 
-    Without these options, it shows what recovery in running programs last reported to the store.
+    Without these options, the command shows the latest reports that running programs have written
+    to the store during their recovery.
     """
     urls = read_named_urls(databases)
     others = read_participants(directories, participants)
@@ -83,8 +85,9 @@ def show_command(
 ) -> None:
     """Show the outcome of a transaction, and where it is still prepared.
 
-    A transaction that is prepared and undecided is left undecided. For any other, the outcome is
-    final: committed, aborted, or unknown if the decision has been deleted.
+    If the transaction is prepared but not yet decided, this command does not decide it. For any
+    other transaction, the outcome is final: committed, aborted, or unknown if the decision has been
+    deleted.
     """
     transaction = TransactionId.parse(id)
     id = str(transaction or id)
@@ -141,9 +144,9 @@ def resolve_command(
 ) -> int:
     """Finish a transaction as the store has decided, or abort it if it is undecided.
 
-    Any running program with a coordinator does this automatically. Use this command if none is
-    running, with the namespace and the decision log of that program. The exit code is 1 if the
-    transaction cannot be resolved.
+    Any running program with a coordinator does this automatically. Use this command if no such
+    program is running, and pass the namespace and the decision log that the program uses. The exit
+    code is 1 if the transaction cannot be resolved.
 
     After a promotion of PostgreSQL or a restore, the decision may be lost. Try --adopt first. If a
     participant may have committed, inspect it, and decide with --commit or --rollback. Your

@@ -20,14 +20,16 @@ def ui_command(
     port: Annotated[
         int, Option(min=0, max=65535, metavar="N", help="The HTTP port (0: any free port).")
     ] = 0,
-    no_browser: Annotated[bool, Option("--no-browser", help="Only print the URL.")] = False,
+    no_browser: Annotated[
+        bool, Option("--no-browser", help="Print the URL without opening a browser.")
+    ] = False,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Open a live dashboard: replicas, throughput, latency, jobs, locks, keys and events.
 
-    The dashboard listens on loopback only, until Ctrl-C. Anyone on this machine who knows its URL
-    can act with your permissions, so keep the URL secret.
+    The dashboard listens only on the loopback interface, and runs until you press Ctrl-C. Anyone on
+    this machine who knows its URL can act with your permissions, so keep the URL secret.
     """
     from quorate.service.dashboard.server import DashboardServer  # --help needs no aiohttp
 

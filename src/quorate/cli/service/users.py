@@ -48,19 +48,27 @@ def set_role_command(
     name: RoleName,
     namespace: Annotated[
         str,
-        Option(metavar="NAME", help="A namespace in which everything may be used."),
+        Option(metavar="NAME", help="A namespace in which the role has all permissions."),
     ] = "",
     read: Annotated[
         list[str] | None,
-        Option(metavar="PATTERN", help="Keys, objects, proposals and decision logs to read."),
+        Option(
+            metavar="PATTERN",
+            help="The keys, objects, proposals and decision logs that the role may read.",
+        ),
     ] = None,
     write: Annotated[
         list[str] | None,
-        Option(metavar="PATTERN", help="Keys, objects, proposals and decision logs to change."),
+        Option(
+            metavar="PATTERN",
+            help="The keys, objects, proposals and decision logs that the role may change.",
+        ),
     ] = None,
     lock: Annotated[
         list[str] | None,
-        Option(metavar="PATTERN", help="Locks, semaphores, groups and jobs to use."),
+        Option(
+            metavar="PATTERN", help="The locks, semaphores, groups and jobs that the role may use."
+        ),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
@@ -88,11 +96,11 @@ def set_role_command(
 def set_quota_command(
     name: RoleName,
     size: Annotated[int | None, size_option("The quota of each user, such as 512MiB.")] = None,
-    default: Annotated[bool, Option("--default", help="Use the default again.")] = False,
+    default: Annotated[bool, Option("--default", help="Reset the quota to the default.")] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:
-    """Set how much memory each user with a role may use for keys, leases, sessions and watches.
+    """Set how much memory each user with this role may use for keys, leases, sessions and watches.
 
     A user gets the largest quota among its roles. The default is a quarter of the store's quota,
     and at most 128 MiB. `quorate user usage` shows the quota of each user.
@@ -114,7 +122,10 @@ def remove_role_command(
 def list_roles_command(
     endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
-    """List the roles and their permissions. The built-in role admin, not listed, has them all."""
+    """List the roles and their permissions.
+
+    The built-in role admin has all permissions, and is not listed.
+    """
     with connect(endpoints, timeout) as client:
         roles = client.users.roles()
     if json:
@@ -131,7 +142,7 @@ def set_user_command(
     name: UserName,
     role: Annotated[
         list[str] | None,
-        Option("--role", metavar="ROLE", help="A role to grant, such as admin. Repeatable."),
+        Option("--role", metavar="ROLE", help="A role to grant, such as admin. Can be repeated."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
@@ -149,8 +160,8 @@ def remove_user_command(
 ) -> int:
     """Remove a user and its tokens, and close its connections. Exits with 1 if not found.
 
-    The user's keys stay. Its leases that have keys last until they expire, or until
-    `quorate lease revoke --user` revokes them.
+    The user's keys are not deleted. The user's leases that have keys remain until they expire, or
+    until `quorate lease revoke --user` revokes them.
     """
     with connect(endpoints, timeout) as client:
         return 0 if client.users.remove(name) else fail(f"user not found: {name}", NOT_FOUND)
@@ -173,7 +184,7 @@ def list_users_command(
 def usage_command(
     endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
-    """Show how much memory each user makes every replica keep, and the user's quota.
+    """Show how much memory each user takes up on every replica, and the user's quota.
 
     The first 2 MiB of a user's sessions do not count as used.
     """

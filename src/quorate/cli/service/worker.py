@@ -44,8 +44,9 @@ def worker_command(
 ) -> int:
     """Run the singletons and scheduled jobs of a Client or AsyncClient, until SIGTERM or Ctrl-C.
 
-    The module is imported from the current directory first. Its client determines which store is
-    used. You can start any number of workers: each job runs in one of them at a time.
+    The command looks for the module in the current directory first. The module's client determines
+    which store is used. You can start any number of workers: each job runs in one of them at a
+    time.
 
     Job starts, completions and failures are logged to stderr, unless the module configures logging.
     """

@@ -59,10 +59,13 @@ def check_command(
     world: WorldName = None,
     settings: display.Settings = [],  # noqa: B006 - the parser copies it
     network: Annotated[
-        Network | None, Option(help="The network model. Default: the world's.")
+        Network | None, Option(help="The network model. Default: the model that the world defines.")
     ] = None,
     crashes: Annotated[
-        int | None, Option(min=0, help="The maximum number of crashes. Default: the world's.")
+        int | None,
+        Option(
+            min=0, help="The maximum number of crashes. Default: the number that the world defines."
+        ),
     ] = None,
     symmetry: Annotated[
         bool,

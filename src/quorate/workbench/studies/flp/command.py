@@ -51,7 +51,7 @@ def flp_command(
     settings: display.Settings = [],  # noqa: B006 - the parser copies it
     inputs: Inputs = None,
     network: Annotated[
-        Network | None, Option(help="The network model. Default: the world's.")
+        Network | None, Option(help="The network model. Default: the model that the world defines.")
     ] = None,
     states_max: StatesMax = STATES_MAX,
     stages: Stages = 0,
@@ -67,8 +67,8 @@ def flp_command(
     such a run. The exit code is 2 if none is found.
 
     --stages runs the adversary from the proof. Each stage delivers the oldest pending message of
-    the next node in round-robin order, after any other steps needed to keep the configuration
-    bivalent.
+    the next node in round-robin order, after any other steps that are needed to keep the
+    configuration bivalent, which means that both decisions are still possible.
     """
     if world is None:
         # A duel has no end, which the point of no return needs, and few settings.

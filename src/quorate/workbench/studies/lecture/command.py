@@ -24,8 +24,8 @@ def lecture_command(
         str | None,
         Argument(
             metavar="CLAIM",
-            help="A claim, to show its runs; a protocol, to check the claims about it; or cap, to "
-            "run the CAP experiment.",
+            help="Name a claim to show its runs, or a protocol to check the claims about it. Pass "
+            "cap to run the CAP experiment.",
         ),
     ] = None,
     listed: Annotated[bool, Option("--list", help="List the claims without running them.")] = False,

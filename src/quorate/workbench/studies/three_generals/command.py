@@ -42,10 +42,10 @@ def impossible_command(
 ) -> int:
     """Find a counterexample to a protocol for Byzantine agreement among three nodes.
 
-    Uses the construction of Fischer, Lynch and Merritt to find messages with which one traitor
-    makes the protocol violate a property, and shows the run. The exit code is 2 if no such run is
-    found. Without PROTOCOL, checks every deterministic two-round protocol, and counts those that
-    tolerate a traitor.
+    The command uses the construction of Fischer, Lynch and Merritt to find messages with which one
+    traitor makes the protocol violate a property, and shows the run. The exit code is 2 if no such
+    run is found. Without PROTOCOL, the command checks every deterministic two-round protocol, and
+    counts those that tolerate a traitor.
     """
     if protocol is None:
         if world or settings or inputs or trace:
