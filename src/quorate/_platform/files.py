@@ -33,7 +33,7 @@ IN_USE_RETRY_S = 0.02
 
 
 def open_descriptor(path: str | os.PathLike[str], flags: int, mode: int) -> int:
-    """Like `os.open`. On Windows, `mode` decides only whether a new file is private."""
+    """Open a file like `os.open`. On Windows, `mode` decides only whether a new file is private."""
     if sys.platform == "win32":
         return win32.open_file(path, flags, private=not mode & 0o077)
     return os.open(path, flags, mode)

@@ -52,7 +52,9 @@ def read_file(path: Path) -> bytes:
 
 
 def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
-    """Like `os.open`, but root follows no other user's symlink. Usable as `opener` for `open`.
+    """Open a file like `os.open`, but as root, follow no symlink of another user.
+
+    This function can be passed to `open` as `opener`.
 
     Raises OSError.
     """
@@ -66,7 +68,7 @@ def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
 
 
 def check_links(path: Path) -> None:
-    """As root, raise PermissionError if `path` goes through another user's symlink."""
+    """Raise PermissionError if this process is root and `path` has another user's symlink."""
     if is_root():
         with contextlib.suppress(FileNotFoundError):
             os.close(open_file(path, os.O_RDONLY))
@@ -87,7 +89,7 @@ def make_directory(path: Path) -> None:
 
 
 def is_root() -> bool:
-    """Whether this process runs as root."""
+    """Return whether this process runs as root."""
     return user_id(effective=True) == 0
 
 

@@ -217,7 +217,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
         self._is_exempt = True
 
     def must_yield(self) -> bool:
-        """Whether the current turn is over."""
+        """Return whether the current turn is over."""
         return time.monotonic() >= self._turn_ends_at
 
     def defer(self, work: Callable[[], object]) -> None:

@@ -35,12 +35,12 @@ Json = Annotated[bool, Option("--json", help="Print JSON.")]
 
 
 def width() -> int:
-    """The number of columns: the terminal's, or 80."""
+    """Return the number of columns: the terminal's, or 80."""
     return max(WIDTH_MIN, min(shutil.get_terminal_size((80, 24)).columns, WIDTH_MAX))
 
 
 def wrapped(text: str, indent: str = "") -> str:
-    """A paragraph in lines that fit. Words, and so options and paths, are never broken."""
+    """Wrap a paragraph into lines that fit. Words, and so options and paths, are never broken."""
     return textwrap.fill(
         escaped(text, LAYOUT),
         width(),

@@ -18,7 +18,9 @@ from quorate.kernel.values import Ballot
 
 
 def with_rounds(value: Any, fields: frozenset[str], change: Callable[[int], int]) -> Any:
-    """`value` with `change` applied to every round: in ballots and in the integer `fields`."""
+    """Return `value` with `change` applied to every round: in ballots and in the integer
+    `fields`.
+    """
     kind = type(value)
     if kind is Ballot:
         return Ballot(change(value.round), value.proposer) if value.round else value
@@ -44,7 +46,7 @@ def with_rounds(value: Any, fields: frozenset[str], change: Callable[[int], int]
 
 
 def round_range(value: Any, fields: frozenset[str]) -> tuple[int, int]:
-    """The lowest and the highest round in `value`, or 0 and 0 if there is none."""
+    """Return the lowest and the highest round in `value`, or 0 and 0 if there is none."""
     rounds = [0]
 
     def note(round: int) -> int:

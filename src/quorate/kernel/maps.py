@@ -122,7 +122,7 @@ class Map(Generic[K, V]):
         return (self._since or (self,)) + keys
 
     def _derive(self, touched: Collection[K]) -> Map[K, V]:
-        """A map like this one, in which the entries at `touched` are about to change."""
+        """Return a map like this one, in which the entries at `touched` are about to change."""
         new: Map[K, V] = _new(Map)
         new._since = self._since_touching(tuple(touched))
         entries = self._entries
@@ -205,7 +205,7 @@ class Map(Generic[K, V]):
         return len(self._entries)
 
     def _readable(self) -> dict[K, V]:
-        """A copy of the entries by ascending key, which later maps do not change."""
+        """Return a copy of the entries by ascending key, which later maps do not change."""
         entries = self._entries
         return entries if len(entries) < 2 else {key: entries[key] for key in self}
 
@@ -262,7 +262,7 @@ class Map(Generic[K, V]):
         return self._entries
 
     def _lookup(self, key: K) -> Any:
-        """The value at `key`, or _ABSENT."""
+        """Return the value at `key`, or _ABSENT."""
         return self._entries.get(key, _ABSENT)
 
 
@@ -307,7 +307,7 @@ def track(value: Map[K, V]) -> None:
 
 
 def delta_between(before: Map[K, V], after: Map[K, V]) -> Delta:
-    """What differs between two maps. Compares only the touched keys if they are known."""
+    """Return what differs between two maps. Compares only the touched keys if they are known."""
     since = after._since
     new = after._entries
     if not since or since[0] is not before:

@@ -31,7 +31,10 @@ def in_order(values: Collection[Any]) -> list[Any]:
 
 
 def sort_key(value: Any) -> tuple[Any, ...]:
-    """A key by which any two values can be compared. It agrees with `<` where that is defined."""
+    """Return a key by which any two values can be compared.
+
+    It agrees with `<` where that is defined.
+    """
     if isinstance(value, int | float):
         return ("0 number", value)
     if isinstance(value, str):

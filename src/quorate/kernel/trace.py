@@ -107,7 +107,7 @@ class Trace(msgspec.Struct, frozen=True):
 
 
 def digest(effects: tuple[Effect, ...]) -> str:
-    """A hash of a step's effects."""
+    """Return a hash of a step's effects."""
     return hashlib.blake2b(_encoded(effects), digest_size=8).hexdigest()
 
 

@@ -72,7 +72,7 @@ class Ballot(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False)
 
 
 def encode_hook(value: object) -> object:
-    """For msgspec encoders: writes a Map as its entries in key order."""
+    """Convert a Map to its entries in key order. This is a hook for msgspec's encoders."""
     if isinstance(value, Map):
         return [[key, item] for key, item in value.sorted()]
     if isinstance(value, type):
@@ -83,7 +83,10 @@ def encode_hook(value: object) -> object:
 
 
 def decode_hook(kind: type, value: object) -> object:
-    """For msgspec decoders: the inverse of `encode_hook`, with keys and values converted."""
+    """Undo `encode_hook`, and convert the keys and values.
+
+    This is a hook for msgspec's decoders.
+    """
     if typing.get_origin(kind) is Map or kind is Map:
         key, item = typing.get_args(kind) or (Any, Any)
         return Map(msgspec.convert(value, list[tuple[key, item]], dec_hook=decode_hook))  # type: ignore[valid-type]

@@ -103,8 +103,9 @@ def waiting(state: GlobalState) -> set[NodeId]:
 
 
 def ending(state: GlobalState) -> str:
-    """The result of a run: "commits"; "aborts"; "waits" if a running participant does not learn
-    the outcome, whether or not others have; "inconsistent" if AC1, AC2 or AC3 is violated."""
+    """Return the result of a run: "commits"; "aborts"; "waits" if a running participant does not
+    learn the outcome, whether or not others have; "inconsistent" if AC1, AC2 or AC3 is violated.
+    """
     if not (_agree(state) and _keep(state) and _unanimous(state)):
         return "inconsistent"
     if not _free(state):

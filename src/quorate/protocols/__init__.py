@@ -115,19 +115,22 @@ class Protocol(msgspec.Struct, frozen=True):
 
 
 def paragraphs(thing: object) -> tuple[str, ...]:
-    """The paragraphs of the docstring of a module or class, each on one line."""
+    """Return the paragraphs of the docstring of a module or class, each on one line."""
     return tuple(
         " ".join(paragraph.split()) for paragraph in (inspect.getdoc(thing) or "").split("\n\n")
     )
 
 
 def names() -> tuple[str, ...]:
-    """The names of all protocols, sorted."""
+    """Return the names of all protocols, sorted."""
     return tuple(sorted(chapters()))
 
 
 def chapters() -> dict[str, str]:
-    """The folder of each protocol, such as `{"swim": "detectors"}`. This imports no protocol."""
+    """Return the folder of each protocol, such as `{"swim": "detectors"}`.
+
+    This imports no protocol.
+    """
     return {
         protocol.name: chapter.name
         for chapter in pkgutil.iter_modules(__path__)
@@ -139,7 +142,7 @@ def chapters() -> dict[str, str]:
 
 
 def sources(protocol: Protocol) -> tuple[Path, ...]:
-    """The source files of a protocol: the one with its entry, then the others, sorted."""
+    """Return the source files of a protocol: the one with its entry, then the others, sorted."""
     file = inspect.getsourcefile(importlib.import_module(protocol.module))
     assert file is not None  # it was imported from there
     path = Path(file)
@@ -149,12 +152,15 @@ def sources(protocol: Protocol) -> tuple[Path, ...]:
 
 
 def all_protocols() -> tuple[Protocol, ...]:
-    """Every protocol, sorted by name."""
+    """Return every protocol, sorted by name."""
     return tuple(find(name) for name in names())
 
 
 def find(name: str) -> Protocol:
-    """The protocol of this name. Raises UsageError, with the known names, if there is none."""
+    """Return the protocol of this name.
+
+    Raises UsageError, with the known names, if there is none.
+    """
     chapter = chapters().get(name)
     if chapter is None:
         if name and Path(name).is_dir():
@@ -202,7 +208,10 @@ def configured(maker: WorldMaker, settings: Mapping[str, object]) -> World:
 
 
 def world_maker(protocol: str, world: str = "main") -> WorldMaker:
-    """The function that builds a world of a protocol. Raises UsageError for an unknown one."""
+    """Return the function that builds a world of a protocol.
+
+    Raises UsageError for an unknown one.
+    """
     worlds = worlds_of(protocol)
     if world not in worlds:
         raise unknown("world", world, worlds)
@@ -210,8 +219,10 @@ def world_maker(protocol: str, world: str = "main") -> WorldMaker:
 
 
 def delivering(maker: WorldMaker) -> WorldMaker:
-    """The same worlds, in which every message arrives in the end. The catalogue's worlds omit
-    retransmission to stay small."""
+    """Return the same worlds, in which every message arrives in the end.
+
+    The catalogue's worlds omit retransmission to stay small.
+    """
 
     @functools.wraps(maker)
     def make(**settings: Any) -> World:
@@ -221,7 +232,7 @@ def delivering(maker: WorldMaker) -> WorldMaker:
 
 
 def worlds_of(protocol: str) -> Mapping[str, WorldMaker]:
-    """The worlds of a protocol of the catalogue, or of a file such as `lock.py`.
+    """Return the worlds of a protocol of the catalogue, or of a file such as `lock.py`.
 
     A file defines a function `world`, or several in a mapping WORLDS. Raises UsageError if it has
     neither.
@@ -271,7 +282,7 @@ def _import_from(*folders: Path) -> None:
 
 
 def allowed_file(recorded: str, imports: Sequence[str]) -> str:
-    """The file among `imports` that stands for the Python file that a trace names.
+    """Return the file among `imports` that stands for the Python file that a trace names.
 
     Importing a file runs it. A trace is data that anybody may have sent, together with a file or
     naming one that is already on this machine, so only the user decides what is imported.
@@ -292,7 +303,7 @@ def _not_allowed(source: str) -> UsageError:
 
 
 def class_at(place: str, imports: Sequence[str] = ()) -> type:
-    """The record or enum that a recording names as `package.module:Name` or `FILE.py:Name`.
+    """Return the record or enum that a recording names as `package.module:Name` or `FILE.py:Name`.
 
     Only the catalogue is imported, and the files and modules in `imports`. Raises UsageError if
     the class is neither there nor in a module that has been imported already.
@@ -333,15 +344,16 @@ def _module_at(source: str, imports: Sequence[str]) -> ModuleType:
 
 
 def settings_of(maker: WorldMaker) -> dict[str, Any]:
-    """The settings of a world, with their defaults."""
+    """Return the settings of a world, with their defaults."""
     return {
         name: parameter.default for name, parameter in inspect.signature(maker).parameters.items()
     }
 
 
 def unknown(what: str, name: str, known: Iterable[str]) -> UsageError:
-    """The error for an unknown name, with similar names, and with all known ones unless they are
-    many."""
+    """Return the error for an unknown name, with similar names, and with all known ones unless they
+    are many.
+    """
     options = list(known)
     names = [option.partition("=")[0] for option in options]
     within = [candidate for candidate in names if len(name) > 2 and name in candidate]

@@ -73,7 +73,7 @@ def _nothing(*_: object) -> None:
 
 
 def monotonic_ms() -> int:
-    """The clock that `Timed` actors read by default."""
+    """Return the clock that `Timed` actors read by default."""
     return time.monotonic_ns() // 1_000_000
 
 
@@ -345,7 +345,7 @@ class Node:
         return self._commit.running_s
 
     def extend_timer(self, timer: Timer, extension_s: Callable[[], float]) -> None:
-        """From now on, let a timer of the actor expire later, for a cause that only the host sees.
+        """Lengthen a timer of the actor from now on, for a reason that only the host can see.
 
         Args:
             timer: The name of the timer.

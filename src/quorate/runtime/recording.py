@@ -44,8 +44,11 @@ class TraceWriter:
     """Writes a trace while the node runs: whole lines, after a short delay, without syncing."""
 
     def __init__(self, path: Path, initial: Actor, actor: Actor) -> None:
-        """`initial` is the node as configured, and `actor` the node after recovery. Raises
-        UsageError if `path` exists."""
+        """Start a recording.
+
+        `initial` is the node as configured, and `actor` the node after recovery. Raises UsageError
+        if `path` exists.
+        """
         header = Header(
             protocol=import_path(type(roles_of(actor)[0])).rpartition(":")[0],
             executor="runtime",
@@ -141,8 +144,9 @@ def from_plain(data: Any, class_at: Callable[[str], Any]) -> Any:
 
 
 def import_path(kind: type) -> str:
-    """Where a class is defined: `package.module:Name`, or `FILE.py:Name` for a program or a module
-    outside a package. FILE is relative to the current directory if it is below that."""
+    """Return where a class is defined: `package.module:Name`, or `FILE.py:Name` for a program or a
+    module outside a package. FILE is relative to the current directory if it is below that.
+    """
     name = kind.__module__
     file = getattr(sys.modules[name], "__file__", None)
     if file is not None and ("." not in name or ":" in name):

@@ -85,7 +85,7 @@ class RoundTrip:
 
 @cache
 def _handled(role: type[Actor]) -> dict[type, Any]:
-    """The annotation of each class of message that a role handles."""
+    """Return the annotation of each class of message that a role handles."""
     return {typing.get_origin(hint) or hint: hint for hint in plan_of(role).messages}
 
 

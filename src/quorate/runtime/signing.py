@@ -124,7 +124,9 @@ class Authenticator:
         return _ENCODER.encode((*self._context, author, content))
 
     def _tag(self, other: NodeId, body: bytes, receiver: NodeId) -> bytes:
-        """The tag made with the key shared with `other`; b"" if there is none: no tag is valid."""
+        """Return the tag made with the key shared with `other`; b"" if there is none: no tag is
+        valid.
+        """
         key = self._keys.shared_with(other)
         if not key:
             return b""
@@ -134,7 +136,9 @@ class Authenticator:
 
 
 def rewritten(value: Any, change: Rewrite) -> Any:
-    """`value` with `change` applied to each proof at any depth, but not inside other proofs."""
+    """Return `value` with `change` applied to each proof at any depth, but not inside
+    other proofs.
+    """
     if isinstance(value, Signed | Authenticated):
         return change(value)
     if field_names(value):
@@ -151,13 +155,13 @@ def rewritten(value: Any, change: Rewrite) -> Any:
 
 
 def carries_proofs(kinds: Iterable[type]) -> tuple[type, ...]:
-    """The message classes that contain signatures or authenticators."""
+    """Return the message classes that contain signatures or authenticators."""
     return tuple(kind for kind in kinds if _carriers(kind))
 
 
 @functools.cache
 def _carriers(kind: type) -> tuple[str, ...]:
-    """The fields of a class of records that may contain a proof at any depth."""
+    """Return the fields of a class of records that may contain a proof at any depth."""
     hints = hints_of(kind)
     plain: Any = typing.get_origin(kind) or kind
     within = frozenset({plain})

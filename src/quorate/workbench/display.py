@@ -74,7 +74,7 @@ TraceFile = Annotated[
 
 
 def parse_settings(pairs: Sequence[str]) -> dict[str, str]:
-    """`name=value` pairs as a mapping. Raises UsageError for an invalid or repeated one."""
+    """Parse `name=value` pairs. Raises UsageError for an invalid or repeated one."""
     settings: dict[str, str] = {}
     for pair in pairs:
         name, equals, value = map(unquoted, unquoted(pair).partition("="))
@@ -130,12 +130,12 @@ def print_warnings(warnings: Iterable[str]) -> None:
 
 
 def lines_of(trace: Trace) -> tuple[str, ...]:
-    """The steps of a trace, one line each."""
+    """Return the steps of a trace, one line each."""
     return tuple(record.line for record in trace.records)
 
 
 def narration(diagram: SpaceTime) -> tuple[str, ...]:
-    """The steps of a diagram for a reader, one line each."""
+    """Return the steps of a diagram for a reader, one line each."""
     return tuple(" | ".join((step.line, *step.lost)) for step in diagram.steps)
 
 
@@ -181,7 +181,7 @@ def print_explanation(diagram: SpaceTime, with_source: bool = True) -> None:
 
 
 def trace_arguments(path: Path | str, header: Header) -> str:
-    """The arguments with which `quorate replay` and `quorate play` open a trace."""
+    """Return the arguments with which `quorate replay` and `quorate play` open a trace."""
     if not header.protocol.endswith(".py"):
         return shell.quote(str(path))
     file = Path(header.protocol)

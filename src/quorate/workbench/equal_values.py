@@ -22,7 +22,7 @@ ATOMS = frozenset({str, int, bool, float, bytes, type(None)})
 
 
 def _closed(name: str) -> Any:
-    """The frozenset method of that name, with a result of the same class as the set."""
+    """Return the frozenset method of that name, with a result of the same class as the set."""
     operation = getattr(frozenset, name)
 
     def method(self: Any, *others: Any) -> Any:
@@ -40,7 +40,7 @@ class SortedSet(frozenset[Any]):
 
     @classmethod
     def of_sorted(cls, members: list[Any]) -> Self:
-        """The set of members that are in order already."""
+        """Return the set of members that are in order already."""
         made = cls(members)
         made._members = members
         return made
@@ -70,7 +70,7 @@ class SortedSet(frozenset[Any]):
 
 
 def with_sets_as(kind: Callable[[Iterable[Any]], Any], value: Any) -> Any:
-    """An equal value in which each frozenset, at any depth, is of the class `kind`.
+    """Return an equal value in which each frozenset, at any depth, is of the class `kind`.
 
     Parts that need no change are shared, so the result is `value` itself if it contains no set.
     """
@@ -97,7 +97,7 @@ _raw = frozenset.__iter__
 
 
 def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:
-    """A value with `change` applied to each of its parts."""
+    """Return a value with `change` applied to each of its parts."""
     if type(value) in ATOMS:
         return value
     if isinstance(value, tuple):

@@ -199,7 +199,7 @@ class Action(Declaration):
             )
 
     def label(self, given: dict[str, Any]) -> Label:
-        """The label of its steps with these arguments."""
+        """Return the label of its steps with these arguments."""
         name = _with_arguments(self.name, given.values())
         if self.fairness is None:
             return Label(name, None)
@@ -207,7 +207,7 @@ class Action(Declaration):
         return Label(name, FairnessCondition(group, self.fairness))
 
     def successors(self, state: Spec, given: dict[str, Any]) -> Iterable[Any]:
-        """The states that it gives for these arguments."""
+        """Return the states that it gives for these arguments."""
         found = self.function(state, **given)
         return () if found is None else _results(found)
 
@@ -719,7 +719,7 @@ class Spec:
 
 
 def _collect_variables(spec: type[Spec]) -> dict[str, Any]:
-    """The variables of a new class and of its parents, with their initial values."""
+    """Return the variables of a new class and of its parents, with their initial values."""
     found: dict[str, Any] = {}
     for parent in reversed(spec.__mro__[1:]):
         found |= vars(parent).get("__variables__", {})
@@ -822,17 +822,17 @@ def mutant(*, breaks: str) -> Callable[[type[S]], type[S]]:
 
 
 def broken_property(spec: type[Spec]) -> str | None:
-    """The name of the property that a mutant must violate; None for any other class."""
+    """Return the name of the property that a mutant must violate; None for any other class."""
     return vars(spec).get("__breaks__")
 
 
 def variables_of(state: Spec) -> dict[str, Any]:
-    """The variables of a state by name."""
+    """Return the variables of a state by name."""
     return {name: getattr(state, name) for name in state.__variables__}
 
 
 def initial_states(spec: Spec) -> list[Spec]:
-    """The initial states of a specification; `initial` may also return a single one."""
+    """Return the initial states of a specification; `initial` may also return a single one."""
     found = type(spec).initial(spec)
     some = [None] if found is None else list(_results(found))
     for item in some:
@@ -842,7 +842,7 @@ def initial_states(spec: Spec) -> list[Spec]:
 
 
 def named_steps(spec: type[Spec], state: Spec) -> Iterator[tuple[Label, Any]]:
-    """The steps that `next` gives. Raises UsageError if they have the wrong form."""
+    """Yield the steps that `next` gives. Raises UsageError if they have the wrong form."""
     for result in _results(spec.next(state)):
         if not isinstance(result, tuple) or len(result) != 2 or not isinstance(result[0], str):
             raise UsageError(f"next must yield pairs of a name and a state, got {result!r}")
@@ -856,14 +856,14 @@ def named_steps(spec: type[Spec], state: Spec) -> Iterator[tuple[Label, Any]]:
 
 
 def fairness_of(spec: type[Spec]) -> dict[str, Fairness]:
-    """The fair actions and the fair steps from `next`, by name."""
+    """Return the fair actions and the fair steps from `next`, by name."""
     found = {action.name: action.fairness for action in declared(spec, Action) if action.fairness}
     found |= dict.fromkeys(spec.fair, Fairness.WEAK)
     return found | dict.fromkeys(spec.strongly_fair, Fairness.STRONG)
 
 
 def properties_of(spec: type[Spec], constants: Spec) -> list[Property]:
-    """The properties of a specification, with one copy for each choice of arguments.
+    """Return the properties of a specification, with one copy for each choice of arguments.
 
     Raises UsageError if a property has no such choice, or if two share a name.
     """
@@ -887,7 +887,7 @@ def properties_of(spec: type[Spec], constants: Spec) -> list[Property]:
 
 
 def declared(spec: type[Spec], kind: type[D]) -> list[D]:
-    """The actions or properties of a specification, inherited ones first.
+    """Return the actions or properties of a specification, inherited ones first.
 
     Each is a copy that is named for its attribute, and for its place if that is a collection.
     """
@@ -903,7 +903,7 @@ def declared(spec: type[Spec], kind: type[D]) -> list[D]:
 
 
 def declarations_in(name: str, value: Any) -> Iterator[tuple[str, Declaration]]:
-    """The actions and properties in a value, which may be a collection, each with a name."""
+    """Return the actions and properties in a value, which may be a collection, each with a name."""
     return ((place, part) for place, part in _parts(name, value) if isinstance(part, Declaration))
 
 

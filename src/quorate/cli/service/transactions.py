@@ -241,7 +241,7 @@ def _outcome(branch: PreparedBranch) -> str:
 
 
 def _age(seconds: float) -> str:
-    """A branch outside PostgreSQL has the age 0 when a process first sees it."""
+    """Format the age of a branch. Outside PostgreSQL, it is 0 when a process first sees it."""
     return f"{seconds:,.1f}s" if seconds > 0 else ""
 
 

@@ -93,8 +93,10 @@ def _seeds(
 
 
 def _shortest(task: Task, result: Campaign, shrinking: bool, path: Path | None) -> Shrunk | None:
-    """The shortest failing run, shrunk and written if asked for. It is the quickest to shrink, and
-    its result is rarely larger than that of others."""
+    """Return the shortest failing run, shrunk and written if asked for.
+
+    It is the quickest to shrink, and its result is rarely larger than that of others.
+    """
     if not result.failures or not (shrinking or path):
         return None
     first = min(result.failures, key=lambda run: (run.steps, run.seed))
@@ -106,7 +108,7 @@ def _shortest(task: Task, result: Campaign, shrinking: bool, path: Path | None) 
 
 
 def run_as_data(task: Task, run: SimulationResult) -> dict[str, Any]:
-    """A run for JSON, without its trace, but with the command that repeats it."""
+    """Return a run for JSON, without its trace, but with the command that repeats it."""
     data = msgspec.structs.asdict(run)
     del data["trace"]
     return {**data, "command": task.command(run.seed)}

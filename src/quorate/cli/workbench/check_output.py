@@ -68,7 +68,7 @@ def print_warnings(result: Result | specs.SpecResult) -> None:
 
 
 def progress_on(tick: terminal.Ticker) -> Progress:
-    """A function that shows the progress of a search."""
+    """Return a function that shows the progress of a search."""
     began = time.monotonic()
 
     def progress(distinct: int, transitions: int, depth: int, frontier: int) -> None:

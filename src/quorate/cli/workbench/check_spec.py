@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 
 def spec_in(target: str) -> type[Spec] | None:
-    """The specification in FILE.py or FILE.py:Name; None if `target` is something else."""
+    """Return the specification in FILE.py or FILE.py:Name; None if `target` is something else."""
     path, colon, name = target.partition(".py:")
     if not colon and not target.endswith(".py"):
         return None

@@ -29,7 +29,7 @@ from quorate.workbench.traces.export import is_replayable
 def header_of(
     protocol: str, world: str | None, mutant: str | None, settings: Mapping[str, str]
 ) -> Header:
-    """The header for the traces of a check."""
+    """Return the header for the traces of a check."""
     usual = "small" if mutant is None and "small" in worlds_of(protocol) else "main"
     return Header(
         protocol=protocol,
@@ -88,14 +88,18 @@ def _report(header: Header, result: Result) -> None:
 
 
 def _is_too_large(result: Result) -> bool:
-    """Whether a search ended at a limit although nothing keeps growing. A limit on the depth does
-    not count, because there is one only if the user has set it."""
+    """Return whether a search ended at a limit although nothing keeps growing.
+
+    A limit on the depth does not count, because there is one only if the user has set it.
+    """
     stop_reason = result.stop_reason not in (None, f"depth {result.depth}")
     return stop_reason and result.exit_code == 2 and not result.growing
 
 
 def _reduce_advice(result: Result) -> str:
-    """The advice to use --reduce, unless it cannot help: properties of whole runs do not profit."""
+    """Return the advice to use --reduce, unless it cannot help: properties of whole runs do not
+    profit.
+    """
     is_open = any(v.verdict is Status.UNKNOWN and v.kind != "eventually" for v in result.verdicts)
     helps = is_open and not (result.reduced or result.symmetry)
     return ", or add --reduce, which leaves out what nobody can observe" if helps else ""

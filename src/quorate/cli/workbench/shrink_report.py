@@ -24,7 +24,7 @@ STEPS_SHOWN = 30
 
 
 def try_to_shrink(trace: Trace) -> Shrunk | None:
-    """A small trace that fails in the same way. If there is none, None, with a warning."""
+    """Return a small trace that fails in the same way. If there is none, warn and return None."""
     with terminal.ticker() as tick:
         try:
             return shrink(
@@ -39,7 +39,7 @@ def try_to_shrink(trace: Trace) -> Shrunk | None:
 
 
 def shrunk_as_data(shrunk: Shrunk) -> dict[str, Any]:
-    """The report as data for JSON."""
+    """Return the report as data for JSON."""
     trace = shrunk.trace
     return {
         "before": shrunk.before,

@@ -144,7 +144,7 @@ class Replica(multi_paxos.Replica, Timed, kw_only=True):
         super().on_read_index(ctx, src, m)
 
     def register(self) -> bytes | None:
-        """The last value in the log; a duplicate of an earlier value has no effect."""
+        """Return the last value in the log; a duplicate of an earlier value has no effect."""
         slots = range(1, self.decided + 1)
         values = dict.fromkeys([None, *(self.votes[slot].value or None for slot in slots)])
         return list(values)[-1]
@@ -160,7 +160,7 @@ class Client(Actor):
     tries: int = 0
 
     def call(self) -> Propose | Get:
-        """The open operation, or the next one."""
+        """Return the open operation, or the next one."""
         number = self.done + 1
         if self.writes and number % 2 == 0:
             return Propose(f"{self.me}.{number}".encode())

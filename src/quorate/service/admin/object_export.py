@@ -30,7 +30,7 @@ FORMAT = 1
 
 
 class _Export(msgspec.Struct, tag_field="kind", forbid_unknown_fields=True):
-    """What the exports of both kinds have.
+    """The fields that the exports of objects and of state machines have in common.
 
     Attributes:
         format: The version of the file format.
@@ -181,7 +181,10 @@ def read_export(path: Path) -> Export:
 
 
 def _outline(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    """Reject a repeated key, of whose values one would be lost. Keeps only the key "format"."""
+    """Keep only the key "format".
+
+    Reject a repeated key, because one of its values would be lost.
+    """
     values = dict(pairs)
     if len(values) < len(pairs):
         ((repeated, _),) = Counter(key for key, _ in pairs).most_common(1)

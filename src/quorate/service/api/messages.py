@@ -112,7 +112,7 @@ NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 
 
 def is_coordination_key(key: bytes) -> bool:
-    """Whether a key belongs to a lock, a job or the like, as opposed to a program's data.
+    """Return whether a key belongs to a lock, a job or the like, as opposed to a program's data.
 
     These keys can be written even if the store is full: a program that deletes keys to make room
     may need a lock for that. A growing object would use up that reserve, and stop all locks.
@@ -142,7 +142,7 @@ def is_compaction_put(key: bytes, value: bytes) -> bool:
 
 
 def batch_suffix(lease: int) -> bytes:
-    """What follows a group's prefix in the key to which the member with this lease sends."""
+    """Return what follows a group's prefix in the key to which the member with this lease sends."""
     return b"%s%x%s" % (BATCHES_FOLDER, lease, _BATCH_END)
 
 
@@ -152,7 +152,7 @@ def is_view_marker(key: bytes) -> bool:
 
 
 def is_batch_key(key: bytes) -> bool:
-    """Whether a key holds messages to a group."""
+    """Return whether a key holds messages to a group."""
     return key.startswith(GROUPS_PREFIX) and key.endswith(_BATCH_END)
 
 
@@ -201,7 +201,7 @@ class Put(StrictStruct, frozen=True, tag=1):
 
 
 def sequential_key(prefix: bytes, revision: int) -> bytes:
-    """The key that a sequential Put of `prefix` has created at `revision`."""
+    """Return the key that a sequential Put of `prefix` has created at `revision`."""
     return b"%s%0*x" % (prefix, SEQUENCE_DIGITS, revision)
 
 
@@ -245,7 +245,7 @@ class Range(StrictStruct, frozen=True, tag=3):
     counted: bool = False
 
     def after(self, key: bytes) -> Range:
-        """The rest of the range, after a page that has ended with this key."""
+        """Return the rest of the range, after a page that has ended with this key."""
         if self.reverse:
             return msgspec.structs.replace(self, end=key)
         return msgspec.structs.replace(self, start=key + b"\0")
@@ -312,7 +312,9 @@ Operation = Put | Delete | Range | Txn
 
 
 def compare_and_set(key: bytes, expected: bytes | None, value: bytes) -> Txn:
-    """The command that sets `key` to `value` if it holds `expected` (None: if it is absent)."""
+    """Return the command that sets `key` to `value` if it holds `expected` (None: if it
+    is absent).
+    """
     if expected is None:
         compare = Comparison(key, Target.VERSION, Relation.EQUAL, 0)
     else:
@@ -540,7 +542,7 @@ log entry had reached the work limit, and the command may be retried. Any other 
 
 
 def parts_of(command: Command | Range) -> Iterator[Command | Range | Comparison]:
-    """A command, and the comparisons and operations within it, in both branches."""
+    """Yield a command, and the comparisons and operations within it, in both branches."""
     yield command
     if isinstance(command, Txn):
         yield from command.compares
@@ -549,7 +551,7 @@ def parts_of(command: Command | Range) -> Iterator[Command | Range | Comparison]
 
 
 def may_grow_store(command: Command) -> bool:
-    """Whether a command may increase the size of the store."""
+    """Return whether a command may increase the size of the store."""
     return any(isinstance(part, Put | Enqueue | Proclaim) for part in parts_of(command))
 
 
@@ -717,7 +719,9 @@ def _validate_number(name: str, number: int | None, most: int = COMMAND_NUMBER_M
 
 
 def _count_parts(txn: Txn, depth: int = 0) -> int:
-    """The number of comparisons and operations in a transaction, down to the maximum depth."""
+    """Return the number of comparisons and operations in a transaction, down to the
+    maximum depth.
+    """
     operations = (*txn.success, *txn.failure)
     count = len(txn.compares) + len(operations)
     if depth < TRANSACTION_DEPTH_MAX and count <= OPERATIONS_MAX:
@@ -735,12 +739,12 @@ def validate_bound(length: int) -> None:
 
 
 def encoded_size(command: Command) -> int:
-    """The encoded size of a command, in bytes."""
+    """Return the encoded size of a command, in bytes."""
     return len(_encoder.encode(command))
 
 
 def too_many_operations(request: str = "write") -> InvalidArgument:
-    """The error for a request that exceeds OPERATIONS_MAX."""
+    """Return the error for a request that exceeds OPERATIONS_MAX."""
     return InvalidArgument(
         f"{request} must contain at most {OPERATIONS_MAX:,} comparisons and operations"
     )
@@ -1056,7 +1060,7 @@ class ErrorResponse(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=Fa
 
     @staticmethod
     def of(request: Request, error: ServiceError, leader: str = "") -> ErrorResponse:
-        """The response that rejects `request` with `error`."""
+        """Return the response that rejects `request` with `error`."""
         code = error.code
         message = str(error)
         match request:
@@ -1076,11 +1080,11 @@ class ErrorResponse(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=Fa
 
     @staticmethod
     def of_frame(error: ServiceError) -> ErrorResponse:
-        """The response to a frame that is not a valid request."""
+        """Return the response to a frame that is not a valid request."""
         return ErrorResponse(RequestKind.FRAME, 0, error.code, str(error))
 
     def error(self) -> ServiceError:
-        """The exception to raise to the caller."""
+        """Return the exception to raise to the caller."""
         return error_for(self.code, self.message)
 
 
@@ -1373,7 +1377,7 @@ def encode(message: Any) -> bytes:
 
 
 def frame_too_long(length: int, bytes_max: int) -> BadMessage:
-    """The error for a frame that exceeds a limit."""
+    """Return the error for a frame that exceeds a limit."""
     return BadMessage(f"frame must be at most {bytes_max} bytes, got {length}")
 
 
@@ -1395,7 +1399,7 @@ class FrameReader:
         self._rest = bytearray()
 
     def feed(self, data: bytes) -> list[bytes]:
-        """The bodies that are complete once `data` has arrived."""
+        """Return the bodies that are complete once `data` has arrived."""
         if self._rest:
             self._rest += data
             if len(self._rest) < self._needed:

@@ -46,7 +46,7 @@ def seconds(time: Duration, name: str = "duration") -> float:
 
 
 def optional_seconds(time: Duration | None, name: str = "timeout") -> float | None:
-    """Like `seconds`, but return None unchanged."""
+    """Convert like `seconds`, but return None unchanged."""
     return None if time is None else seconds(time, name)
 
 
@@ -80,7 +80,7 @@ def as_int(number: SupportsIndex, name: str) -> int:
 
 
 def optional_int(number: SupportsIndex | None, name: str) -> int | None:
-    """Like `as_int`, but return None unchanged."""
+    """Convert like `as_int`, but return None unchanged."""
     return None if number is None else as_int(number, name)
 
 
@@ -137,7 +137,9 @@ def _encode_json(value: Any) -> bytes:
 
 
 def _has_non_text_keys(value: Any) -> bool:
-    """Whether a value of built-in types contains a dictionary with a key that is not a `str`."""
+    """Return whether a value of built-in types contains a dictionary with a key that is not a
+    `str`.
+    """
     if isinstance(value, dict):
         return any(
             not isinstance(key, str) or _has_non_text_keys(item) for key, item in value.items()
@@ -227,5 +229,5 @@ def _construct(kind: Callable[[Any], T], plain: Any) -> T:
 
 
 def qualified_name(namespace: str, name: str) -> str:
-    """The name of a namespace's key, lock, group or job for a client without a namespace."""
+    """Return the name of a namespace's key, lock, group or job for a client without a namespace."""
     return f"{namespace}/{name}" if namespace else name

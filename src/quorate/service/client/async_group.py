@@ -134,7 +134,7 @@ class AsyncGroup(Generic[M]):
 
 
 def message_codec(kind: object) -> Codec | None:
-    """The codec for the argument `messages`. Raises InvalidType."""
+    """Return the codec for the argument `messages`. Raises InvalidType."""
     if kind is None:
         return None
     if not (kind and isinstance(kind, Hashable)):

@@ -41,7 +41,7 @@ View = Callable[[AsyncClient, Query], Awaitable[object]]
 
 
 async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
-    """The client's user, and the prefixes at which it can begin to browse."""
+    """Return the client's user, and the prefixes at which it can begin to browse."""
     me = await client.users.whoami()
     root = qualified_name(client.namespace, "").encode()
     prefixes = [
@@ -54,7 +54,10 @@ async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
 
 
 async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
-    """The jobs with their latest runs. `may_control` only greys out buttons: replicas decide."""
+    """Return the jobs with their latest runs.
+
+    `may_control` only greys out buttons: replicas decide.
+    """
     me = await client.users.whoami()
     histories = await JobControl(core_of(client), None).histories(RUNS_SHOWN)
 
@@ -69,13 +72,15 @@ async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
 
 
 async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
-    """The locks that are held, with their holders and waiters."""
+    """Return the locks that are held, with their holders and waiters."""
     queues = groupby(await client.locks(), key=lambda entry: entry.lock)
     return [_lock(name, list(entries)) for name, entries in queues]
 
 
 async def objects(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
-    """The replicated objects and state machines, with the state of the one that `open` names."""
+    """Return the replicated objects and state machines, with the state of the one that `open`
+    names.
+    """
     return [
         {
             "summary": usage.summary,
@@ -89,12 +94,14 @@ async def objects(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
 
 
 async def transactions(client: AsyncClient, query: Query) -> list[Status]:
-    """The latest reports of outboxes, and of databases that take part in two-phase commits."""
+    """Return the latest reports of outboxes, and of databases that take part in two-phase
+    commits.
+    """
     return await read_statuses(core_of(client))
 
 
 async def keys(client: AsyncClient, query: Query) -> dict[str, Any]:
-    """A page of the keys below `prefix`, from `start` on. Both are percent-encoded.
+    """Return a page of the keys below `prefix`, from `start` on. Both are percent-encoded.
 
     Keys with a further slash are shown as one folder, however many there are.
     """
@@ -156,7 +163,9 @@ def _lock(name: str, entries: list[QueueEntry]) -> dict[str, Any]:
 
 
 def _entry(item: Item, prefix: bytes) -> tuple[dict[str, Any], bytes]:
-    """The line for a key or for its folder, and the first key that the line does not cover."""
+    """Return the line for a key or for its folder, and the first key that the line does
+    not cover.
+    """
     slash = item.key.find(b"/", len(prefix))
     if slash >= 0:
         folder = item.key[: slash + 1]

@@ -231,7 +231,7 @@ _TABLE_CREATORS = {
 
 
 def missing_table_remedy(error: BaseException) -> str | None:
-    """If a database reports that one of Quorate's tables is missing, return how to create it."""
+    """Return how to create one of Quorate's tables, if a database reports that it is missing."""
     match = _MISSING_TABLE.search(str(error))
     if match is None:
         return None

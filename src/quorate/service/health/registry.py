@@ -166,7 +166,7 @@ class HealthRegistry:
 
 
 def _topic(problem: HealthProblem) -> tuple[str, HealthReason]:
-    """The key by which log messages are rate-limited."""
+    """Return the key by which log messages are rate-limited."""
     return "the store" if problem.reason in _STORE_WIDE else problem.subject, problem.reason
 
 

@@ -40,12 +40,12 @@ UNLISTED = "this process has lost its membership, and cannot rejoin"
 
 
 def group_prefix(group: str) -> bytes:
-    """The prefix of the keys of a group's members and messages."""
+    """Return the prefix of the keys of a group's members and messages."""
     return key_prefix(GROUPS_PREFIX, group)
 
 
 def members_end(prefix: bytes) -> bytes:
-    """The key after those of a group's members, and before those of their messages."""
+    """Return the key after those of a group's members, and before those of their messages."""
     return prefix + BATCHES_FOLDER
 
 

@@ -142,7 +142,9 @@ class Renewal:
         self._request.add_done_callback(self._on_response)
 
     def supervise(self) -> None:
-        """If a renewal has no response yet, report a stall and end the lease when those are due."""
+        """Report a stall, and later end the lease, if a renewal has had no response for
+        too long.
+        """
         # These checks end the lease at the deadline even if the leader never responds. Without
         # them, a partitioned holder would wait for the response, and `on_expiry` would not cancel
         # the code that the lock guards until long after the next holder had started. On an event
@@ -189,7 +191,7 @@ class Renewal:
         self._health.report_error(error, "cannot renew the lease")
 
     def _retry_if_due(self) -> None:
-        """After a slow or failed renewal, send the next without waiting for the batch."""
+        """Send the next renewal without waiting for the batch, if the last was slow or failed."""
         due_at = self._deadline - RENEW_FRACTION * self._ttl_s
         if not self._batch.renews_by(due_at):
             delay_s = max(due_at - clock.now(), MIN_DELAY_FRACTION * self._ttl_s)
@@ -254,11 +256,11 @@ class _Batch:
             self._timer.cancel()
 
     def _accepts(self, count: int, due_at: float) -> bool:
-        """Whether there is room for more leases, whose renewal is due by `due_at`."""
+        """Return whether there is room for more leases, whose renewal is due by `due_at`."""
         return 0 < len(self._members) <= BATCH_MAX - count and self.renews_by(due_at)
 
     def renews_by(self, due_at: float) -> bool:
-        """Whether the next renewal is at most a moment after `due_at`."""
+        """Return whether the next renewal is at most a moment after `due_at`."""
         return self._due_at <= due_at + MIN_DELAY_FRACTION * self._ttl_s
 
     def _set_timer(self, delay_s: float, callback: Callable[[], None]) -> None:
@@ -430,7 +432,9 @@ class LeasedKey:
             await asyncio.wait({self._revocation}, timeout=wait_s)
 
     def _is_worth_waiting_for(self, creation: asyncio.Future[WriteResult]) -> bool:
-        """Whether `end` should wait for the revocation: the key may exist, and the store is up."""
+        """Return whether `end` should wait for the revocation: the key may exist, and the store is
+        up.
+        """
         if self.id:
             return self.remaining_s > 0
         has_failed = creation.done() and creation.exception() is not None

@@ -55,7 +55,7 @@ class LimitedConnection(Protocol):
 
 
 def common_name(transport: asyncio.BaseTransport) -> str:
-    """The name in the client's certificate, or "" if it has presented none."""
+    """Return the name in the client's certificate, or "" if it has presented none."""
     certificate = transport.get_extra_info("peercert")  # only if it was verified
     subject = dict(field for part in (certificate or {}).get("subject", ()) for field in part)
     return str(subject.get("commonName", ""))

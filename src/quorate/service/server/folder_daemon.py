@@ -101,7 +101,7 @@ def acquire_folder(folder: Path, lock: int) -> bool:
 
 
 def _accepts_clients(folder: Path) -> bool:
-    """Whether the server responds to clients."""
+    """Return whether the server responds to clients."""
     try:
         local_sockets.ping(folder / SOCKET, HANG_TIMEOUT_S)
     except OSError:
@@ -138,7 +138,7 @@ def start_health_thread(folder: Path) -> None:
 
 
 def folder_config(folder: Path) -> Config:
-    """The configuration of the replica that serves a folder.
+    """Return the configuration of the replica that serves a folder.
 
     Raises:
         UsageError: If the folder's data directory is missing, or there are several.

@@ -32,7 +32,7 @@ PREFIX = "quorate_"
 
 
 def registry_of(server: Server) -> CollectorRegistry:
-    """A registry with the metrics of a replica and of its process."""
+    """Return a registry with the metrics of a replica and of its process."""
     registry = CollectorRegistry()
     registry.register(ReplicaCollector(server))
     ProcessCollector(registry=registry)
@@ -97,7 +97,7 @@ class ReplicaCollector(Collector):
         )
 
     def _pbft(self, report: Report) -> Iterator[Metric]:
-        """These metrics have no samples under Paxos."""
+        """Yield the metrics of PBFT, which have no samples under Paxos."""
         view = GaugeMetricFamily(PREFIX + "pbft_view", "The current view number.")
         stable = GaugeMetricFamily(PREFIX + "pbft_stable_checkpoint", "The last stable checkpoint.")
         epoch = GaugeMetricFamily(PREFIX + "pbft_key_epoch", "The epoch of the accepted keys.")
@@ -226,8 +226,10 @@ class ReplicaCollector(Collector):
         yield calls
 
     def _object_problems(self, report: Report) -> dict[str, list[str]]:
-        """Continue the scan of the objects. A replica that is cut off has old ones, so only the
-        leader does this."""
+        """Continue the scan of the objects.
+
+        Only the leader scans, because a replica that is cut off has outdated objects.
+        """
         if report.leads:
             self._objects.step(
                 self._replicator.machine.keyspace, report.used_bytes, report.quota_bytes
@@ -298,7 +300,7 @@ def _object_conditions(objects: Mapping[str, list[str]]) -> Metric:
 
 
 def _greatest_age_s(statuses: Sequence[InDoubtStatus | OutboxStatus]) -> float:
-    """The age of the oldest item. It keeps growing if the record's writer hangs or exits."""
+    """Return the age of the oldest item. It keeps growing if the record's writer hangs or exits."""
     ages = [time.time() - status.oldest for status in statuses if status.oldest is not None]
     return max([0.0, *ages])
 

@@ -55,7 +55,7 @@ Clients may use the rest."""
 
 
 def replicator_class(config: Config) -> type[Replicator]:
-    """The replicator for a cluster's protocol."""
+    """Return the replicator for a cluster's protocol."""
     if config.protocol == "pbft":
         from quorate.service.replication.pbft.replicator import PbftReplicator  # it needs an extra
 
@@ -64,7 +64,7 @@ def replicator_class(config: Config) -> type[Replicator]:
 
 
 def initial_state(config: Config) -> Actor:
-    """The state of a replica with an empty disk."""
+    """Return the state of a replica with an empty disk."""
     return replicator_class(config).initial_state(config)
 
 
@@ -262,7 +262,10 @@ class Server:
         self.replicator.audit.flush()
 
     def report(self, for_admin: bool = False) -> messages.Report:
-        """The replica's status report. Failed logins are included only for administrators."""
+        """Return the replica's status report.
+
+        Failed logins are included only for administrators.
+        """
         statistics = self.replicator.statistics
         status = self.replicator.status()
         machine = self.replicator.machine
@@ -328,7 +331,10 @@ def _latency(histogram: Histogram) -> messages.Latency:
 
 
 def load_tls(config: Config) -> ReplicaTls | None:
-    """The replica's TLS setup, or None. Raises UsageError if TLS is required but not configured."""
+    """Return the replica's TLS setup, or None.
+
+    Raises UsageError if TLS is required but not configured.
+    """
     if config.tls is not None:
         from quorate.service.server.tls import ReplicaTls  # it needs the extra "server"
 
@@ -349,8 +355,9 @@ def load_tls(config: Config) -> ReplicaTls | None:
 
 
 def loopback_warning(config: Config, bound_to: str) -> str | None:
-    """A warning if the replica is bound to a loopback address although it has peers on other hosts.
-    Many systems resolve the host's own name to such an address."""
+    """Return a warning if the replica is bound to a loopback address although it has peers on other
+    hosts. Many systems resolve the host's own name to such an address.
+    """
     hosts = {address(replica.peer)[0] for replica in config.replicas.values()}
     name = address(config.replicas[config.node].peer)[0]
     if len(hosts) < 2 or name == bound_to or not ipaddress.ip_address(bound_to).is_loopback:

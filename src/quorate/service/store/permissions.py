@@ -34,7 +34,9 @@ class KeySet:
                 self._ends.append(end)
 
     def covers(self, key: bytes, end: bytes | None = None) -> bool:
-        """Whether the set contains `key`, or all keys from `key` up to `end` (b"": no end)."""
+        """Return whether the set contains `key`, or all keys from `key` up to `end` (b"":
+        no end).
+        """
         index = bisect_right(self._starts, key) - 1
         if index < 0 or key >= self._ends[index]:
             return False
@@ -183,7 +185,7 @@ class Permissions:
 
 
 def _is_own_batch(put: messages.Put) -> bool:
-    """Whether a put sends to a group as the member whose lease it uses."""
+    """Return whether a put sends to a group as the member whose lease it uses."""
     # The key names the lease, and the store checks that the lease is the user's own. If Bob could
     # write Alice's key with his own lease, the group would take his messages for hers.
     return messages.is_batch_key(put.key) and put.key.endswith(messages.batch_suffix(put.lease))

@@ -55,12 +55,12 @@ def limit_of(tier: Tier, quota_bytes: int, lock_reserve_bytes: int) -> int:
 
 
 def default_quota(store_quota_bytes: int) -> int:
-    """The quota of a user none of whose roles has one."""
+    """Return the quota of a user none of whose roles has one."""
     return min(max(store_quota_bytes // DEFAULT_SHARE, DEFAULT_BYTES_MIN), DEFAULT_BYTES_MAX)
 
 
 def quota_of(name: str, users: UserTable, store_quota_bytes: int) -> int | None:
-    """The largest quota of a user's roles, or the default if none of them has one.
+    """Return the largest quota of a user's roles, or the default if none of them has one.
 
     Returns None if only the store's quota applies: to administrators, and without authentication.
     """

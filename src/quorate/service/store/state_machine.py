@@ -113,12 +113,12 @@ class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True)
 
     @staticmethod
     def of_items(items: cursor.Chunk, owners: dict[bytes, str]) -> SnapshotChunk:
-        """The chunk for some items, with their owners."""
+        """Return the chunk for some items, with their owners."""
         names = [owners.get(key, "") for key, _ in items] if owners else []
         return SnapshotChunk(items, owners=names if any(names) else [])
 
     def owned_keys(self) -> Iterator[tuple[bytes, str]]:
-        """The keys of the items that have an owner, each with its owner."""
+        """Return the keys of the items that have an owner, each with its owner."""
         pairs = zip(self.items, self.owners, strict=False)
         return ((key, owner) for (key, _), owner in pairs if owner)
 
@@ -204,7 +204,7 @@ class StateMachine:
         history.trim()
 
     def used_bytes_of(self, user: str) -> int:
-        """The memory that counts towards the quota of a user."""
+        """Return the memory that counts towards the quota of a user."""
         return (
             self.keyspace.owners.memory_bytes.get(user, 0)
             + LEASE_BYTES * self.leases.counts.get(user, 0)
@@ -212,7 +212,7 @@ class StateMachine:
         )
 
     def quota_of(self, user: str) -> int | None:
-        """The quota of a user; None if only the store's quota applies."""
+        """Return the quota of a user; None if only the store's quota applies."""
         return quotas.quota_of(user, self.users, self.active_quota_bytes)
 
     @property
@@ -225,7 +225,7 @@ class StateMachine:
         return self.used_bytes <= quotas.limit_of(tier, self.active_quota_bytes, RESERVE_BYTES)
 
     def check_room(self, tier: Tier) -> Code | None:
-        """Why the user may not make the store grow, or None if that is allowed."""
+        """Return why the user may not make the store grow, or None if that is allowed."""
         if not self.has_room(tier):
             return Code.STORE_FULL
         if self._user_quota is None:
@@ -234,7 +234,7 @@ class StateMachine:
         return Code.QUOTA_EXCEEDED if self.used_bytes_of(self.user) > limit else None
 
     def has_room_for_sessions(self) -> bool:
-        """Whether the sessions of the user may use more memory."""
+        """Return whether the sessions of the user may use more memory."""
         sessions = self.sessions
         if self._caller is None:  # without authentication, all sessions share one reserve
             own_bytes = sessions.memory_bytes
@@ -386,7 +386,8 @@ class StateMachine:
         return results
 
     def is_certain_release(self, batch: messages.Write) -> bool:
-        """Whether a batch without a user has only releases, and will not be rejected or deferred.
+        """Return whether a batch without a user has only releases, and will not be rejected or
+        deferred.
 
         Only such a batch may get ReleaseOrdered before it is applied. The client resends a rejected
         release, but until then, others would find the lock taken.
@@ -429,12 +430,12 @@ class StateMachine:
             self.keyspace.history.check_invariants(self.revision, self.keyspace.get)
 
     def is_foreign(self, lease: int) -> bool:
-        """Whether a live lease belongs to another user. Always False for administrators."""
+        """Return whether a live lease belongs to another user. Always False for administrators."""
         user = self.user
         return bool(user) and self.leases[lease].owner != user and not self.users.is_admin(user)
 
     def check_lease(self, lease: int, *, etcd_client: bool = False) -> Code | None:
-        """Why the user may not use a live lease, or None if that is allowed."""
+        """Return why the user may not use a live lease, or None if that is allowed."""
         if self.is_foreign(lease):
             return Code.PERMISSION_DENIED
         # etcd's tools can list all leases. Revoking the lease of a native lock with one of them
@@ -446,7 +447,7 @@ class StateMachine:
     def read(
         self, query: messages.Read, page_bytes: int = messages.PAGE_BYTES
     ) -> StoredItem | RangeResult | _Description | None:
-        """The result of a valid read, or an error code."""
+        """Return the result of a valid read, or an error code."""
         if isinstance(query, messages.Get):
             # A backup reads the empty key, which cannot exist, to wait for earlier writes.
             is_rejected = self.keyspace.is_retired and query.key
@@ -460,13 +461,13 @@ class StateMachine:
         return self.read_range(query, page_bytes)
 
     def check_revision(self, revision: int) -> Code | None:
-        """Why a revision cannot be read, or None if it can."""
+        """Return why a revision cannot be read, or None if it can."""
         if revision > self.revision:
             return Code.FUTURE_REVISION
         return Code.COMPACTED if revision < self.keyspace.history.compacted else None
 
     def read_range(self, query: messages.Range, page_bytes: int) -> RangeResult:
-        """A page of a range, at a revision that can be read."""
+        """Return a page of a range, at a revision that can be read."""
         revision = self.revision if query.revision is None else query.revision
         if query.count_only:
             return RangeResult((), False, self.keyspace.count(query), revision, self.store_id)
@@ -744,7 +745,10 @@ class StateMachine:
     # Snapshots.
 
     def header(self) -> Header:
-        """The header of a snapshot of the state as it is now. Later commands do not change it."""
+        """Return the header of a snapshot of the state as it is now.
+
+        Later commands do not change it.
+        """
         history = self.keyspace.history
         return Header(
             slot=self.slot,
@@ -827,7 +831,7 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
 def client_chunks(
     users: list[UserTable], sessions: list[tuple[int, Session]], details: list[Details]
 ) -> Iterator[SnapshotChunk]:
-    """The chunks of the users and their sessions."""
+    """Yield the chunks of the users and their sessions."""
     yield from (SnapshotChunk(users=group) for group in cursor.in_chunks(users))
     yield from (SnapshotChunk(sessions=group) for group in cursor.in_chunks(sessions))
     yield from (SnapshotChunk(details=group) for group in cursor.in_chunks(details))
@@ -905,7 +909,7 @@ class Restorer:
             self._users.add_part(part)
 
     def finish(self) -> StateMachine:
-        """The state, after all chunks have been added."""
+        """Return the state, after all chunks have been added."""
         header = self._header
         machine = StateMachine()
         machine.slot = header.slot

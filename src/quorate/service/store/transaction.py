@@ -67,7 +67,7 @@ class Machine(Protocol):
     user: str
 
     def check_lease(self, lease: int, *, etcd_client: bool) -> Code | None:
-        """Why the user may not use a live lease, or None if that is allowed."""
+        """Return why the user may not use a live lease, or None if that is allowed."""
 
     def note_detached(self, key: bytes, old: StoredItem) -> None:
         """Note that a key is taken from its lease."""
@@ -76,17 +76,19 @@ class Machine(Protocol):
         """Report a change that belongs in the audit log."""
 
     def check_room(self, tier: Tier) -> Code | None:
-        """Why the user may not make the store grow, or None if that is allowed."""
+        """Return why the user may not make the store grow, or None if that is allowed."""
 
     def check_revision(self, revision: int) -> Code | None:
-        """Why a revision cannot be read, or None if it can."""
+        """Return why a revision cannot be read, or None if it can."""
 
     def read_range(self, query: Range, page_bytes: int) -> RangeResult:
-        """A page of a range."""
+        """Return a page of a range."""
 
 
 def queue_key_of(item: Item) -> bytes | None:
-    """The queue key that belongs to an item, if that may be the plain key of an etcd client."""
+    """Return the queue key that belongs to an item, if that may be the plain key of an
+    etcd client.
+    """
     if (name := name_in_plain_key(item.key, item.lease)) is None:
         return None
     return QueueKey(queue_of(name), item.create_revision, item.lease).key
@@ -271,7 +273,7 @@ class TxnExecution:
         return self._result(bool(keys), deleted=len(keys), previous=previous)
 
     def _leave_queue(self, deleted: Item) -> None:
-        """If a deleted key was the plain key of an etcd client, delete its queue key, too."""
+        """Delete the queue key of a deleted key, if that was the plain key of an etcd client."""
         if (key := queue_key_of(deleted)) is None:
             return
         if self._keyspace.get(key) is not None and (lease := self._keyspace.delete(key)[LEASE]):
@@ -287,7 +289,7 @@ class TxnExecution:
         return result
 
     def _fitting(self, items: list[tuple[bytes, StoredItem]]) -> tuple[Item, ...]:
-        """As many of the items as fit into the result."""
+        """Return as many of the items as fit into the result."""
         fitting = []
         for key, item in items:
             if self._room <= 0:

@@ -59,7 +59,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     digest: int = 0
 
     def parts(self) -> list[UserTable]:
-        """A copy of the table, in parts that each fit into a chunk of a snapshot."""
+        """Return a copy of the table, in parts that each fit into a chunk of a snapshot."""
         if not self.version:
             return []
         counters = UserTable(version=self.version, digest=self.digest)
@@ -91,7 +91,10 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     # Reads.
 
     def user_of(self, token_hash: str, now_s: float) -> str:
-        """The user whom a token identifies at `now_s` (Unix time). Raises Unauthenticated."""
+        """Return the user whom a token identifies at `now_s` (Unix time).
+
+        Raises Unauthenticated.
+        """
         token = self.tokens.get(token_hash)
         if token is None:
             raise Unauthenticated(
@@ -103,24 +106,30 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return token.user
 
     def next_expiry(self, now_s: float) -> float:
-        """The first time after `now_s` at which a token expires; infinite if there is none."""
+        """Return the first time after `now_s` at which a token expires; infinite if there
+        is none.
+        """
         times = (token.expires for token in self.tokens.values() if token.expires is not None)
         return min((time for time in times if time > now_s), default=math.inf)
 
     def caller(self, name: str) -> Caller:
-        """The caller to store with a write of this user that is authorized now."""
+        """Return the caller to store with a write of this user that is authorized now."""
         return Caller(name, self.user_versions.get(name, 0))
 
     def is_current(self, caller: Caller) -> bool:
-        """Whether the user still has all permissions and tokens that the write was checked with."""
+        """Return whether the user still has all permissions and tokens that the write was checked
+        with.
+        """
         return self.user_versions.get(caller.user, 0) == caller.version
 
     def is_admin(self, name: str) -> bool:
-        """Whether a user exists and has the admin role."""
+        """Return whether a user exists and has the admin role."""
         return name in self.users and ADMIN_ROLE in self.users[name].roles
 
     def would_lock_out(self, command: messages.UserCommand) -> bool:
-        """Whether a command would remove the last administrator, or the last token of one."""
+        """Return whether a command would remove the last administrator, or the last token
+        of one.
+        """
         admins = {user.name for user in self._users_with(ADMIN_ROLE)}
         remaining = set(admins)
         revoked = None
@@ -146,7 +155,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return bool(before) and not after
 
     def identity(self, name: str) -> Identity:
-        """The permissions of a user. An unknown user has none."""
+        """Return the permissions of a user. An unknown user has none."""
         user = self.users.get(name, User(name))
         roles = [self.roles[role] for role in user.roles if role in self.roles]
         return Identity(

@@ -80,19 +80,19 @@ class KeyMapping:
         self._regions[b""] = prefix.encode()  # last, because it matches every key
 
     def to_store(self, key: bytes) -> bytes:
-        """The store's key for a key or a prefix of the namespace."""
+        """Return the store's key for a key or a prefix of the namespace."""
         kind = next(kind for kind in self._regions if key.startswith(kind))
         return self._regions[kind] + key[len(kind) :]
 
     def from_store(self, key: bytes) -> bytes:
-        """The inverse of `to_store`."""
+        """Return the namespace's key for a key of the store. This is the inverse of `to_store`."""
         for kind, stored in self._regions.items():
             if key.startswith(stored):
                 return kind + key[len(stored) :]
         raise BadMessage(f"the store returned a key outside the namespace: {key[:80]!r}")
 
     def range_to_store(self, start: bytes, end: bytes) -> tuple[bytes, bytes]:
-        """The store's range for a range of the namespace. An `end` of b"" means no end.
+        """Return the store's range for a range of the namespace. An `end` of b"" means no end.
 
         A range that is not within the keys of locks, groups or jobs covers only ordinary keys.
         """

@@ -36,7 +36,7 @@ class _Usage(NamedTuple):
 
 
 def _absolute(path: Any, options: dict[str, Any]) -> str:
-    """The path that a call names; empty if it is relative to a descriptor."""
+    """Return the path that a call names; empty if it is relative to a descriptor."""
     text = os.fsdecode(path)
     if text.startswith(os.sep):
         return text

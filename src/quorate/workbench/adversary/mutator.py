@@ -66,8 +66,9 @@ class Mutator(Strategy, gc=False):
         return tuple(acted)
 
     def _changed(self, envelope: Envelope, draw: random.Random) -> Envelope:
-        """The message with one value changed, at any depth, or replaced by one of an earlier
-        message."""
+        """Return the message with one value changed, at any depth, or replaced by one of an earlier
+        message.
+        """
         role, to, msg = envelope
         mine = (role, self.me)
         places = len(_values(msg, mine))
@@ -103,7 +104,7 @@ def _other(value: Any, draw: random.Random, names: tuple[str, ...]) -> Any:
 
 
 def _parts(value: Any, mine: tuple[str, ...]) -> tuple[Any, ...] | None:
-    """The parts of a value, or None if it has none that can be changed."""
+    """Return the parts of a value, or None if it has none that can be changed."""
     if isinstance(value, tuple):
         return value
     if isinstance(value, Signed | Authenticated):
@@ -122,7 +123,7 @@ def _is_place(value: Any) -> bool:
 
 
 def _places(value: Any, mine: tuple[str, ...]) -> Iterator[Any]:
-    """All values that can be changed, at any depth."""
+    """Yield all values that can be changed, at any depth."""
     if _is_place(value):
         yield value
     for part in _parts(value, mine) or ():
@@ -131,12 +132,14 @@ def _places(value: Any, mine: tuple[str, ...]) -> Iterator[Any]:
 
 @functools.lru_cache(maxsize=1_000)
 def _values(msg: Message, mine: tuple[str, ...]) -> tuple[Any, ...]:
-    """The result of `_places` for a message, cached."""
+    """Return the result of `_places` for a message, cached."""
     return tuple(_places(msg, mine))
 
 
 def _replaced(value: Any, mine: tuple[str, ...], left: list[int], change: Change) -> Any:
-    """The value with one place changed: the one at index `left[0]` in the order of _places."""
+    """Return the value with one place changed: the one at index `left[0]` in the order of
+    _places.
+    """
     if _is_place(value):
         if left[0] == 0:
             left[0] = -1
@@ -148,7 +151,9 @@ def _replaced(value: Any, mine: tuple[str, ...], left: list[int], change: Change
 
 
 def _rebuilt(value: Any, change: Change) -> Any:
-    """The value with `change` applied to each part; of a signature or MAC, to its content only."""
+    """Return the value with `change` applied to each part; of a signature or MAC, to its content
+    only.
+    """
     if isinstance(value, Signed | Authenticated):
         return msgspec.structs.replace(value, content=change(value.content))
     if names := field_names(value):

@@ -240,7 +240,7 @@ def _reject_forgery(actor: Actor, event: Event, effects: tuple[Effect, ...]) -> 
 
 
 def envelope_of(me: NodeId, effect: Effect) -> Envelope | None:
-    """The message sent by an effect of node `me`, or None."""
+    """Return the message sent by an effect of node `me`, or None."""
     inner = unwrapped(effect)
     if type(inner) is not Send:
         return None
@@ -254,7 +254,7 @@ def next_member(value: enum.Enum) -> enum.Enum:
 
 
 def proofs_in(value: object) -> Iterator[Proof]:
-    """All signatures and MACs within a value, at any depth."""
+    """Yield all signatures and MACs within a value, at any depth."""
     if isinstance(value, Signed | Authenticated):
         yield value
     if names := field_names(value):

@@ -66,7 +66,7 @@ def with_losses(model: Model, records: tuple[Record, ...], loop: int | None) -> 
 
 
 def _line(before: LocalState, event: Any) -> str:
-    """The line of code at which a handler fails."""
+    """Return the line of code at which a handler fails."""
     try:
         before.actor.step(event)
     except Exception as error:
@@ -75,7 +75,7 @@ def _line(before: LocalState, event: Any) -> str:
 
 
 def _in_full(model: Model, path: Path) -> Iterator[tuple[int, TraceEvent]]:
-    """The events one by one; Byzantine processes send a message just before it arrives."""
+    """Yield the events one by one; Byzantine processes send a message just before it arrives."""
     for process, trace_events in path:
         for trace_event in trace_events:
             arrival = arrival_of(handled(trace_event), model.initials[process].me)

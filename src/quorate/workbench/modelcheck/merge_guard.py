@@ -117,7 +117,7 @@ class MergeGuard:
             )
 
     def _in_each_order(self, function: Callable[..., Any], *values: Any) -> Iterator[Any]:
-        """The results of a function for other orders of the sets in its arguments, if any."""
+        """Yield the results of a function for other orders of the sets in its arguments, if any."""
         order = 0
         _ProbeSet.largest = 0
         while order < max(_ProbeSet.largest, 1):
@@ -140,7 +140,9 @@ class MergeGuard:
 
 
 def _observable(sends_in_order: bool, step: Step) -> tuple[Actor, dict[Any, list[Effect]]]:
-    """A step, with its effects grouped so that only the orders that have consequences remain."""
+    """Return a step, with its effects grouped so that only the orders that have consequences
+    remain.
+    """
     groups: dict[Any, list[Effect]] = {}
     for effect in step[1]:
         inner = unwrapped(effect)

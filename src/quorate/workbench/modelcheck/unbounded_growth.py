@@ -30,7 +30,9 @@ _NUMBER = re.compile(r"[0-9]{1,18}")
 
 
 def growing_fields(process_states: ProcessStates) -> tuple[str, ...]:
-    """What keeps growing: fields of roles or messages, or the messages on their way to a node."""
+    """Return what keeps growing: fields of roles or messages, or the messages on their way to a
+    node.
+    """
     model = process_states.model
     found = [*chain(*(rising_along(local, _sizes_of_local) for local in model.locals))]
     found += rising_along([message for _, _, message in model.envelopes], sizes_of_fields)
@@ -44,7 +46,7 @@ def growing_fields(process_states: ProcessStates) -> tuple[str, ...]:
 
 
 def growing_by_timers(model: Model) -> tuple[str, ...]:
-    """The fields that keep growing at a node whose timers expire again and again.
+    """Return the fields that keep growing at a node whose timers expire again and again.
 
     A search of a real protocol reaches its limit within a few levels, long before a round number
     stands out. So each node is also followed alone, far deeper than the search has gone.
@@ -72,7 +74,7 @@ def _flight(
 def rising_along(
     values: Sequence[Any], measures: Callable[[Any], Iterator[Measure]]
 ) -> Iterator[str]:
-    """The names of measures that keep rising along a list of values, in the order found."""
+    """Yield the names of measures that keep rising along a list of values, in the order found."""
     if len(values) < PARTS * 2:
         return
     size = len(values) // PARTS
@@ -83,7 +85,7 @@ def rising_along(
 def rising_across(
     parts: Iterable[Iterable[Any]], measures: Callable[[Any], Iterator[Measure]]
 ) -> Iterator[str]:
-    """The names of measures whose maximum is greater in each part than in the one before."""
+    """Yield the names of measures whose maximum is greater in each part than in the one before."""
     tops = []
     for some in parts:
         top: dict[tuple[str, int], int] = {}
@@ -99,7 +101,7 @@ def rising_across(
 
 
 def sizes_of_locals(locals: Iterable[LocalState]) -> Iterator[Measure]:
-    """The fields of all roles in a state, each with its size."""
+    """Return the fields of all roles in a state, each with its size."""
     return chain.from_iterable(map(_sizes_of_local, locals))
 
 
@@ -113,7 +115,7 @@ def _sizes_of_local(local: LocalState) -> Iterator[Measure]:
 
 
 def sizes_of_fields(value: Any) -> Iterator[Measure]:
-    """The fields of an object, each with its size."""
+    """Yield the fields of an object, each with its size."""
     kind = type(value).__name__
     fields: Iterable[str] = getattr(value, "__struct_fields__", ()) or getattr(
         value, "__dict__", ()

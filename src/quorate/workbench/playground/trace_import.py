@@ -39,7 +39,10 @@ from quorate.workbench.traces.step_descriptions import Link, handled, role_of
 
 
 def run_of(trace: Trace, title: str = "") -> Playthrough:
-    """The run of a trace. It opens at the end, where the trace shows what it was recorded for."""
+    """Return the run of a trace.
+
+    It opens at the end, where the trace shows what it was recorded for.
+    """
     session = Session(world_of(trace.header))
     follow(session, trace.records)
     header = msgspec.structs.replace(
@@ -103,7 +106,10 @@ def _move_for(
 
 
 def _put_in_flight(session: Session, envelope: Link) -> int:
-    """The number of a copy in flight. If there is none, a traitor or the network makes one."""
+    """Return the number of a copy in flight.
+
+    If there is none, a traitor or the network makes one.
+    """
     for number in session.in_flight:
         if session.envelope(number) == envelope:
             return number

@@ -320,7 +320,7 @@ def _naming_command(task: Task, seed: int) -> Iterator[None]:
 def _batches(
     task: Task, seeds: range, executor: Executor | None, stop_at_failure: bool
 ) -> Generator[Batch, None, None]:
-    """The runs of all seeds, in order.
+    """Return the runs of all seeds, in order.
 
     The first few run alone: if all of them are cut off, the campaign ends there.
     """

@@ -104,7 +104,7 @@ class CausalRun:
             self._latest[ref[1:4]] = envelope
 
     def is_fifo(self) -> bool:
-        """Whether each link delivered its messages in order, and skipped none."""
+        """Return whether each link delivered its messages in order, and skipped none."""
         sent: dict[tuple[NodeId, NodeId], deque[Envelope]] = defaultdict(deque)
         for step in self.steps:
             envelope = arrival_of(handled(step.event), step.node)
@@ -117,7 +117,7 @@ class CausalRun:
         return True
 
     def _fit(self, entry: CausalEntry, process: ExecutedNode) -> TraceEvent | None:
-        """The event of an entry, adapted to the current state; None if it is impossible."""
+        """Return the event of an entry, adapted to the current state; None if it is impossible."""
         event = entry.event
         if isinstance(event, Crash):
             return self._crash(entry, event, process)
@@ -144,7 +144,9 @@ class CausalRun:
         return Crash(during, crash.sent, forgets, undone, unheard)
 
     def _message(self, entry: CausalEntry, event: Event) -> Event | None:
-        """An arrival with what its cause sent; otherwise an equal or similar message, if any."""
+        """Return an arrival with what its cause sent; otherwise an equal or similar message, if
+        any.
+        """
         asked = arrival_of(event, entry.node)
         if asked is None or entry.cause is None:
             return event
@@ -155,7 +157,7 @@ class CausalRun:
 
 
 def refs_of(number: int, me: NodeId, left: Sequence[Effect]) -> dict[Ref, Envelope]:
-    """The messages that an entry sent, by their origin."""
+    """Return the messages that an entry sent, by their origin."""
     found: dict[Ref, Envelope] = {}
     count: Counter[tuple[NodeId, NodeId, str]] = Counter()
     for role, effect in by_role(me, left):
@@ -167,7 +169,7 @@ def refs_of(number: int, me: NodeId, left: Sequence[Effect]) -> dict[Ref, Envelo
 
 
 def causal_trace_of(world: World, trace: Trace) -> CausalTrace:
-    """The causal form of a trace. Raises Impossible if the trace could not have happened."""
+    """Return the causal form of a trace. Raises Impossible if the trace could not have happened."""
     execution = Execution(world)
     silent = unheard_steps(trace.records)
     stops = final_crashes(trace.records)
@@ -190,7 +192,7 @@ def causal_trace_of(world: World, trace: Trace) -> CausalTrace:
 
 
 def _origin(record: Record, waiting: list[Ref], latest: Ref | None) -> Ref:
-    """Which of several equal messages arrives: the one that the record names.
+    """Return which of several equal messages arrives: the one that the record names.
 
     Otherwise, it is the first that has not arrived yet, or the latest if all have.
     """
@@ -214,7 +216,7 @@ def perform(world: World, entries: Sequence[CausalEntry], violates: str) -> Caus
 
 
 def _audible(entries: Sequence[CausalEntry]) -> list[CausalEntry]:
-    """The entries, with a step unheard only if its node crashes before it is heard again."""
+    """Return the entries, with a step unheard only if its node crashes before it is heard again."""
     crashing: set[NodeId] = set()
     found = []
     for entry in reversed(entries):
@@ -228,7 +230,9 @@ def _audible(entries: Sequence[CausalEntry]) -> list[CausalEntry]:
 
 
 def violation_kind(name: str) -> str:
-    """A violation's name without its details, which is the same for all violations of a kind."""
+    """Return a violation's name without its details, which is the same for all violations of a
+    kind.
+    """
     return name.partition(" (")[0]
 
 
@@ -251,12 +255,14 @@ def recorded(
 
 
 def is_timed(world: World) -> bool:
-    """Whether any actor of a world reads a clock."""
+    """Return whether any actor of a world reads a clock."""
     return any(map(reads_clock, world.processes))
 
 
 def _losable(node: NodeState, undone: int, during: Event | None) -> int:
-    """How many unforced writes a crash can lose, including those of the step it cuts short."""
+    """Return how many unforced writes a crash can lose, including those of the step it
+    cuts short.
+    """
     if undone or during is None:
         return node.losable(undone)
     trial = NodeState(node.initial)
@@ -267,7 +273,7 @@ def _losable(node: NodeState, undone: int, during: Event | None) -> int:
 
 
 def _with(event: Any, inner: Event) -> Event:
-    """`inner` in the wrappers of `event`."""
+    """Return `inner` in the wrappers of `event`."""
     if isinstance(event, At):
         return At(event.at_ms, _with(event.event, inner))
     if isinstance(event, For):

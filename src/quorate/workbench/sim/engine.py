@@ -134,7 +134,7 @@ class Simulation:
         }
 
     def at_rest(self) -> bool:
-        """Whether nothing more can change, and no lost message could have changed anything.
+        """Return whether nothing more can change, and no lost message could have changed anything.
 
         Traitors never rest, so they do not count.
         """
@@ -439,7 +439,7 @@ class Simulation:
             self.monitor.check_state()
 
     def _recovered(self, node: SimNode, undone: int, kept: int) -> Actor:
-        """What a restart will find. A node whose log cannot be trusted never restarts."""
+        """Return what a restart will find. A node whose log cannot be trusted never restarts."""
         image = node.remains(undone, node.losable(undone) - kept)
         if node.disk is None:
             return image

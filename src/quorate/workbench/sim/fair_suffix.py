@@ -42,7 +42,8 @@ STEPS_MAX = 100_000
 def comes_to_hold(
     world: World, performed: CausalRun, lost: Lost, prop: Property
 ) -> tuple[bool, int]:
-    """Whether an Eventually property comes to hold for good once faults cease after this run.
+    """Return whether an Eventually property comes to hold for good once faults cease after this
+    run.
 
     Nodes that are down or have not started do start, timers go on, and pending messages arrive,
     except for what is `lost`. Also returns the number of steps that it took to find out.
@@ -59,7 +60,8 @@ def comes_to_hold(
 def fair_suffix(
     world: World, performed: CausalRun, lost: Lost, prop: Property
 ) -> tuple[Record, ...]:
-    """The steps that follow once faults cease, up to the last state that violates the property.
+    """Return the steps that follow once faults cease, up to the last state that violates the
+    property.
 
     They end earlier at a state that may recur forever, if there is one.
     """
@@ -120,12 +122,14 @@ def _continue(world: World, performed: CausalRun, lost: Lost, tracing: bool) -> 
 
 
 def _untimed_state(simulation: Simulation) -> Hashable:
-    """The state of the nodes and their timers, regardless of the time."""
+    """Return the state of the nodes and their timers, regardless of the time."""
     return tuple((node.actor, node.up, frozenset(node.timers)) for node in simulation.nodes)
 
 
 def _is_fair(simulation: Simulation, records: list[Record]) -> bool:
-    """Whether every timer armed now has expired in these records: none is postponed forever."""
+    """Return whether every timer armed now has expired in these records: none is
+    postponed forever.
+    """
     expired: set[tuple[NodeId, NodeId, Timer]] = set()
     for record in records:
         inner: Any = core(record.event)

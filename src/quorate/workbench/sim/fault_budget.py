@@ -45,7 +45,7 @@ class FaultBudget:
         return self._survives(self._lost)
 
     def may_lose(self, node: SimNode) -> bool:
-        """Whether this node may be lost for good.
+        """Return whether this node may be lost for good.
 
         Unless the faults need not be survivable, every quorum system must keep a quorum, and each
         kind of role on this node must remain on another one.
@@ -55,7 +55,7 @@ class FaultBudget:
         return not self._bounded or self._survives(self._lost | {node.me}, self._unfaithful)
 
     def lose(self, node: SimNode) -> None:
-        """From now on, this node will not return once it goes down."""
+        """Record that this node will never restart once it goes down."""
         node.gone = True
         self._lost |= {node.me}
 
@@ -74,7 +74,7 @@ class FaultBudget:
 
 
 def _systems(value: object) -> Iterator[QuorumSystem]:
-    """Every quorum system in an actor's fields, at any depth."""
+    """Yield every quorum system in an actor's fields, at any depth."""
     if isinstance(value, QuorumSystem):
         yield value
     elif names := field_names(value):

@@ -335,7 +335,7 @@ def _fits(delivery: Delivery, kind: str, src: NodeId, to: NodeId) -> bool:
 
 
 def _name(event: Event) -> Timer:
-    """The name that a Moment uses for `event`."""
+    """Return the name that a Moment uses for `event`."""
     match core(event):
         case Receive(_, msg):
             return type(msg).__name__

@@ -59,7 +59,8 @@ class Links:
             self._arrivals_us[link] = min(at_us, latest_us)
 
     def _in_order(self, target: SimNode, event: Event, delay_us: int) -> int:
-        """The delay of a message with the lag of its receiver, and without overtaking if FIFO.
+        """Return the delay of a message with the lag of its receiver, and without overtaking if
+        FIFO.
 
         As in the checker, a link leads from one role to another.
         """
@@ -80,7 +81,7 @@ class Links:
         """Drop what a crashed node had yet to send."""
 
     def _delays(self, source: int, target: int) -> tuple[int, ...]:
-        """The delay of each copy of a message on a link, in µs; () if it is lost."""
+        """Return the delay of each copy of a message on a link, in µs; () if it is lost."""
         draw = self._draw
         faults = self._faults
         delay_us = self._least + int(draw() * self._span)

@@ -20,7 +20,7 @@ class TraceRecorder:
         self._losses: list[tuple[int, NodeId, Message]] = []  # the sending step, and the receiver
 
     def receive(self, src: NodeId, msg: Message) -> Receive:
-        """The event for the arrival of `msg`, which the current step sends."""
+        """Return the event for the arrival of `msg`, which the current step sends."""
         event = Receive(src, msg)
         self._sent[id(event)] = event, self.sender
         return event

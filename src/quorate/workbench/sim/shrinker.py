@@ -223,7 +223,7 @@ class _Search:
         )
 
     def _violated(self) -> str:
-        """The full name of the violation in the run that was found."""
+        """Return the full name of the violation in the run that was found."""
         broken = self._best.execution.monitor.broken
         return next(
             (name for name in sorted(broken) if violation_kind(name) == self._name), self._name
@@ -237,7 +237,7 @@ class _Search:
         world: World | None = None,
         changed: dict[str, int] | None = None,
     ) -> bool:
-        """Whether a causal trace still fails in the same way; if so, the result is kept.
+        """Check whether a causal trace still fails in the same way, and keep the result if so.
 
         `world` and `changed`: a world with other numbers, and these numbers.
         """
@@ -258,7 +258,7 @@ class _Search:
         return True
 
     def _try_whole_trace(self, entries: CausalTrace) -> bool:
-        """Whether the whole trace fails.
+        """Return whether the whole trace fails.
 
         A node that is down at the end of the trace may have stopped for good, or have been about to
         return. Of the two readings, the one that fails later is kept.
@@ -284,7 +284,7 @@ class _Search:
         return self._name in map(violation_kind, execution.monitor.broken)
 
     def _awaited(self, world: World) -> Property:
-        """The property that never comes to hold."""
+        """Return the property that never comes to hold."""
         return next(prop for prop in world.properties if prop.name == self._name)
 
     # Ways to make a causal trace smaller. Most return whether they did.
@@ -346,7 +346,9 @@ class _Search:
         return any(self._try(self._with_crash_replaced(at, new)) for new in replacements)
 
     def _with_crash_replaced(self, at: int, new: CausalTrace) -> CausalTrace:
-        """The entries with one crash replaced, and the steps that it kept unheard now heard."""
+        """Return the entries with one crash replaced, and the steps that it kept unheard
+        now heard.
+        """
         earlier = self._entries[:at]
         for index in reversed(range(at)):
             if earlier[index].node == self._entries[at].node:
@@ -418,7 +420,7 @@ class _Search:
 
 
 def _simpler_than(entry: CausalEntry, spare: int) -> Iterator[CausalTrace]:
-    """What might replace a crash, the simplest first. `spare`: a number that no entry has."""
+    """Yield what might replace a crash, the simplest first. `spare`: a number that no entry has."""
     crash = entry.event
     if not isinstance(crash, Crash) or crash == Crash():
         return
@@ -437,7 +439,9 @@ def _simpler_than(entry: CausalEntry, spare: int) -> Iterator[CausalTrace]:
 
 
 def _first_to_overtake(entries: list[CausalEntry], at: int) -> int | None:
-    """The first step before `at` that received a later message from the same node, if any."""
+    """Return the first step before `at` that received a later message from the same node,
+    if any.
+    """
     cause = entries[at].cause
     numbers = [entry.number for entry in entries[:at]]
     if cause is None or cause[0] not in numbers:
@@ -453,7 +457,7 @@ def _first_to_overtake(entries: list[CausalEntry], at: int) -> int | None:
 def _following(
     records: tuple[Record, ...], tail: tuple[Record, ...], timed: bool
 ) -> tuple[Record, ...]:
-    """`tail`, with times that continue those of `records`."""
+    """Return `tail`, with times that continue those of `records`."""
     last = records[-1].at_us if records else -1
     return tuple(
         msgspec.structs.replace(record, at_us=last + (record.at_us if timed else number))
@@ -462,6 +466,8 @@ def _following(
 
 
 def _follows(entry: CausalEntry, last: CausalEntry, left: list[CausalEntry]) -> bool:
-    """Whether `entry` was caused by `last`, and its node has nothing else to do before it."""
+    """Return whether `entry` was caused by `last`, and its node has nothing else to do
+    before it.
+    """
     caused = entry.cause is not None and entry.cause[0] == last.number
     return caused and next(e for e in left if e.node == entry.node) is entry

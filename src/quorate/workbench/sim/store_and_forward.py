@@ -190,7 +190,9 @@ class ForwardingLinks(Links):
             )
 
     def _is_taken(self, what: Hop | int) -> bool:
-        """Whether this link or node really is full or blocked; otherwise its waiters soon go on."""
+        """Return whether this link or node really is full or blocked; otherwise its waiters soon go
+        on.
+        """
         if isinstance(what, Hop):
             return len(what.queue) >= self._room
         return self._simulation.nodes[what].blocked

@@ -99,7 +99,7 @@ class Allowance(NamedTuple):
 
 
 def is_walkable(world: World) -> bool:
-    """Whether the world's model says in which orders events may come, without virtual time.
+    """Return whether the world's model says in which orders events may come, without virtual time.
 
     In a synchronous world, a timeout proves that a node has failed, and a walk would report each
     such conclusion as a bug, unless the world runs in rounds. Actors that read a clock need
@@ -191,7 +191,7 @@ class Walk:
         return self._clocks.ticks < self._clocks.ticks_max
 
     def timers(self, node: NodeId) -> list[Armed]:
-        """The timers of a node that can expire before time ends."""
+        """Return the timers of a node that can expire before time ends."""
         armed = [Armed(node, *key) for key in self._processes[node].timers]
         return [timer for timer in armed if self._clocks.due_tick(timer) <= self._clocks.ticks_max]
 
@@ -200,11 +200,11 @@ class Walk:
         return max(self._clocks.due_tick(armed) - self._clocks.ticks, 0)
 
     def is_immediate(self, armed: Armed) -> bool:
-        """Whether a timer may have a length of 0, as those that submit requests often do."""
+        """Return whether a timer may have a length of 0, as those that submit requests often do."""
         return not self._processes[armed.node].timers[armed.role, armed.timer][0]
 
     def trace(self, header: Header) -> Trace:
-        """The steps so far, for replaying, shrinking and explaining."""
+        """Return the steps so far, for replaying, shrinking and explaining."""
         records = tuple(step.record(number, None) for number, step in enumerate(self.steps))
         named = msgspec.structs.replace(header, executor="walk", violated=self.violated)
         return Trace(named, records)
@@ -336,9 +336,9 @@ class _Clocks:
             self._due_ticks[armed] = self.ticks - (-least_ms // self._paces_ms[armed.node])
 
     def due_tick(self, armed: Armed) -> int:
-        """The first tick at which a timer may expire."""
+        """Return the first tick at which a timer may expire."""
         return self._due_ticks.get(armed, 0)
 
     def dated(self, node: NodeId, event: Event) -> Event:
-        """The event with the time on the node's clock, if the node reads one."""
+        """Return the event with the time on the node's clock, if the node reads one."""
         return At(self.ticks * self._paces_ms[node], event) if node in self._readers else event

@@ -153,7 +153,10 @@ def duel(walk: Walk) -> None:
 
 
 def _request_for(walk: Walk, node: NodeId) -> Link | None:
-    """A link with a message of a client for `node`. Clients retry until there is one, if any."""
+    """Return a link with a message of a client for `node`.
+
+    Clients retry until there is one, if any.
+    """
     clients = [client for client in walk.clients if client != node]
     for _ in walk.nodes:
         links = [

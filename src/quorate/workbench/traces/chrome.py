@@ -21,7 +21,7 @@ STEP_US = 1
 
 
 def chrome(diagram: SpaceTime) -> str:
-    """The trace, with logical clocks for each step.
+    """Return the trace, with logical clocks for each step.
 
     Steps that share a microsecond on a node are drawn one after the other.
     """
@@ -64,7 +64,7 @@ def _events(diagram: SpaceTime) -> Iterator[dict[str, Any]]:
 
 
 def _starts(diagram: SpaceTime) -> list[int]:
-    """The start of each step, in µs.
+    """Return the start of each step, in µs.
 
     A step starts after the previous one on its node, and after the step that sent its message,
     because some viewers reject flows that go back in time.

@@ -218,14 +218,14 @@ class SpaceTime(msgspec.Struct, frozen=True):
         return [] if self.timed else [note.note for note in self.notes if note.at_us == steps]
 
     def cause(self, step: Step) -> int | None:
-        """The step that sent the message received by this one, if there is one."""
+        """Return the step that sent the message received by this one, if there is one."""
         return None if step.received is None else self.messages[step.received].sent
 
 
 def build_diagram(
     trace: Trace, processes: Iterable[Actor], notation: Notation | None = None
 ) -> SpaceTime:
-    """The diagram of a trace; every step is repeated from the initial states of its nodes.
+    """Return the diagram of a trace; every step is repeated from the initial states of its nodes.
 
     Without causes, a trace does not say which of several equal messages on a link a step received.
     It is then assumed to be the latest one sent that has not arrived yet or, if all have, a
@@ -290,7 +290,7 @@ class _DiagramBuilder:
     def _take(
         self, node: NodeState, event: TraceEvent, digested: str, line: str
     ) -> tuple[Effect, ...] | None:
-        """The effects of a step; None if it raised an error, as recorded."""
+        """Return the effects of a step; None if it raised an error, as recorded."""
         if isinstance(event, Crash):
             effects = () if event.during is None else node.step(event.during)
             node.crash(event)
@@ -387,7 +387,7 @@ class _DiagramBuilder:
         return waiting.pop(last)
 
     def _of_step(self, link: Link, cause: int | None) -> int | None:
-        """A message that step `cause` sent on that link, and that has arrived before."""
+        """Return a message that step `cause` sent on that link, and that has arrived before."""
         if cause is None or cause >= len(self.steps):
             return None
         messages = ((n, self.messages[n]) for n in self.steps[cause].sent)
@@ -399,7 +399,10 @@ class _DiagramBuilder:
         return self.steps[sent].at_us if sent < len(self.steps) else -1
 
     def _lane(self, role: NodeId) -> int:
-        """The lane of a role. Roles outside the trace get their own lanes, up to OUTSIDE_MAX."""
+        """Return the lane of a role.
+
+        Roles outside the trace get their own lanes, up to OUTSIDE_MAX.
+        """
         lane = self.hosts.get(role)
         if lane is None:
             crowded = len(self.lanes) >= self.inside + OUTSIDE_MAX and role not in self.lanes

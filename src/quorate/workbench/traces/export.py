@@ -44,7 +44,7 @@ FOR_READERS = (".html", ".txt")
 
 
 def is_replayable(path: Path) -> bool:
-    """Whether the name is for Quorate's own format."""
+    """Return whether the name is for Quorate's own format."""
     return path.suffix in REPLAYABLE_SUFFIXES and not any(
         path.name.endswith(end) for end in FORMATS
     )

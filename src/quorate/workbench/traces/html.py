@@ -28,7 +28,7 @@ DETAILED_STEPS = 1_000
 
 
 def html(diagram: SpaceTime) -> str:
-    """The page."""
+    """Return an HTML page that shows the diagram."""
     page = (
         importlib.resources.files(__package__).joinpath("viewer.html").read_text(encoding="utf-8")
     )
@@ -93,7 +93,7 @@ def _data(diagram: SpaceTime) -> dict[str, Any]:
 
 
 def _details(diagram: SpaceTime, texts: _Texts) -> dict[int, Any]:
-    """The source code and the logs of the last steps, and of those in the explanation."""
+    """Return the source code and the logs of the last steps, and of those in the explanation."""
     indices = set(range(len(diagram.steps))[-DETAILED_STEPS:])
     if diagram.explanation is not None:
         indices |= diagram.explanation.fact_steps | diagram.explanation.departure_steps
@@ -115,7 +115,9 @@ def _details(diagram: SpaceTime, texts: _Texts) -> dict[int, Any]:
 
 
 def _short(diagram: SpaceTime, step: Step) -> str:
-    """The label of a step in a narrow lane: its outputs or its message, without field names."""
+    """Return the label of a step in a narrow lane: its outputs or its message, without
+    field names.
+    """
     if step.outputs:
         return ", ".join(diagram.compact(output) for _, output in step.outputs)
     return "" if step.received is None else diagram.compact(diagram.messages[step.received].msg)
@@ -146,7 +148,7 @@ def _outputs(step: Step) -> Iterator[str]:
 
 
 def _other(step: Step) -> Iterator[str]:
-    """What a step did besides sends and outputs."""
+    """Yield what a step did besides sends and outputs."""
     for effect in step.effects:
         if not isinstance(unwrapped(effect), Send | Emit) and (
             line := describe_effect(effect, step.show)

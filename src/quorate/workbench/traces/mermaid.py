@@ -16,7 +16,7 @@ _SPECIAL = {"#": "#35;", ";": "#59;", "%": "#37;", "<": "#lt;", ">": "#gt;"}
 
 
 def mermaid(diagram: SpaceTime) -> str:
-    """The diagram."""
+    """Return the diagram in Mermaid's syntax."""
     lines = ["sequenceDiagram"]
     lines += [f"  participant N{i} as {_text(name)}" for i, name in enumerate(diagram.nodes)]
     notes = list(diagram.notes) if diagram.timed else []

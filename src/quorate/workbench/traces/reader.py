@@ -30,7 +30,7 @@ from quorate.kernel.trace import FORMAT
 
 
 def is_spec_trace(path: Path) -> bool:
-    """Whether a file begins like the trace of a specification, which has no header."""
+    """Return whether a file begins like the trace of a specification, which has no header."""
     try:
         with path.open("rb") as file:
             return file.read(100).lstrip(b"{ \t\r\n").startswith(b'"specification"')
@@ -39,7 +39,7 @@ def is_spec_trace(path: Path) -> bool:
 
 
 def read_header(path: Path) -> Header:
-    """The header of a trace file. Raises UsageError if the file is not a Quorate trace."""
+    """Return the header of a trace file. Raises UsageError if the file is not a Quorate trace."""
     try:
         with path.open("rb") as file:
             header = msgspec.json.decode(file.readline(), type=Header)
@@ -56,7 +56,10 @@ def read_header(path: Path) -> Header:
 
 
 def message_union(messages: tuple[type, ...]) -> Any:
-    """The union of these message types. Raises UsageError if it cannot be decoded from JSON."""
+    """Return the union of these message types.
+
+    Raises UsageError if it cannot be decoded from JSON.
+    """
     kinds: Any = reduce(or_, messages) if messages else Message
     try:
         msgspec.json.Decoder(kinds, dec_hook=decode_hook)
@@ -68,7 +71,7 @@ def message_union(messages: tuple[type, ...]) -> Any:
 
 
 def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
-    """The trace in a file whose messages are of the given classes."""
+    """Return the trace in a file whose messages are of the given classes."""
     header = read_header(path)
     kinds = message_union(messages)
     records = []

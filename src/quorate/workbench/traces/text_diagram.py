@@ -30,7 +30,7 @@ FATE_MARKS = {Fate.LOST: "✗", Fate.IN_TRANSIT: "○", Fate.TRAITOR: "◆", Fat
 
 
 def text_diagram(diagram: SpaceTime, width: int, lines_max: int = 0) -> str:
-    """The diagram in lines of `width` columns.
+    """Return the diagram in lines of `width` columns.
 
     With `lines_max`, only the first and the last lines are drawn, and the omitted steps counted.
     Steps that the explanation refers to are always drawn. A legend explains the marks of the
@@ -72,7 +72,7 @@ class _Drawing:
         return max(COLUMN_MIN, min(COLUMN_MAX, (self.width - gutter) // self.count))
 
     def lines(self, lines_max: int) -> list[str]:
-        """The heading, and the lines of the steps that are shown."""
+        """Return the heading, and the lines of the steps that are shown."""
         blocks = list(self._blocks())
         shown = sum(len(lines) for _, lines in blocks)
         if not lines_max or shown <= lines_max:
@@ -107,7 +107,7 @@ class _Drawing:
         return textwrap.wrap(f"Messages: {', '.join(entries)}", self.width) if entries else []
 
     def _left_out(self, steps: list[Step]) -> str:
-        """The number of omitted steps, with as many of their kinds as fit into a line."""
+        """Return the number of omitted steps, with as many of their kinds as fit into a line."""
         kinds = Counter(
             type(inner.msg).__name__ if isinstance(inner, Receive) else type(inner).__name__.lower()
             for inner in (core(step.event) for step in steps)
@@ -126,7 +126,7 @@ class _Drawing:
         return (label.ljust(self.gutter) + "".join(names)).rstrip()
 
     def _blocks(self) -> Iterator[tuple[int | None, list[str]]]:
-        """The index of each step with its lines; None for a note about the network."""
+        """Yield the index of each step with its lines; None for a note about the network."""
         notes = list(self.diagram.notes)
         for index, step in enumerate(self.diagram.steps):
             while notes and self.diagram.timed and notes[0].at_us <= step.at_us:
@@ -182,7 +182,9 @@ class _Drawing:
         yield from self._unreceived(step)
 
     def _contents(self, message: Sent, arrow: str) -> Iterator[str]:
-        """A line with the fields of a message, if its arrow has no room for them but a line has."""
+        """Yield a line with the fields of a message, if its arrow has no room for them but a line
+        has.
+        """
         labels = self.diagram.labels(message)
         if not any(label in arrow for label in labels):
             left = min(message.source, message.target)
@@ -228,7 +230,7 @@ class _Drawing:
         mark: str,
         whole: tuple[str, ...],
     ) -> str:
-        """A line from a node to others on one side of it, with the name of the message.
+        """Return a line from a node to others on one side of it, with the name of the message.
 
         The name is in the widest gap or, if it does not fit, beyond the end of the line. The
         first of the labels in `whole` that is short and fits into the gap is shown instead.

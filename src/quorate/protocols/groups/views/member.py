@@ -152,7 +152,7 @@ class Member(Actor, Generic[P, S]):
         """Called when this node has entered `view`."""
 
     def state(self) -> S:
-        """The state for a new member, as of the start of the current view."""
+        """Return the state for a new member, as of the start of the current view."""
         raise NotImplementedError
 
     def adopt(self, ctx: Context, state: S) -> None:
@@ -165,7 +165,7 @@ class Member(Actor, Generic[P, S]):
         is then dropped, and its multicasts that are not stable may be lost."""
 
     def state_after_total_failure(self) -> S:
-        """The state with which the group begins again once all nodes have lost theirs."""
+        """Return the state with which the group begins again once all nodes have lost theirs."""
         raise StateLost(
             "all nodes of the group have restarted, and its state was only in their memory: "
             "start a new group, with new directories"
@@ -499,8 +499,9 @@ class Member(Actor, Generic[P, S]):
             self.on_agree(ctx, self.me, self.agree(proposal))
 
     def conclude(self) -> Change[P] | None:
-        """The change that follows from the reports: the latest one voted for, if any, since it may
-        be chosen; nodes missing from it join again. None if too few members go on."""
+        """Return the change that follows from the reports: the latest one voted for, if any, since
+        it may be chosen; nodes missing from it join again. None if too few members go on.
+        """
         assert self.view is not None
         view = self.view
         reports = dict(self.reports.sorted())

@@ -92,8 +92,10 @@ class Group(msgspec.Struct, frozen=True):
         return View(1, self.nodes[:count], (0,) * count, self.quorum.weights[:count])
 
     def next(self, view: View, leader: NodeId, incarnations: dict[NodeId, int]) -> View:
-        """The next view, with these members by rank. If each side of a partition goes on, its
-        number is unique to `leader`."""
+        """Return the next view, with these members by rank.
+
+        If each side of a partition goes on, its number is unique to `leader`.
+        """
         number = view.number + 1
         count = len(self.nodes)
         if not self.primary:
@@ -106,8 +108,11 @@ class Group(msgspec.Struct, frozen=True):
         )
 
     def after_total_failure(self, reached: int, incarnations: tuple[int, ...]) -> View:
-        """A view of all nodes, later than any that was installed. `reached`: the latest view whose
-        change a node remembers; one more view may have followed that."""
+        """Return a view of all nodes, later than any that was installed.
+
+        `reached`: the latest view whose change a node remembers; one more view may have followed
+        that.
+        """
         everyone = dict(zip(self.nodes, incarnations, strict=True))
         last = self.next(View(reached, (), (), ()), self.nodes[0], everyone)
         return self.next(last, self.nodes[0], everyone)
@@ -125,11 +130,11 @@ class Held(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
         return self.base + len(self.messages)
 
     def without(self, count: int) -> Held[P]:
-        """The held multicasts without the sender's first `count`."""
+        """Return the held multicasts without the sender's first `count`."""
         return Held(count, self.messages[count - self.base :]) if count > self.base else self
 
     def union(self, other: Held[P]) -> Held[P]:
-        """The union of both: each has all multicasts that the other dropped."""
+        """Return the union of both: each has all multicasts that the other dropped."""
         if other.base < self.base:
             return other.union(self)
         return Held(self.base, (*self.messages, *other.without(self.count).messages))

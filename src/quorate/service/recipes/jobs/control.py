@@ -39,11 +39,13 @@ class JobControl:
         self._timeout = timeout
 
     async def statuses(self) -> list[JobStatus]:
-        """The jobs that the user may see, sorted by name."""
+        """Return the jobs that the user may see, sorted by name."""
         return [status for status, _ in await self.histories(1)]
 
     async def histories(self, limit: int) -> list[tuple[JobStatus, list[RunRecord]]]:
-        """Like `statuses`, each with up to `limit` of its latest records, newest first."""
+        """Return the jobs like `statuses`, each with up to `limit` of its latest records, newest
+        first.
+        """
         items, roster = await self._read_jobs()
         records = _items(await visible_snapshot(self._core, RUNS_PREFIX, self._timeout))
         queues = await list_queues(self._core, self._timeout)
@@ -69,7 +71,7 @@ class JobControl:
         return sorted(histories, key=lambda history: history[0].name)
 
     async def _read_jobs(self) -> tuple[dict[bytes, Item], Roster]:
-        """The states and versions that the user may see, and the registrations."""
+        """Return the states and versions that the user may see, and the registrations."""
         parts = await visible_parts(self._core, JOBS_PREFIX, self._timeout)
         roster = Roster(self._core.namespace)
         roster.visible = tuple(parts)
@@ -77,7 +79,7 @@ class JobControl:
         return {key: item for key, item in items.items() if not roster.apply(key, True)}, roster
 
     async def records(self, job: str) -> list[RunRecord]:
-        """The latest records of a job, newest first."""
+        """Return the latest records of a job, newest first."""
         keys = JobRepository(self._core, job)
         state = await self._state_of(job)
         records = _items(await snapshot(self._core, keys.runs, self._timeout))
@@ -120,7 +122,7 @@ class JobControl:
                 return
 
     async def _state_of(self, job: str) -> Item:
-        """The key with a job's state. Raises UsageError if there is no such job."""
+        """Return the key with a job's state. Raises UsageError if there is no such job."""
         state = await self._core.get(JobRepository(self._core, job).state, self._timeout)
         if state is None:
             raise UsageError(f"no such job: {job!r}; run `quorate jobs` to list the jobs")
@@ -143,7 +145,7 @@ def _items(*snapshots: Change) -> dict[bytes, Item]:
 
 
 def _count_workers(versions: list[Version], roster: Roster) -> int | None:
-    """The number of a job's workers; None if the user sees none, but may not see all."""
+    """Return the number of a job's workers; None if the user sees none, but may not see all."""
     is_complete = all(roster.workers_of(version) is not None for version in versions)
     return len(roster.all_workers_of(versions)) or (0 if is_complete else None)
 
@@ -198,5 +200,5 @@ def _next_time(state: JobState, *, is_running: bool) -> float | None:
 
 
 def _as_time(timestamp: float) -> datetime | None:
-    """A stored time, or None if it is out of range. Any user may have written the state."""
+    """Return a stored time, or None if it is out of range. Any user may have written the state."""
     return as_datetime(timestamp) if 0 <= timestamp <= TIMESTAMP_MAX else None

@@ -62,7 +62,10 @@ class Placement:
     # Waiting.
 
     def least_wait_s(self, state: JobState) -> float:
-        """How long this worker leaves a due run to the owner, whichever other workers leave."""
+        """Return the shortest time that this worker waits for the owner to start a due run.
+
+        The result stays valid even if other workers leave.
+        """
         has_other_owner = state.owner != self._me and state.owner in self.versions.peers()
         return self._step_in_s if has_other_owner else 0.0
 
@@ -113,7 +116,10 @@ class Placement:
         return self.versions.state is state
 
     async def wait_to_check(self) -> bool:
-        """Wait until this worker has time for another's job. Returns False if the job changes."""
+        """Wait until this worker has time for another worker's job.
+
+        Returns False if the job changes.
+        """
         # A low weight puts this worker early in the job's order. So each worker begins with the
         # jobs that probably fall to it, and a backlog is shared even if all workers are throttled.
         return await self._throttle.admit(self._weight(self._me), self.versions.changed)
@@ -123,15 +129,18 @@ class Placement:
         return await is_locked(self._lock)  # any read makes the watch catch up; see `QuietTxn`
 
     def is_held_by_another(self, state: JobState) -> bool:
-        """Whether another live worker has said that it holds the lock."""
+        """Return whether another live worker has said that it holds the lock."""
         return state.is_held and state.owner != self._me and state.owner in self.versions.peers()
 
     def _rank(self, state: JobState, order: list[str]) -> int:
-        """How many workers go before this one."""
+        """Return how many workers go before this one."""
         return len({state.owner, *order[: order.index(self._me)]}.intersection(order))
 
     def _order(self) -> list[str]:
-        """The workers that can run the job. When one comes or goes, the others keep their order."""
+        """Return the workers that can run the job.
+
+        When one comes or goes, the others keep their order.
+        """
         workers = {self._me, *self.versions.peers()}
         return sorted(workers, key=lambda worker: (self._weight(worker), worker))
 
@@ -155,7 +164,7 @@ class Placement:
         state.is_held = False
 
     def share(self, state: JobState) -> None:
-        """After a run, give the job to its first worker if this one has more than its share."""
+        """Give the job to its first worker after a run, if this worker has more than its share."""
         # The worker that starts first gets every job that is due before the others arrive.
         order = self._order()
         if order[0] != self._me:

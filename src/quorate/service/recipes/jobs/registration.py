@@ -40,7 +40,8 @@ STEP_IN_S = 1.0
 
 
 def steps_to_wait(rank: int, workers: int) -> float:
-    """How long a worker with `rank` others before it waits, in units of the second worker's wait.
+    """Return how long a worker with `rank` others before it waits, in units of the second worker's
+    wait.
 
     The result is below 2, however many `workers` there are.
     """
@@ -121,7 +122,7 @@ class Registration:
             self._forget(JOBS_PREFIX)
 
     async def _permitted_prefixes(self) -> list[bytes]:
-        """The fewest prefixes that cover all jobs, and all else that the user may read."""
+        """Return the fewest prefixes that cover all jobs, and all else that the user may read."""
         prefixes = set(self._by_prefix)  # the store rejects the watch of a job without permission
         with contextlib.suppress(PermissionDenied):  # etcd does not tell every user its roles
             prefixes.update(await self._core.readable_below(JOBS_PREFIX, None))
@@ -220,7 +221,9 @@ class Registration:
                     await self._activate()
 
     def _rank(self) -> int | None:
-        """How many workers of this version come before this one; None unless it is registered."""
+        """Return how many workers of this version come before this one; None unless it is
+        registered.
+        """
         workers = self._roster.workers_of(self._version) or ()
         return sum(worker < self.id for worker in workers) if self.id in workers else None
 
@@ -272,12 +275,12 @@ class Registration:
 
 
 async def _unread(watch: WatchBuffer) -> list[Change]:
-    """The changes that have arrived. This does not wait."""
+    """Return the changes that have arrived. This does not wait."""
     return [await watch.next() for _ in range(len(watch.changes))]
 
 
 def _versions_of(specs: Iterable[JobSpec], namespace: str) -> dict[str, Version]:
-    """The record of each job of this version of the program, by name."""
+    """Return the record of each job of this version of the program, by name."""
     checksums: dict[str, int] = {}
     jobs = {}
     for spec in sorted(specs, key=lambda spec: spec.name):

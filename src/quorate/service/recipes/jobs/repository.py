@@ -54,11 +54,11 @@ class JobRepository:
         self.runs = key_prefix(RUNS_PREFIX, job)
 
     def record(self, number: int) -> bytes:
-        """The key of the record with this number. The keys form a ring buffer."""
+        """Return the key of the record with this number. The keys form a ring buffer."""
         return self.runs + b"%d" % (number % HISTORY_MAX)
 
     def records_in(self, state: Item, items: Mapping[bytes, Item], limit: int) -> list[RunRecord]:
-        """The latest records up to a state, newest first, in a snapshot that is no older."""
+        """Return the latest records up to a state, newest first, in a snapshot that is no older."""
         numbers = range(decode_state(state.value).recorded)[::-1][:limit]
         keys = takewhile(  # a newer record has replaced one of the oldest
             lambda key: key in items and items[key].mod_revision <= state.mod_revision,
@@ -69,7 +69,7 @@ class JobRepository:
         return records
 
     def new_state(self, definition: Definition, generation: int, now: float) -> JobState:
-        """The initial state of the job."""
+        """Return the initial state of the job."""
         namespace = self._core.namespace
         return JobState(self._job, definition, generation, now, now, namespace=namespace)
 
@@ -122,7 +122,7 @@ class JobRepository:
                 await asyncio.sleep(RETRY_S)
 
     def _encode(self, state: JobState) -> tuple[bytes, dict[bytes, bytes | None]]:
-        """The value of a state, and the writes that store it with its new records."""
+        """Return the value of a state, and the writes that store it with its new records."""
         writes: dict[bytes, bytes | None] = {}
         kept = min(self._core.target.job_records_max, HISTORY_MAX)
         for record in state.new_records:
@@ -142,7 +142,7 @@ class JobRepository:
 
 
 def decode_state(value: bytes) -> JobState:
-    """The state in the value of a job's `state` key. Raises BadMessage."""
+    """Return the state in the value of a job's `state` key. Raises BadMessage."""
     state: JobState = decode_json(value, JobState)
     return state
 

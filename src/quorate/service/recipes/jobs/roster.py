@@ -63,7 +63,9 @@ class Roster:
         return frozenset(self._workers)
 
     def prefix_of(self, version: Version) -> bytes | None:
-        """The prefix of the registrations of a version; None if the user may not read them."""
+        """Return the prefix of the registrations of a version; None if the user may not
+        read them.
+        """
         # A registration says only that a version is alive. What that version defines is below the
         # name of each job, so a user who may not write there cannot disturb the job from outside.
         try:
@@ -75,12 +77,12 @@ class Roster:
         return b"%sworkers/%s/" % (home, version.program.encode())
 
     def workers_of(self, version: Version) -> Collection[str] | None:
-        """The ids of the live workers of a version; None if the user may not see them."""
+        """Return the ids of the live workers of a version; None if the user may not see them."""
         prefix = self.prefix_of(version)
         return None if prefix is None else self._workers.get(prefix, {}).values()
 
     def all_workers_of(self, versions: Iterable[Version]) -> set[str]:
-        """The ids of the live workers of several versions that the user may see."""
+        """Return the ids of the live workers of several versions that the user may see."""
         return {worker for version in versions for worker in self.workers_of(version) or ()}
 
     def apply(self, key: bytes, exists: bool) -> str | None:

@@ -221,7 +221,7 @@ def _context_of(run: DueRun, state: JobState, hold: LockHold) -> JobRun:
 
 
 def _due_at(state: JobState) -> float:
-    """When the holder of the lock next has something to do."""
+    """Return when the holder of the lock next has something to do."""
     if state.next_run() is None:
         return state.next_scheduled()
     return state.retry_at

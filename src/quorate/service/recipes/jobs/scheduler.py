@@ -115,7 +115,10 @@ class Scheduler:
         on_failure: Callable[..., object] | None,
         run_at_start: bool,
     ) -> Callable[[Function], Function]:
-        """A decorator that adds a job. Without a `name`, the job has that of its function."""
+        """Return a decorator that adds a job.
+
+        Without a `name`, the job has that of its function.
+        """
         from quorate.service.recipes.jobs.spec import JobSpec
 
         def decorate(function: Function) -> Function:

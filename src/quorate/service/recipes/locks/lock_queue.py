@@ -263,7 +263,8 @@ class Contender:
         return self.held
 
     async def _would_deadlock(self, leases: Sequence[LeasedKey]) -> bool:
-        """Whether the caller's own leases take all permits of this lock, so that it would deadlock.
+        """Return whether the caller's own leases take all permits of this lock, so that it would
+        deadlock.
 
         This asks the store, because a lock of the same name may belong to another cluster, and two
         clients may spell the addresses of one cluster differently.
@@ -299,7 +300,7 @@ class Contender:
         return change.store_id
 
     async def _follow_queue(self, lease: LeasedKey, revision: int) -> int:
-        """`_wait_until_first` with ordinary reads and watches, which every store has."""
+        """Implement `_wait_until_first` with ordinary reads and watches, which every store has."""
         # A deleted predecessor does not mean that the lock is free, so read the queue again. With
         # the queue A (holder), B, C, waiter C watches only B. If B times out, C must wait for A.
         while True:
@@ -309,7 +310,7 @@ class Contender:
             await self._wait_for_vacancy(lease, ahead)
 
     async def _nearest_ahead(self, lease: LeasedKey, revision: int) -> tuple[set[bytes], int]:
-        """The keys directly ahead of the key created at `revision`, and the id of the store.
+        """Return the keys directly ahead of the key created at `revision`, and the id of the store.
 
         That is one key for a lock, and 2n - 1 for a semaphore with n permits. Watching n keys would
         be correct too, but each release would then make n waiters read the queue again.
@@ -344,7 +345,7 @@ class Contender:
     def _watching(
         self, lease: LeasedKey, first: bytes, last: bytes, **options: Any
     ) -> Iterator[WatchBuffer]:
-        """A watch from the key `first` to `last`, which raises LockLost if the lease expires."""
+        """Watch the keys from `first` to `last`. The watch raises LockLost if the lease expires."""
         if lease.remaining_s <= 0:
             raise LockLost("the waiter's lease expired")
         with self.spec.core.watching(first, last + b"\0", **options) as watch:
@@ -382,7 +383,9 @@ def holder_in(value: bytes) -> Holder:
 
 
 async def list_queues(core: ClientCore, timeout: float | None) -> list[QueueEntry]:
-    """The holders and waiters that the user may read, sorted by lock name and queue position."""
+    """Return the holders and waiters that the user may read, sorted by lock name and queue
+    position.
+    """
     snapshot = await visible_snapshot(core, LOCKS_PREFIX, timeout)
     items = [event.item for event in snapshot.events if event.item]
     entries = []
@@ -398,7 +401,7 @@ async def list_queues(core: ClientCore, timeout: float | None) -> list[QueueEntr
 
 
 async def is_locked(spec: LockSpec) -> bool:
-    """Whether all permits of a lock are taken."""
+    """Return whether all permits of a lock are taken."""
     head = await spec.core.read_queue(spec.prefix, spec.permits, None, None)
     return len(head.items) == spec.permits
 

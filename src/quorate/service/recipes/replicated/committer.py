@@ -185,7 +185,7 @@ class Committer:
         await self._has_calls.wait()
 
     async def leave_queue(self) -> None:
-        """Give up this writer's place, if it has one, so that others do not wait for it."""
+        """Remove this writer from the queue of writers, so that others do not wait for it."""
         if self._turns.has_place:
             deadline = self._waiters.clock() + self._copy.log.timeout
             request = msgpack.encode(self._turns.request(None, None))

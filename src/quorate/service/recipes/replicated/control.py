@@ -73,7 +73,10 @@ def _checked(name: str, json: bytes) -> Raw:
 
 
 def contents_of(keys: ObjectKeys, items: Sequence[Item]) -> ObjectContents:
-    """Replay the log of an object. Raises UsageError without it, or IncompatibleVersion."""
+    """Replay the log of an object.
+
+    Raises UsageError if the object does not exist, and IncompatibleVersion.
+    """
     try:
         contents = ObjectContents.from_items(keys, items)
     except BadMessage as error:
@@ -120,7 +123,7 @@ async def summarize(log: ObjectLog) -> ObjectSummary:
 
 
 async def current_state(log: ObjectLog) -> dict[str, Raw]:
-    """Return the JSON of each field of an object. Raises UsageError without the object."""
+    """Return the JSON of each field of an object. Raises UsageError if it does not exist."""
     items = await log.read_items(log.prefix)
     contents = await asyncio.get_running_loop().run_in_executor(THREADS, contents_of, log, items)
     if contents.stored.manifest.kind is not ObjectKind.OBJECT:

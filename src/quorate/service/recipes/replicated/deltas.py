@@ -71,7 +71,7 @@ def _pieces(old: bytes, new: bytes, offset: int, depth: int) -> Iterator[Piece]:
 
 
 def _longest(limit: int, is_equal: Callable[[int, int], bool]) -> int:
-    """Find by bisection the greatest length up to which all stretches are equal."""
+    """Use bisection to find the greatest length up to which all stretches are equal."""
     equal = 0
     while equal < limit:
         end = (equal + limit + 1) // 2

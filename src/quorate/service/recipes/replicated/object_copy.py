@@ -101,7 +101,7 @@ class ObjectCopy(LocalCopy):
     async def call_idempotent(
         self, key: str, command: CommandDefinition, args: tuple[Any, ...], kwargs: dict[str, Any]
     ) -> Any:
-        """Like `call`, but return the earlier result if a call with this key has committed."""
+        """Run `call`, unless a call with this key has committed. Then return that call's result."""
         idempotency.check_key(key)
         codec = command.result_codec
         run = functools.partial(

@@ -100,7 +100,7 @@ class Runner:
         args: tuple[Any, ...],
         kwargs: dict[str, Any],
     ) -> bytes:
-        """Like `call`, but return the JSON of the result, which must fit its annotation."""
+        """Run `call`, and return the JSON of the result, which must fit its annotation."""
 
         def run(state: Any) -> bytes:
             result = command.method(state, *args, **kwargs)

@@ -15,7 +15,7 @@ C = TypeVar("C", bound=LocalCopy)
 
 
 class CopyHandle(Generic[C]):
-    """What a program holds. It can be created before a fork, and before there is an event loop.
+    """A program's reference to a copy. It may be created before a fork or an event loop.
 
     Attributes:
         log: The keys of the object.

@@ -105,7 +105,7 @@ def summary_of(
 
 
 async def read_summary(log: ObjectLog) -> ObjectSummary | None:
-    """Like `summary_of`, but download the snapshot only if the object seems to be damaged."""
+    """Describe an object like `summary_of`, but download the snapshot only if it seems damaged."""
     items = await log.read_items(log.watched)
     try:
         contents = _parse_log(log, items)

@@ -17,7 +17,7 @@ async def existing_names(core: ClientCore, prefix: str, timeout: float | None) -
 
 
 async def names_with_keys(core: ClientCore, prefix: str, timeout: float | None) -> list[str]:
-    """Like `existing_names`, but include the remains of an interrupted deletion."""
+    """Return `existing_names`, and also the names that an interrupted deletion has left keys of."""
     start = key_prefix(OBJECTS_PREFIX, prefix).removesuffix(b"/")
     try:
         names = await _names(core, start, timeout)

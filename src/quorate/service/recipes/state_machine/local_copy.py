@@ -101,7 +101,7 @@ class LocalCopy:
         self.follower.check()
 
     async def prepare_to_write(self) -> None:
-        """Before the first command of this copy, store a snapshot if one is due."""
+        """Store a snapshot if one is due, before this copy sends its first command."""
         # A process may exit as soon as its command has returned, for example a forked job. If all
         # writers are like that, no snapshot in the background would ever finish, and the log would
         # fill the store. The copy has just loaded the state, which costs about as much.

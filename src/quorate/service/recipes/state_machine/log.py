@@ -66,7 +66,7 @@ Count = Annotated[int, msgspec.Meta(ge=0, le=1 << 62)]
 
 
 class ObjectKind(enum.StrEnum):
-    """Which of the two layers a name belongs to."""
+    """Whether a name belongs to a replicated object or to a state machine."""
 
     OBJECT = "object"
     STATE_MACHINE = "state machine"

@@ -44,7 +44,7 @@ class Submission:
 
 
 class Submissions:
-    """The entries for which the follower looks out."""
+    """The entries that this process has sent, and that the follower expects in the log."""
 
     def __init__(self) -> None:
         self._by_id: dict[str, Submission] = {}
@@ -54,7 +54,7 @@ class Submissions:
 
     @contextlib.contextmanager
     def tracking(self, submission: Submission) -> Iterator[Submission]:
-        """Look out for an entry during the block."""
+        """Track whether an entry appears in the log, until the `with` block ends."""
         self._by_id[submission.id] = submission
         try:
             yield submission
@@ -76,7 +76,7 @@ class Submissions:
                 del self._by_id[submission.id]
 
     def lose_track(self) -> None:
-        """Note that the copy has loaded a snapshot."""
+        """Note that the copy has loaded a snapshot, and so may have skipped some entries."""
         # A snapshot does not say which entries it covers. The commands of an entry that was in
         # flight must not be sent again in a new entry, which the store would not see as a retry.
         while self._by_id:

@@ -277,7 +277,7 @@ class PaxosReplicator(Replicator, RequestServer):
             )
 
     def _may_order(self, write: messages.Write) -> bool:
-        """Whether a release may return while it is only queued.
+        """Return whether a release may return while it is only queued.
 
         Nothing but the promise is early: the release is applied, and the next waiter gets the lock,
         only once the entry is durable. So a crash takes back nothing that anyone has seen.

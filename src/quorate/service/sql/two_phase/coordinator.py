@@ -446,7 +446,7 @@ class Coordinator:
 
 
 def reset_coordinators() -> None:
-    """For tests: stop all coordinators, and let each start from scratch on its next use.
+    """Stop all coordinators, so that each starts from scratch on its next use. Tests use this.
 
     A coordinator's decision counters exist only in the previous test's store, and its open
     connections would prevent the test database from being dropped.

@@ -186,7 +186,7 @@ class Recovery:
         return decision
 
     def outcome(self, id: TransactionId) -> Outcome:
-        """Like `settle`, but return only what may be reported to a caller."""
+        """Run `settle`, but return only what may be reported to a caller."""
         return OUTCOMES.get(self.settle(id), Outcome.UNKNOWN)
 
     def in_doubt(self) -> list[PreparedBranch]:

@@ -54,12 +54,12 @@ def check_liveness(
 
 
 def runs_of(search: Search) -> list[FairRuns]:
-    """The runs in a search that found all states and kept all transitions."""
+    """Return the runs in a search that found all states and kept all transitions."""
     return [FairRuns(StateGraph(search, None))]
 
 
 def explore(model: Model, limits: Limits, progress: Progress | None = None) -> FairRuns:
-    """The runs of a model."""
+    """Return the runs of a model."""
     process_states = ProcessStates(model, by_event=True)
     search = NumpySearch(
         process_states, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize
@@ -69,7 +69,7 @@ def explore(model: Model, limits: Limits, progress: Progress | None = None) -> F
 
 
 def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[FairRuns]:
-    """The runs of a model whose ballots grow forever, in larger and larger searches."""
+    """Yield the runs of a model whose ballots grow forever, in larger and larger searches."""
     for states_max, flights in FOLDED:
         for flight_max in flights:
             model = Model(of.world, of.network, of.crashes)
@@ -103,7 +103,7 @@ class FairRuns:
         return "if what is sent again and again arrives" if self.graph.losable.any() else ""
 
     def judge(self, prop: Property, header: Header) -> Verdict:
-        """The verdict on one Eventually property."""
+        """Return the verdict on one Eventually property."""
         fair = np.flatnonzero(self.all_running & self.components.fair[self.components.of])
         try:
             holds = self.graph.where(prop.holds_in, prop.reads_actors, fair)
@@ -128,7 +128,7 @@ class FairRuns:
         return Verdict(prop.name, prop.kind.value, status, reason, bounded=is_bounded)
 
     def _why_unknown(self, is_bounded: bool) -> str | None:
-        """Why the verdict is unknown although no run was found; None if it is known."""
+        """Return why the verdict is unknown although no run was found; None if it is known."""
         if is_bounded:
             bounds = "; ".join(self.graph.model.world.bounds)
             return f"it fails only where a bound holds: {bounds}"
@@ -141,7 +141,7 @@ class FairRuns:
         return None
 
     def run_in(self, states: Numbers) -> tuple[Lasso | None, bool]:
-        """A fair run that returns to one of `states` forever, if there is one.
+        """Return a fair run that returns to one of `states` forever, if there is one.
 
         Also returns whether there are runs that may be due to a bound.
         """
@@ -159,7 +159,9 @@ class FairRuns:
         return None, len(starts) > len(free)
 
     def _unbounded(self, starts: Numbers) -> Numbers | slice:
-        """The places of states whose component has a state in which no bound stops a role."""
+        """Return the places of states whose component has a state in which no bound stops
+        a role.
+        """
         world = self.graph.model.world
         of = self.components.of
         if not (world.bounds or world.bounded) or not starts.size:
@@ -174,7 +176,7 @@ class FairRuns:
         return np.flatnonzero(free[of[starts]])
 
     def trace(self, lasso: Lasso, header: Header) -> Trace:
-        """An infinite run as a trace: the steps that lead to its loop, and one lap of it."""
+        """Return an infinite run as a trace: the steps that lead to its loop, and one lap of it."""
         model = self.graph.model
         start, _ = self.graph.path(lasso.at)
         stem, by = self._events(lasso.stem, 0)
@@ -189,7 +191,7 @@ class FairRuns:
         return Trace(msgspec.structs.replace(header, loop=loop), records)
 
     def _events(self, transitions: Sequence[int], by: int) -> tuple[Path, int]:
-        """The events of transitions in the world itself, that is, without folding.
+        """Return the events of transitions in the world itself, that is, without folding.
 
         `by`: the number added to every round so far; its new value is returned too.
         """

@@ -88,26 +88,28 @@ class StateGraph:
         return list(self._classes)
 
     def label_of(self, events: tuple[Hashable, ...]) -> int:
-        """The label of a class of events."""
+        """Return the label of a class of events."""
         return self._classes.setdefault(events, len(self._classes))
 
     def leaving(self, at: int) -> list[tuple[int, int, int]]:
-        """The transitions of a state: their numbers, targets and labels."""
+        """Return the transitions of a state: their numbers, targets and labels."""
         first, end = self.first[at : at + 2].tolist()
         targets = self.target[first:end].tolist()
         labels = self.label[first:end].tolist()
         return list(zip(range(first, end), targets, labels, strict=True))
 
     def sources(self) -> Int32s:
-        """The state that each transition leaves."""
+        """Return the state that each transition leaves."""
         return np.repeat(np.arange(len(self), dtype=np.int32), np.diff(self.first))
 
     def source(self, number: int) -> int:
-        """The state that a transition leaves."""
+        """Return the state that a transition leaves."""
         return int(np.searchsorted(self.first, number, "right")) - 1
 
     def path(self, at: int) -> tuple[Path, list[int]]:
-        """A shortest path to a state: how every process started, and the transitions from there."""
+        """Return a shortest path to a state: how every process started, and the transitions from
+        there.
+        """
         states = self._search.ancestry(at)
         numbers = [
             next(number for number, target, _ in self.leaving(before) if target == after)
@@ -116,20 +118,20 @@ class StateGraph:
         return self._search.initials[self.row(states[0])], numbers
 
     def event(self, number: int) -> tuple[int, tuple[TraceEvent, ...]]:
-        """The process of a transition, and its events."""
+        """Return the process of a transition, and its events."""
         process, transition = self.transition(number)
         return process, transition.trace_events
 
     def transition(self, number: int) -> tuple[int, Transition]:
-        """A transition, with its process."""
+        """Return a transition, with its process."""
         return self.process_states.taken[int(self._taken[number])]
 
     def row(self, at: int) -> Row:
-        """A state."""
+        """Return the row of numbers that represents a state."""
         return self._search.rows([at])[0]
 
     def global_state(self, at: int, reads_actors: bool = True) -> GlobalState:
-        """The state with a number, for a property."""
+        """Return the state with a number, for a property."""
         row = self.row(at)
         state = global_state_of(
             self.model, self.process_states.locals(row), self.process_states.observers(row)
@@ -142,7 +144,7 @@ class StateGraph:
         reads_actors: bool = True,
         among: Numbers | None = None,
     ) -> Mask:
-        """Whether a predicate holds in each state, or in each of some.
+        """Return whether a predicate holds in each state, or in each of some.
 
         It is called once for all states that look the same to it.
         """
@@ -169,7 +171,7 @@ class StateGraph:
         return np.array(results, bool).take(np.concatenate(seen))
 
     def all_up(self) -> Mask:
-        """The states in which every node runs, traitors aside."""
+        """Return the states in which every node runs, traitors aside."""
         up = np.ones(len(self), bool)
         columns = self._search.columns(np.arange(len(self)))
         for process in set(range(self.process_states.processes)) - self.model.traitors:
@@ -178,7 +180,7 @@ class StateGraph:
         return up
 
     def _locals(self, process: int, reads_actors: bool) -> Numbers:
-        """For each state of a process: its local state, or only its outputs."""
+        """Return the local state, or only the outputs, for each state of a process."""
         values = self.process_states.columns[process].values
         locals = np.array([local for local, _ in values], np.int64)
         outputs = np.array(self.model.outputs[process], np.int64)
@@ -202,7 +204,7 @@ class StateGraph:
         return np.concatenate(states)[order], np.concatenate(labels)[order]
 
     def _behind_choice(self, process: int, process_state: int) -> list[int]:
-        """The classes of messages and timers that wait for a choice of a process."""
+        """Return the classes of messages and timers that wait for a choice of a process."""
         local, inbox = self.process_states.columns[process].values[process_state]
         before = self.model.locals[process][local]
         if not (before.up and before.offers):
@@ -216,7 +218,7 @@ class StateGraph:
         return [self._classes[member] for member in classes if member in self._classes]
 
     def sent_within(self, of: Int32s) -> Numbers:
-        """The messages that are sent over and over by runs that stay in one component.
+        """Return the messages that are sent over and over by runs that stay in one component.
 
         `of`: the component of each state. The result is sorted; its numbers have the form
         component · classes + label of the delivery.
@@ -237,7 +239,7 @@ class StateGraph:
         return np.array(sorted(found), np.int64)
 
     def _arrivals(self, transition: Transition) -> tuple[int, ...]:
-        """The classes of deliveries of a transition's messages, if messages may be lost."""
+        """Return the classes of deliveries of a transition's messages, if messages may be lost."""
         if not self._lossy:
             return ()
         target = self.model.target

@@ -51,7 +51,7 @@ class _Permutation:
             self._targets.append(target)
 
     def image(self, table: Table) -> Table:
-        """The states after the renaming. `table` must have all columns, and their images."""
+        """Return the states after the renaming. `table` must have all columns, and their images."""
         self.add_columns()
         values: Table = self._values.of(table, self._variables.sizes())[:, :, 0]
         return values.take(np.argsort(self._targets), axis=1)
@@ -94,11 +94,11 @@ class Canonicalizer:
         ]
 
     def canonical(self, columns: list[Numbers]) -> list[Numbers]:
-        """The representatives of the orbits of some states."""
+        """Return the representatives of the orbits of some states."""
         return self._representatives.of(self._table(columns))
 
     def orbits(self, rows: list[Row]) -> list[Row]:
-        """The representatives of the orbits of some rows, without zeros at the end."""
+        """Return the representatives of the orbits of some rows, without zeros at the end."""
         found = self.canonical(columns_of(rows)) if rows else []
         return [trimmed(row) for row in zip(*(column.tolist() for column in found), strict=True)]
 
@@ -153,7 +153,7 @@ class Canonicalizer:
         return Rows(fields.pack(columns[: len(fields.bits)]), fields)
 
     def _orbits_after(self, rows: list[Row]) -> dict[Row, set[Row]]:
-        """For each row, the representatives of its successors."""
+        """Return the representatives of the successors of each row."""
         packed = self._packed(columns_of(rows))
         steps = [
             (row, self._actions.applied(row, outcome))
@@ -167,7 +167,7 @@ class Canonicalizer:
         return found
 
     def _table(self, columns: list[Numbers]) -> Table:
-        """Some states, with a column for each image of each column."""
+        """Return a table of some states, with a column for each image of each column."""
         width = 0
         while width < len(self._variables.columns):
             width = len(self._variables.columns)
@@ -176,7 +176,7 @@ class Canonicalizer:
         return table_of(columns, width)
 
     def _weigh(self, column: int, number: int) -> list[int]:
-        """What a value of a column adds to the signature of each symmetric value."""
+        """Return what a value of a column adds to the signature of each symmetric value."""
         value = self._variables.columns[column].values[number]
         if value is ABSENT:  # or else signatures would change whenever a column is added
             return [0] * len(self._names)
@@ -219,7 +219,10 @@ def _asymmetry(table: MemoTable, permutation: str) -> UsageError:
 
 
 def _pattern(value: Any, marks: dict[str, str]) -> str:
-    """A value as a text in which marks stand for some strings. The order of sets does not show."""
+    """Return a value as a text in which marks stand for some strings.
+
+    The order of sets does not show.
+    """
     if type(value) in ATOMS or isinstance(value, enum.Enum):
         return marks[value] if type(value) is str and value in marks else repr(value)
     if isinstance(value, frozenset | Map):
@@ -236,14 +239,14 @@ def columns_of(rows: list[Row]) -> list[Numbers]:
 
 
 def renamed(value: Any, renaming: dict[Any, Any]) -> Any:
-    """A value in which some texts are renamed."""
+    """Return a value in which some texts are renamed."""
     if type(value) is str:
         return renaming.get(value, value)
     return map_parts(value, lambda item: renamed(item, renaming))
 
 
 def trimmed(row: Row) -> Row:
-    """A row without the zeros at its end, which represent entries found later."""
+    """Return a row without the zeros at its end, which represent entries found later."""
     end = len(row)
     while end and not row[end - 1]:
         end -= 1

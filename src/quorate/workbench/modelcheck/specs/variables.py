@@ -59,7 +59,7 @@ class Values:
             self.number(value)
 
     def number(self, value: Any) -> int:
-        """The number of an untracked value. Raises UsageError for a mutable value."""
+        """Return the number of an untracked value. Raises UsageError for a mutable value."""
         try:
             first = self._numbers.setdefault(value, len(self.values))
         except TypeError as error:
@@ -82,7 +82,7 @@ class Values:
 
 
 def _are_identical(one: Any, other: Any) -> bool:
-    """Whether two equal values are the same in all their parts. True and 1 are not."""
+    """Return whether two equal values are the same in all their parts. True and 1 are not."""
     found = first_difference(one, other)
     if found is not None:
         _require_distinct_types(found.one, found.other)
@@ -128,7 +128,7 @@ class Variables:
         return len(self.columns) - 1
 
     def entry(self, name: str, key: Hashable) -> int:
-        """The column of a key or member. Raises MustBeKeptWhole."""
+        """Return the column of a key or member. Raises MustBeKeptWhole."""
         known = self.entries[name].get(key)
         if known is None:
             if len(self.entries[name]) >= ENTRIES_MAX:
@@ -146,12 +146,12 @@ class Variables:
         return known
 
     def write(self, name: str, key: Hashable, item: Any) -> tuple[int, int]:
-        """The column of an entry, and the number of an untracked value there."""
+        """Return the column of an entry, and the number of an untracked value there."""
         column = self.entry(name, key)
         return column, 0 if item is ABSENT else self.columns[column].number(item)
 
     def split(self, name: str, value: Any) -> tuple[dict[Hashable, Any], Any]:
-        """The entries of an untracked value, and what the column of the variable holds."""
+        """Return the entries of an untracked value, and what the column of the variable holds."""
         if name not in self.whole:
             if type(value) is Map:
                 return value._entries.copy(), Map
@@ -160,7 +160,9 @@ class Variables:
         return {}, value
 
     def sizes(self, ahead: bool = False) -> list[int]:
-        """The number of values of each column; `ahead`: with room for those expected soon."""
+        """Return the number of values of each column; `ahead`: with room for those
+        expected soon.
+        """
         sizes = [len(column.values) for column in self.columns]
         if ahead:
             sizes = [size if size == 1 else size + 1 + size // 8 for size in sizes]
@@ -171,13 +173,13 @@ class Variables:
         return sizes
 
     def tracked_state(self, row: Row) -> Any:
-        """A state that notes what is read of it, in `_read_set`."""
+        """Return a state that notes what is read of it, in `_read_set`."""
         state = object.__new__(self._kind)
         state.__dict__.update(_read_set=ReadSet(self, row), _changed={})
         return state
 
     def row(self, state: Spec) -> Row:
-        """A state as numbers."""
+        """Return a state as numbers."""
         row = {}
         for name, value in variables_of(state).items():
             entries, rest = self.split(name, value)
@@ -192,7 +194,7 @@ class Variables:
         return spec(**{name: untracked(reading.get(name)) for name in self.bases})
 
     def writes(self, state: Any) -> Writes:
-        """The changes from the original state to `state`."""
+        """Return the changes from the original state to `state`."""
         found: dict[int, int] = {}
         reading: ReadSet = state._read_set
         for name, value in state._changed.items():
@@ -220,24 +222,24 @@ class ReadSet:
         self.scanned: dict[str, int] = {}
 
     def at(self, column: int) -> Any:
-        """The value in a column."""
+        """Return the value in a column."""
         self.columns[column] = None
         row = self.row
         return self.variables.columns[column].values[row[column] if column < len(row) else 0]
 
     def get(self, name: str) -> Any:
-        """The value of a variable."""
+        """Return the value of a variable."""
         value = self.at(self.variables.bases[name])
         if value is Map:
             return TrackedMap(self, name, {})
         return TrackedSet(self, name, {}) if value is frozenset else value
 
     def entry(self, name: str, key: Hashable) -> Any:
-        """The value at a key, or ABSENT."""
+        """Return the value at a key, or ABSENT."""
         return self.at(self.variables.entry(name, key))
 
     def entries(self, name: str) -> dict[Hashable, Any]:
-        """All existing entries."""
+        """Return all existing entries."""
         entries = self.variables.entries[name]
         columns = self.variables.columns
         row = self.row
@@ -259,7 +261,7 @@ class TrackedEntries:
         self.changed = changed
 
     def is_of(self, reading: ReadSet, name: str) -> bool:
-        """Whether this is derived from that variable of that state."""
+        """Return whether this is derived from that variable of that state."""
         return self._read_set is reading and self._name == name
 
     def _with(self, changed: dict[Hashable, Any]) -> Any:
@@ -302,7 +304,7 @@ class TrackedEntries:
         return getattr(self.untracked(), name)  # a method without special treatment
 
     def untracked(self) -> Any:
-        """The plain value."""
+        """Return the plain value."""
         raise NotImplementedError
 
 
@@ -319,23 +321,23 @@ class TrackedMap(TrackedEntries, Mapping[Any, Any]):
         return value
 
     def values(self) -> Any:
-        """As of Map."""
+        """Return the values, as `Map.values` does."""
         return self._all().values()
 
     def items(self) -> Any:
-        """As of Map."""
+        """Return the entries, as `Map.items` does."""
         return self._all().items()
 
     def put(self, key: Hashable, value: Any) -> Any:
-        """As of Map."""
+        """Return a copy with one entry set, as `Map.put` does."""
         return self._with({key: value})
 
     def update(self, entries: Mapping[Any, Any]) -> Any:
-        """As of Map."""
+        """Return a copy with entries changed, as `Map.update` does."""
         return self._with(dict(entries))
 
     def drop(self, keys: Iterable[Any]) -> Any:
-        """As of Map."""
+        """Return a copy with entries removed, as `Map.drop` does."""
         return self._with(dict.fromkeys(keys, ABSENT))
 
     def __eq__(self, other: object) -> bool:
@@ -372,7 +374,7 @@ class TrackedSet(TrackedEntries, AbstractSet[Any]):
 
 
 def untracked(value: Any) -> Any:
-    """The value, with plain values in place of those that note what is read."""
+    """Return the value, with plain values in place of those that note what is read."""
     if type(value) in ATOMS:
         return value
     if isinstance(value, TrackedEntries):
@@ -385,14 +387,14 @@ def _get(state: Any, name: str) -> Any:
 
 
 def _plain_kind(spec: type[Spec]) -> Any:
-    """The class of the ordinary states that are made from rows."""
+    """Return the class of the ordinary states that are made from rows."""
     kind: Any = type(spec.__name__, (spec,), {"__new__": lambda _, /, **values: spec(**values)})
     kind.replace = _replace_plain
     return kind
 
 
 def _replace_plain(state: Any, /, **values: Any) -> Any:
-    """`Spec.replace` without the constructor, which takes longer than most actions."""
+    """Implement `Spec.replace` without the constructor, which takes longer than most actions."""
     names = state.__variables__
     new = object.__new__(type(state))
     own = new.__dict__
@@ -404,7 +406,7 @@ def _replace_plain(state: Any, /, **values: Any) -> Any:
 
 
 def replace_tracked(state: Any, /, **values: Any) -> Any:
-    """`Spec.replace` for a state that notes what is read; it reads nothing."""
+    """Implement `Spec.replace` for a state that notes what is read. This reads nothing."""
     if not values.keys() <= state.__variables__.keys():
         type(state)(**values)  # raises a helpful error
     new = object.__new__(type(state))

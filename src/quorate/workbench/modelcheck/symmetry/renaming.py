@@ -35,7 +35,7 @@ class DeclaredLists:
         return value in self._all
 
     def in_order(self, value: tuple[Any, ...]) -> tuple[Any, ...]:
-        """A renamed list in its declared order."""
+        """Return a renamed list in its declared order."""
         return self._lists.get(_items(value), value)
 
 
@@ -59,7 +59,7 @@ class ConfiguredLists:
         self.anywhere = DeclaredLists(set().union(*found.values()))
 
     def within(self, kind: type, field: str) -> DeclaredLists:
-        """The lists that a field may hold."""
+        """Return the lists that a field may hold."""
         return self._fields[kind, field] if kind in self._kinds else self.anywhere
 
 
@@ -91,7 +91,7 @@ class Renaming:
         return value
 
     def local(self, local: LocalState) -> LocalState:
-        """A process between two steps, renamed."""
+        """Return a process between two steps, renamed."""
         offers = ((self(role), self._own(key), map(self, some)) for role, key, some in local.offers)
         return LocalState(
             actor=self(local.actor),
@@ -119,7 +119,10 @@ class Renaming:
         return timer[0], *map(self, timer[1:])
 
     def _own(self, name: str) -> str:
-        """A name that a role gave to a timer or choice. Raises UsageError if a node has it too."""
+        """Return a name that a role gave to a timer or choice.
+
+        Raises UsageError if a node has it too.
+        """
         if name in self.names:
             raise UsageError(
                 "a timer or choice must not have the name of an interchangeable node, got "
@@ -168,7 +171,7 @@ class Renaming:
 
 
 def with_sorted_options(local: LocalState) -> LocalState:
-    """A local state with its options in an order that does not depend on names."""
+    """Return a local state with its options in an order that does not depend on names."""
     return local._replace(offers=_sorted_options(local.offers))
 
 

@@ -60,7 +60,7 @@ class Stall(msgspec.Struct, frozen=True):
     trace: Trace
 
     def to_json(self) -> dict[str, Any]:
-        """The result without its run."""
+        """Return the result without its run."""
         data = msgspec.structs.asdict(self)
         return data | {"steps": len(data.pop("trace").records)}
 
@@ -115,7 +115,7 @@ class _Adversary:
         self._reachable: dict[_State, frozenset[Hashable]] = {}
 
     def begin(self) -> tuple[_State, list[Step]]:
-        """The state after every process has started, and the steps to it."""
+        """Return the state after every process has started, and the steps to it."""
         state = _State(tuple(LocalState(initial) for initial in self.model.initials))
         path: list[Step] = [(process, Start()) for process in range(len(self.model.initials))]
         for step in path:
@@ -133,7 +133,7 @@ class _Adversary:
             yield address(initial, role, Timeout(timer))
 
     def after(self, state: _State, step: Step) -> _State:
-        """The state after one step."""
+        """Return the state after one step."""
         process, event = step
         before = state.locals[process]
         key = (process, before, event)
@@ -155,12 +155,12 @@ class _Adversary:
         return _State(locals, (*flight, *more))
 
     def decided(self, state: _State) -> Hashable | None:
-        """The decision that has been made, if any."""
+        """Return the decision that has been made, if any."""
         outputs = (output for local in state.locals for _, output in local.outputs)
         return next((d for d in map(self._decision, outputs) if d is not None), None)
 
     def reachable(self, state: _State) -> frozenset[Hashable]:
-        """The decisions of runs in which one process or another is slow, or none."""
+        """Return the decisions of runs in which one process or another is slow, or none."""
         known = self._reachable.get(state)
         if known is None:
             slow = (None, *range(len(state.locals)))
@@ -172,7 +172,7 @@ class _Adversary:
         return known
 
     def _run(self, state: _State, slow: int | None, heard: bool) -> Hashable | None:
-        """The decision of a run in which one process takes no steps.
+        """Return the decision of a run in which one process takes no steps.
 
         Its messages arrive only if `heard`; timers fire when there are no messages.
         """

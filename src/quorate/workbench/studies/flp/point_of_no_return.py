@@ -59,7 +59,7 @@ class PointsOfNoReturn(msgspec.Struct, frozen=True):
     open: int
 
     def to_json(self) -> dict[str, Any]:
-        """The result without its runs; `after` is the length of the path to each point."""
+        """Return the result without its runs; `after` is the length of the path to each point."""
         points = [
             {"decision": point.decision, "steps": point.steps, "after": len(point.trace.records)}
             for point in self.points

@@ -50,7 +50,7 @@ Decision = Callable[[Output], Hashable | None]
 
 
 def decision_of(output: Output) -> Hashable | None:
-    """The value, or the outcome of a transaction, in an output of `quorate.properties`."""
+    """Return the value, or the outcome of a transaction, in an output of `quorate.properties`."""
     if isinstance(output, consensus.Decided):
         return output.value
     return output.outcome.value if isinstance(output, commit.Decided) else None
@@ -105,7 +105,7 @@ class FlpResult(msgspec.Struct, frozen=True):
         return tuple(one.name for one in self.initials if len(one.decisions) > 1)
 
     def to_json(self) -> dict[str, Any]:
-        """The result without its runs."""
+        """Return the result without its runs."""
         return {
             "gives_up": self.given_up.name if self.given_up else None,
             "violations": {violation.name: violation.result for violation in self.violations},
@@ -223,7 +223,7 @@ class _Search:
         return bool((self._deciders & state.actors.keys()) - self._decided(state).keys())
 
     def violations(self, header: Header) -> Iterator[tuple[str, Trace]]:
-        """Each of VIOLATIONS that occurs, with a run."""
+        """Yield each of VIOLATIONS that occurs, with a run."""
         if self._disagree.any():
             first = int(np.flatnonzero(self._disagree)[0])
             stem = tuple(self._runs.graph.path(first)[1])
@@ -238,7 +238,10 @@ class _Search:
                 yield violation, self._trace(lasso, violation, header)
 
     def _trace(self, lasso: Lasso, violation: str, header: Header) -> Trace:
-        """A run; its header names the property of the world that it violates, if there is one."""
+        """Return the trace of a run.
+
+        Its header names the property of the world that it violates, if there is one.
+        """
         graph = self._runs.graph
         state = graph.global_state(lasso.at)
         kind = Kind.ALWAYS if violation == DISAGREES else Kind.EVENTUALLY
@@ -266,7 +269,7 @@ class _Search:
 
 
 def _why_nothing(result: FlpResult) -> str | None:
-    """Why the theorem does not promise a violation here, if that is known."""
+    """Return why the theorem does not promise a violation here, if that is known."""
     decisions = {decision for one in result.initials for decision in one.decisions}
     if not decisions:
         return (

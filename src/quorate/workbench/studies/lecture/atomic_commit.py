@@ -47,12 +47,12 @@ RANDOM_FAULTS = "random crashes, partitions and message loss"
 
 
 def crash(node: str, event: str, nth: int = 1, **how: Any) -> Crash:
-    """A node that crashes the `nth` time that something happens there; `how` as in Crash."""
+    """Return a node that crashes the `nth` time that something happens there; `how` as in Crash."""
     return Crash(at=Moment(node=node, event=event, nth=nth), **how)
 
 
 def as_the_formula_says(protocol: str) -> Finding:
-    """Every size of a protocol costs what its formula gives."""
+    """Check that a protocol costs what its formula gives, at every size."""
     rows = tuple(cost_rows(find(protocol), {"participants": (2, 5, 8), "faults": range(4)}))
     wrong = [row for row in rows if row.measured != row.formula]
     return Finding(

@@ -201,7 +201,7 @@ def _messages() -> tuple[Finding, ...]:
 
 
 def _enough() -> Finding:
-    """How many generals it takes to withstand each number of traitors, whatever they say."""
+    """Return how many generals it takes to withstand each number of traitors, whatever they say."""
     least = [next(n for n in range(2, 9) if withstands(n, faults)) for faults in (1, 2)]
     return Finding(
         what="generals needed to withstand one traitor, and two, whatever they say",

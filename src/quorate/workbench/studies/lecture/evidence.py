@@ -89,7 +89,9 @@ def _with_only(world: World, judged: str) -> World:
 
 
 def _control(protocol: str, mutant: str, settings: Mapping[str, Any], built: World) -> World | None:
-    """The real protocol in the configuration of a mutant; None if only that is wrong with it."""
+    """Return the real protocol in the configuration of a mutant; None if only that is wrong with
+    it.
+    """
     maker = find_mutant(protocol, mutant).control
     control = configured(maker, settings)
     return None if control.processes == built.processes else control
@@ -174,7 +176,7 @@ def simulated(
 
 
 def gives_up(what: str, protocol: str, world: str, expected: str, **settings: int) -> Finding:
-    """What a protocol gives up: safety, fault tolerance or termination."""
+    """Return what a protocol gives up: safety, fault tolerance or termination."""
     header = Header(protocol=protocol, world=world, settings=dict(settings), executor="check")
     worlds = {world: build_world(protocol, world, settings)}
     violation = flp(worlds, headers={world: header}).given_up

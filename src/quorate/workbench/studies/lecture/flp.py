@@ -20,7 +20,7 @@ PARTED = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
 
 
 def _bivalent(waits: int, expected: str) -> Finding:
-    """From which of the votes 000, 001, 011 and 111 a naive vote can decide either way."""
+    """Show from which of the votes 000, 001, 011 and 111 a naive vote can decide either way."""
     worlds = {
         votes: build_world(FLOODING, "patient", {"votes": votes, "waits": waits, "crashes": 0})
         for votes in ("000", "001", "011", "111")
@@ -36,7 +36,7 @@ def _bivalent(waits: int, expected: str) -> Finding:
 
 
 def _stalled(what: str, protocol: str, world: str, stages: int) -> Finding:
-    """The adversary of the proof, against a protocol."""
+    """Run the adversary of the proof against a protocol."""
     header = Header(protocol=protocol, world=world, executor="check")
     run = stall(build_world(protocol, world), stages, header=header)
     turns = min(count for count in run.turns.values() if count)
@@ -52,12 +52,12 @@ def _stalled(what: str, protocol: str, world: str, stages: int) -> Finding:
 
 
 def _first(output: Output) -> str | None:
-    """The message that a member delivers first."""
+    """Return the message that a member delivers first."""
     return output.message if isinstance(output, Delivered) and output.number == 1 else None
 
 
 def _unordered() -> Finding:
-    """The adversary of the proof, against ordered multicast: nobody ever delivers a message."""
+    """Run the adversary of the proof against ordered multicast, so that nobody ever delivers."""
     world = build_world(ABCAST, settings={"messages": 1, "senders": 2})
     run = stall(world, 30, decision=_first)
     return Finding(

@@ -66,7 +66,7 @@ _UNHEARD = sometimes(
 
 
 def _unheard_run() -> Example:
-    """The shortest run to such a state, found as the counterexample to its negation."""
+    """Return the shortest run to such a state, found as the counterexample to its negation."""
     header = Header(protocol="paxos", world="small", executor="check")
     never = always("never unheard", lambda state: not _UNHEARD.holds(state), reads_actors=True)
     world = msgspec.structs.replace(build_world("paxos", "small"), properties=(never,))
