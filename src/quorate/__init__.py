@@ -1,7 +1,7 @@
 """Consensus for Python programs: replicated objects, groups, locks and jobs.
 
-Start with `Client` or `AsyncClient`. Their store is a folder, a PostgreSQL database or a cluster,
-as the environment variable `QUORATE` says.
+Start with `Client` or `AsyncClient`. A client keeps its data in a store, which can be a folder, a
+PostgreSQL database or a cluster. The environment variable `QUORATE` selects the store.
 
 Names are imported on first use, so that a program loads only what it needs. The protocol workbench
 is in `quorate.workbench`.

@@ -1,4 +1,4 @@
-"""What differs between operating systems, so that no other code asks which one it runs on.
+"""Hides the differences between operating systems from the rest of the code.
 
 Each module offers one interface on Linux, macOS and Windows. On Unix, a function looks up the calls
 of `os` and `fcntl` each time that it runs, because `quorate.testing` replaces them there.

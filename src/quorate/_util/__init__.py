@@ -1,5 +1,5 @@
 """Small, independent helpers for files, networking, threads, forks and terminals.
 
-They import nothing from Quorate except each other, `quorate._platform` and `quorate.errors`, so
-every layer can use them.
+These helpers import nothing from Quorate except each other, `quorate._platform` and
+`quorate.errors`, so every layer can use them.
 """

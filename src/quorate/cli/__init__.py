@@ -4,10 +4,18 @@
 command's module, in `service/` or `workbench/`, is imported only when that command runs. This
 module dispatches the command line, and turns exceptions into error messages and exit codes.
 
-Exit codes: 0 success (the properties hold), 1 not found (a property is violated), 2 unknown (no
-response arrived, or a limit was reached), 3 no leader was reached, 254 invalid arguments, 255
-crash, 130 interrupted, 141 cannot write to stdout. Scripts treat 0 and 1 as results, so a failure
-of the command itself must never exit with either.
+The exit codes are:
+
+- 0: the command succeeded, or the properties hold.
+- 1: something was not found, or a property is violated.
+- 2: the outcome is unknown, because no response arrived or a limit was reached.
+- 3: no leader was reached.
+- 130: the command was interrupted.
+- 141: the command cannot write to stdout.
+- 254: the arguments are invalid.
+- 255: the command crashed.
+
+Scripts treat 0 and 1 as results, so a failure of the command itself must never exit with either.
 """
 
 from __future__ import annotations

@@ -1,1 +1,1 @@
-"""Integrations with frameworks. Each needs its framework, which Quorate does not install."""
+"""Integrations with frameworks. Quorate does not install the frameworks themselves."""

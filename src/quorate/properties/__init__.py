@@ -1,2 +1,4 @@
-"""Named properties of agreement, commit, broadcast, logs and registers, over the outputs of
-nodes."""
+"""The correctness properties of agreement, commit, broadcast, logs and registers.
+
+Each property has a name, and is evaluated on the outputs of the nodes.
+"""

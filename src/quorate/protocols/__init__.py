@@ -1,8 +1,8 @@
-"""The catalogue of protocols: each is a module or a package, found by its name.
+"""The catalogue of protocols. Each protocol is a module or a package, and is found by its name.
 
-The folders are the chapters of the lecture, and the docstring of each says what to read first. In
-order: `links`, `detectors`, `consensus`, `commit`, `paxos`, `leases`, `byzantine`, `groups` and
-`replication`.
+The folders correspond to the chapters of the lecture. The docstring of each folder says what to
+read first. The order of the chapters is: `links`, `detectors`, `consensus`, `commit`, `paxos`,
+`leases`, `byzantine`, `groups` and `replication`.
 
 A protocol declares its entry, a `Protocol`, at the end of its module.
 """

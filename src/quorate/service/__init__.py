@@ -1,10 +1,10 @@
 """The coordination service: a replicated key-value store, and the client and recipes that use it.
 
-From the top down; a folder imports only those after it:
+The layers are listed from top to bottom. Each imports only the layers below it:
 
 - `dashboard` and `admin` are for operators.
 - `server` is a replica, which serves the store to clients.
-- `conditions` names what needs an operator, for both the metrics and the doctor.
+- `conditions` defines the problems that need an operator. The metrics and the doctor both use it.
 - `sql` has the outbox and two-phase commit.
 - `client` has the public clients, `Client` and `AsyncClient`.
 - `recipes` builds locks, jobs and more from keys, leases and watches, on any kind of store.

@@ -1,9 +1,9 @@
 """The Django app. Add `"quorate.contrib.django"` to `INSTALLED_APPS`.
 
-The app provides `client` and `coordinator`, imports the `jobs` module of each installed app, has
-a migration for Quorate's tables, and adds the admin's pages and the commands
-`manage.py quorate_worker` and `manage.py quorate`. It holds locks until the end of a transaction
-(`locks`), and gives each test of `manage.py test` an empty store.
+The app provides `client` and `coordinator`, and imports the `jobs` module of each installed app. It
+adds a migration for Quorate's tables, pages in Django's admin, and the commands `manage.py
+quorate_worker` and `manage.py quorate`. The module `locks` holds a lock until the end of a
+transaction. The app also gives each test of `manage.py test` an empty store.
 """
 
 from __future__ import annotations

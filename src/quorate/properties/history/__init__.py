@@ -1,1 +1,1 @@
-"""Linearizability and sequential consistency of recorded histories."""
+"""Checks recorded histories for linearizability and sequential consistency."""

@@ -1,6 +1,6 @@
-"""Failure detectors: which nodes have probably crashed.
+"""Failure detectors, which report the nodes that have probably crashed.
 
-Read `failure_detector` first, which sends pings and defines what the others report. `heartbeat`
-reverses the direction, `phi_accrual` adapts the timeout to the network, and `swim` keeps the load
-constant in a large group.
+Read `failure_detector` first. It sends pings, and defines the outputs of all detectors. In
+`heartbeat`, nodes report that they are alive without being asked. `phi_accrual` adapts the timeout
+to the network, and `swim` keeps the load constant in a large group.
 """

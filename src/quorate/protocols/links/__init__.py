@@ -1,4 +1,4 @@
-"""Nodes, messages and networks: what can be built on a network that loses messages.
+"""Links and other basic protocols for a network that loses messages.
 
 Read `reliable_link` first: most other protocols assume such a link. `two_generals` shows what no
 link can provide. `logical_clocks` orders events without a common time, and `chandy_lamport` takes a

@@ -2,14 +2,15 @@
 
 - Creating a cluster: `cluster_init` writes its files, with `certificates`. `local_cluster_configs`
   does the same for a cluster on this machine, which `supervisor` and `local_cluster` run.
-- Changing it: `reconfigure` changes the members, and `member_change_files` updates their files.
-  `pbft_rekey` gives a PBFT replica new keys.
+- Changing a cluster: `reconfigure` changes the members, and `member_change_files` updates their
+  files. `pbft_rekey` gives a PBFT replica new keys.
 - Replacing credentials: `rotation` and `revocation` change the replicas' files, which `rollout`
   distributes. `directory_audit` records who did so, and `directory_rebuild` recreates lost files.
-- Saving and restoring it: `backup` and `pbft_backup` write a `backup_file`, from which `restore`
-  creates a new store. `force_new_cluster` reads the disks of a cluster that has lost its quorum.
-  `etcd_import` copies keys from etcd, and `retirement` stops a store whose data is moving.
-- Checking it: `status` and `doctor`.
+- Backing up and restoring a store: `backup` and `pbft_backup` write a `backup_file`, from which
+  `restore` creates a new store. `force_new_cluster` reads the disks of a cluster that has lost its
+  quorum. `etcd_import` copies keys from etcd, and `retirement` stops a store whose data is moving.
+- Saving and restoring one replicated object: `object_export` and `object_import`.
+- Checking a store: `status` and `doctor`.
 - `store_admin` chooses among the procedures for saving and checking, by the kind of store.
 
 Invariants:

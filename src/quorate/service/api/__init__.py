@@ -5,6 +5,8 @@
 - `errors`: the error classes and their codes. `values`: the conversion of callers' arguments.
 - `store_ids`: store ids, and the fencing tokens derived from them.
 - `auth_tokens`: the tokens with which clients authenticate.
+- `name_patterns` and `permitted_keys`: the names in a permission, and the keys that they cover.
+- `codec`: the encoding of a program's values as JSON.
 - `folder_layout`: the files through which a folder's clients find its server.
 - `pbft`: the additional messages and credentials of a PBFT cluster.
 

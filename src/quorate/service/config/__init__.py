@@ -1,4 +1,4 @@
-"""What users and operators write to describe a store.
+"""Parses the configuration files, addresses and connection strings that describe a store.
 
 `files` has the configuration of a cluster, which `environment` can override, and `trust` reads the
 certificates that it names. `location`, `connection_string` and `addresses` parse how a client names

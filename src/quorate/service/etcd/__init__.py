@@ -1,7 +1,8 @@
-"""etcd's protocol: what the client for etcd and the etcd front end of a replica share.
+"""etcd's wire protocol, which both the client for etcd and a replica's etcd front end use.
 
-`schema` has the messages and the methods, `grpc` their framing and statuses, and `errors` etcd's
-errors. The modules need the extra ``quorate[etcd]``, so call `require_extra` before importing them.
+`schema` defines the messages and the methods, `grpc` defines their framing and status codes, and
+`errors` defines etcd's errors. The modules need the extra ``quorate[etcd]``, so call
+`require_extra` before importing them.
 """
 
 from importlib.util import find_spec

@@ -10,7 +10,8 @@
 - `tls` and `pbft_keys` hold the replica's own credentials, and `config_reload` applies new ones.
 - `data_directory` loads a restored backup, and `generation_check` stops a replica whose cluster
   has been restored without it.
-- `monitoring` serves the probes and the `metrics` over HTTP. `log_format` formats the log.
+- `monitoring` serves the probes and the `metrics` over HTTP. `object_scan` finds the replicated
+  objects that the metrics report. `log_format` formats the log.
 
 Invariants:
 

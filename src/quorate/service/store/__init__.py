@@ -8,7 +8,7 @@
 - `leases`: the leases, and the keys attached to them.
 - `sessions`: the results of recent commands, so that a retry is not executed twice.
 - `users`: users, roles and tokens. `permissions` says which requests a user may make.
-- `capacity`: how much fits into the memory of the replicas.
+- `capacity`: how much fits into the memory of the replicas. `quotas` limits each user's share.
 - `work_limit`: bounds the time that one entry takes.
 
 Invariants:

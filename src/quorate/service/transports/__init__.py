@@ -1,4 +1,4 @@
-"""How a client reaches each kind of store: a folder, a cluster, PostgreSQL or etcd.
+"""Connects a client to each kind of store: a folder, a cluster, PostgreSQL or etcd.
 
 `kinds.find_target` turns what the user wrote into a `target.StoreTarget`. Clients, commands and the
 dashboard call its methods, and never test which kind it is. A target creates the

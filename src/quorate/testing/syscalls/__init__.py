@@ -1,4 +1,4 @@
-"""Replacements for system calls, which answer for the simulated host that makes the call."""
+"""Replacements for system calls. Each acts on the simulated host that makes the call."""
 
 from __future__ import annotations
 

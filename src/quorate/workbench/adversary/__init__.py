@@ -1,4 +1,4 @@
-"""Byzantine and rational nodes: strategies that any node of a world can be given, by name."""
+"""Strategies that make a node Byzantine or selfish. You can give one to any node, by name."""
 
 from __future__ import annotations
 

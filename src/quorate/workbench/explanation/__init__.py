@@ -6,9 +6,10 @@ and a property needs no annotations:
 - `statement` finds the sentence that documents the property.
 - `facts` finds the outputs and fields that violate it, by evaluating it without each of them.
 - `mutation` compares a mutant with the original, in its source and in each step.
+- `drift` says how the clocks of the run drift, and how much drift the protocol assumes.
 
-Every fact is read from the run. The search only selects among them, so a property that it handles
-badly gets an explanation that is too long or too short, but never one that states something false.
+Every fact is read from the run. The search only selects among those facts. If the search handles a
+property badly, the explanation is too long or too short, but it never states something false.
 """
 
 from __future__ import annotations

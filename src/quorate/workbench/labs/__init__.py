@@ -1,6 +1,6 @@
-"""Graded labs: a task, a skeleton to start from, and stages that judge a solution's behaviour.
+"""Graded labs. Each lab has a task, a skeleton solution, and stages that test a solution.
 
-Quorate ships nine labs. A lecturer defines another one as a `Lab` in a file of its own.
+Quorate ships nine labs. To add a lab, define a `Lab` in a separate file.
 """
 
 from __future__ import annotations

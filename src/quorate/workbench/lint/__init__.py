@@ -1,1 +1,1 @@
-"""Finds likely mistakes in a user's protocol that violate no property."""
+"""Finds likely mistakes in a user's protocol, even if they violate no property."""

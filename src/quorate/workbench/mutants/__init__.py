@@ -1,6 +1,7 @@
 """Mutants: protocols with one check removed, each with the property that it must break.
 
-A property that no mutant breaks may check nothing. A check that no mutant lacks may be superfluous.
+Mutants test the properties and the protocols. If no mutant breaks a property, that property may
+check nothing. If no mutant shows what happens without a check, that check may be unnecessary.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
-"""The playground: a page in which one steers a run of any protocol, move by move.
+"""The playground: a web page on which you control a run of any protocol, step by step.
 
-The page knows no protocol. It sends a run, which is a world and a list of moves, to
-`api.Playground.call`, and draws the response. `quorate play` serves that call over HTTP; the
-documentation site runs it in the browser, under Pyodide. So only `server` and `command` may use
-threads, sockets or click.
+The page contains no code for any particular protocol. It sends a run, which is a world and a list
+of moves, to `api.Playground.call`, and draws the response. `quorate play` serves that call over
+HTTP; the documentation site runs it in the browser, under Pyodide. So only `server` and `command`
+may use threads, sockets or click.
 """

@@ -1,1 +1,1 @@
-"""Questions asked with the workbench: one file each, with its question, its run and its table."""
+"""Experiments that use the workbench. Each states a question, runs it, and prints the results."""

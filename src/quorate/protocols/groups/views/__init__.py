@@ -1,8 +1,8 @@
 """View-synchronous multicast: group membership by agreed views, with the same messages in each
 view.
 
-Members agree on the sequence of views. Those that move together from one view to the next have
-delivered the same multicasts in it (virtual synchrony).
+Members agree on the sequence of views. Members that move together from one view to the next have
+delivered the same multicasts in the old view. This property is called virtual synchrony.
 
 Source: Birman and Joseph, Exploiting Virtual Synchrony in Distributed Systems, SOSP 1987; Ricciardi
 and Birman, Using Process Groups to Implement Failure Detection in Asynchronous Environments, PODC

@@ -1,8 +1,9 @@
 """Reconfigurable Multi-Paxos: a replicated log whose members can change.
 
 Nodes join, leave and lose their disks, and no decided value is lost. Each change of members is a
-value of the log, and adds or removes one vote at most. A node votes only while the members name the
-disk that it runs on. A leader is replaced only if a majority misses it.
+value of the log, and adds or removes one vote at most. A node votes only while the list of members
+names the disk that the node runs on. A leader is replaced only if a majority no longer hears from
+it.
 
 Source: Lamport, Malkhi and Zhou, Reconfiguring a State Machine, SIGACT News 41(1) 2010; Ongaro,
 Consensus: Bridging Theory and Practice, 2014, chapter 4 and section 9.6.

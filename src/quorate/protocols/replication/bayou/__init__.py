@@ -1,8 +1,9 @@
 """Bayou: write to any reachable replica; all replicas converge on one order of the writes.
 
-The store can be read and written while a single replica is reachable, also by disconnected users.
-Writes are tentative until the primary commits them; conflicts are found by dependency checks and
-resolved by merge procedures. Session guarantees hide the replicas' differences from a client.
+Users can read and write as long as they can reach one replica, even if that replica is disconnected
+from the others. Writes are tentative until the primary commits them; conflicts are found by
+dependency checks and resolved by merge procedures. Session guarantees hide the replicas'
+differences from a client.
 
 Source: Terry et al., Managing Update Conflicts in Bayou, a Weakly Connected Replicated Storage
 System, SOSP 1995; Petersen et al., Flexible Update Propagation for Weakly Consistent Replication,

@@ -1,4 +1,4 @@
-"""Encodes a program's values as JSON, so that each comes back the same or is rejected.
+"""Encodes a program's values as JSON, so that each value is either preserved exactly or rejected.
 
 msgspec reads and writes the JSON. Its typed conversion is not enough here: it accepts a tuple for
 a list and a subclass for its base, drops attributes that are not fields, loses the `maxlen` of a

@@ -14,7 +14,7 @@ tokens. If the fence recorded one, it would reject every production holder from 
 also stores the *lineage* of the first store that uses it (see `api.store_ids`), and rejects any
 other lineage before it looks at the token.
 
-- `tokens` has what all fences share, and the HTTP header that carries a token.
+- `tokens` has the code that all fences share, and the HTTP header that carries a token.
 - `files` is the fence for files, and `middleware` the one for HTTP servers.
 - The fence for SQL databases is `service.sql.fence`.
 

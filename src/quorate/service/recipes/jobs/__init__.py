@@ -9,6 +9,7 @@ takes the job's lock, and records what it does in the job's state, one key in th
 | `spec` | a decorated function, and the arguments of its decorator |
 | `registration`, `roster` | the one lease and the one watch of a process; the live workers |
 | `placement` | which worker takes the lock of a job, so that the others need not queue |
+| `throttle` | limits the work that an overloaded worker does for the jobs of other workers |
 | `worker` | one process's participation in one job: the lock, the call, graceful shutdown |
 | `singleton`, `scheduled_job` | when each kind of job takes the lock, and what it records |
 | `state` | the state machine of a job, without I/O |

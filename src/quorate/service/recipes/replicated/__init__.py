@@ -1,11 +1,13 @@
 """Replicated objects: instances of a user's class, stored as plain data in a replicated log.
 
-A command runs only in its caller's process, on a temporary instance of the class. The log gets what
-the command has read and changed. Every copy then commits those changes, unless another transaction
-has changed what was read; in that case, the caller runs the command again. No process runs another
-process's code, so processes can have different releases of the class (ADR 91).
+A command runs only in its caller's process, on a temporary instance of the class. The log records
+what the command has read and changed. Every copy then commits those changes, unless another
+transaction has changed the data that the command read. In that case, the caller runs the command
+again. No process runs another process's code, so processes can have different releases of the class
+(ADR 91).
 
-The copies are those of one fixed state machine on `recipes.state_machine`. Read `document` first.
+Every replicated object is the same built-in state machine, which runs on `recipes.state_machine`.
+Read `document` first.
 
 | module | duty |
 | --- | --- |
@@ -20,8 +22,8 @@ The copies are those of one fixed state machine on `recipes.state_machine`. Read
 | `idempotency` | remembers results by their idempotency keys |
 | `change_feed` | buffers committed changes for one reader |
 | `tentative`, `journal`, `outcomes` | Bayou: calls that are made offline, and committed later |
-| `object_copy` | all of the above, for one process |
-| `control` | what operators do, without the class |
+| `object_copy` | combines the modules above into the copy of one process |
+| `control` | inspects and deletes objects for operators, without the user's class |
 
 Invariants:
 

@@ -1,7 +1,7 @@
 """Replicated state machines: every process applies the same commands in the same order.
 
 The store orders the commands, and a watch delivers that order to every process. Each process
-applies the commands to its own copy of the machine. No code of the user runs in a replica.
+applies the commands to its own copy of the machine. The user's code never runs in a replica.
 Replicated objects (`recipes.replicated`) are one particular machine on this layer. The store calls
 both kinds *objects*. Read `log` first.
 
@@ -15,8 +15,8 @@ both kinds *objects*. Read `log` first.
 | `lag` | notices a copy that cannot keep up with the log |
 | `appender` | batches commands into entries, and retries them |
 | `snapshotter` | stores snapshots, and deletes the entries that they cover |
-| `local_copy` | all of the above, for one process |
-| `listing` | finds the names of objects |
+| `local_copy` | combines the modules above into the copy of one process |
+| `listing`, `inspection` | finds the names of objects; measures and verifies their stored keys |
 | `handle` | opens a copy on first use, and again after a fork |
 
 Invariants:

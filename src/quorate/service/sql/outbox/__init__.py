@@ -13,14 +13,15 @@ two. So it inserts the message into a table as part of the transaction, and a re
 
 Invariants:
 
-1. A message exists if and only if its transaction committed, because it is a row of it.
+1. A message exists if and only if its transaction committed, because that transaction inserts its
+   row.
 2. The relay deletes a row only after the handler has returned. A crash in between therefore
    delivers the message again, and never loses it. `record_once` lets receivers skip duplicates.
 3. The messages of a key are numbered in commit order, because senders lock the key. A message is
    delivered only after all earlier ones of its key have been delivered or discarded.
-4. The relay writes only behind a fence, so a former relay cannot change its successor's rows.
+4. All writes of the relay are fenced, so a former relay cannot change its successor's rows.
 5. A scheduled message enters the message table only when it is due by the database's clock, in the
    transaction that deletes its schedule or advances it to the next time.
 6. A message is marked as claimed before it is delivered, so a relay's successor knows which
-   messages may have killed it.
+   messages may have crashed the previous relay.
 """

@@ -1,15 +1,16 @@
-"""The store on a log that PostgreSQL keeps.
+"""Runs the store on a log that is kept in PostgreSQL.
 
-The database only orders entries and tells the time. Each process applies the entries to a state
-machine of its own, so sessions, leases, watches and all recipes are the code that replicas run.
+The database only orders the entries and provides the clock. Each process applies the entries to its
+own state machine. Sessions, leases, watches and all recipes therefore use the same code as they do
+in a cluster.
 
     Dispatcher --- link --- follower --- table --- sql_table --- connection --- schema
     (per client)            (per process, in the thread of `sharing`)           (in the database)
 
 `follower` serves requests from a `store_copy`, with the help of `entries`, `snapshots`,
 `store_clock` and `notifications`. `epochs` has the rule for a failover that loses the end of the
-log, and `admin` what commands need. `connection` and `sql_table` import psycopg, which the extra
-``quorate[postgres]`` installs, so call `require_extra` first.
+log, and `admin` has the operations that the operators' commands need. `connection` and `sql_table`
+import psycopg, which the extra ``quorate[postgres]`` installs, so call `require_extra` first.
 
 The design is specified in `examples/specs/database_log.py`, `database_flush.py` and
 `database_failover.py`, and explained in ADRs 63, 64, 80 and 82.

@@ -1,1 +1,1 @@
-"""Liveness: infinite runs in the graph of all states, and the verdicts on `Eventually`."""
+"""Checks liveness: searches the state graph for infinite runs that violate `Eventually`."""

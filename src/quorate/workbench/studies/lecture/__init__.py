@@ -1,8 +1,9 @@
-"""Are the claims of a university lecture on consensus and distributed commit true?
+"""Checks the claims of a university lecture on consensus and distributed commit.
 
-Each claim stands under the heading of its slide, with the paper that it goes back to and with runs
-that show it: checked exhaustively, simulated with many seeds, or with faults at chosen moments. A
-claim holds if every run has the outcome that the lecture says, which may be a violation.
+Each claim is listed under the heading of its slide, with the paper that it comes from and with runs
+that demonstrate it. A run is checked exhaustively, simulated with many seeds, or scripted with
+faults at chosen moments. A claim holds if every run has the outcome that the lecture predicts. That
+outcome may be a violation.
 
 Command: `quorate lecture`.
 """
