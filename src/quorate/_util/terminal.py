@@ -203,7 +203,7 @@ class Ticker:
 
 @contextmanager
 def ticker() -> Iterator[Ticker | None]:
-    """A Ticker, or None if stderr is not a terminal."""
+    """Yield a Ticker, or None if stderr is not a terminal."""
     if not sys.stderr.isatty():
         yield None
         return

@@ -18,9 +18,7 @@ from quorate.kernel.values import Ballot
 
 
 def with_rounds(value: Any, fields: frozenset[str], change: Callable[[int], int]) -> Any:
-    """Return `value` with `change` applied to every round: in ballots and in the integer
-    `fields`.
-    """
+    """Apply `change` to every round in `value`, both in ballots and in the integer `fields`."""
     kind = type(value)
     if kind is Ballot:
         return Ballot(change(value.round), value.proposer) if value.round else value

@@ -103,8 +103,10 @@ def waiting(state: GlobalState) -> set[NodeId]:
 
 
 def ending(state: GlobalState) -> str:
-    """Return the result of a run: "commits"; "aborts"; "waits" if a running participant does not
-    learn the outcome, whether or not others have; "inconsistent" if AC1, AC2 or AC3 is violated.
+    """Return how a run has ended: "commits", "aborts", "waits" or "inconsistent".
+
+    The result is "waits" if a running participant does not learn the outcome, even if others have
+    learned it. It is "inconsistent" if AC1, AC2 or AC3 is violated.
     """
     if not (_agree(state) and _keep(state) and _unanimous(state)):
         return "inconsistent"

@@ -351,8 +351,9 @@ def settings_of(maker: WorldMaker) -> dict[str, Any]:
 
 
 def unknown(what: str, name: str, known: Iterable[str]) -> UsageError:
-    """Return the error for an unknown name, with similar names, and with all known ones unless they
-    are many.
+    """Return the error for an unknown name.
+
+    The message suggests similar names, and lists all known names unless there are many.
     """
     options = list(known)
     names = [option.partition("=")[0] for option in options]

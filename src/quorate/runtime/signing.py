@@ -124,8 +124,9 @@ class Authenticator:
         return _ENCODER.encode((*self._context, author, content))
 
     def _tag(self, other: NodeId, body: bytes, receiver: NodeId) -> bytes:
-        """Return the tag made with the key shared with `other`; b"" if there is none: no tag is
-        valid.
+        """Return the tag made with the key shared with `other`.
+
+        If there is no such key, the result is b"", and no tag is valid.
         """
         key = self._keys.shared_with(other)
         if not key:

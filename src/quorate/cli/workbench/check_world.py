@@ -97,8 +97,9 @@ def _is_too_large(result: Result) -> bool:
 
 
 def _reduce_advice(result: Result) -> str:
-    """Return the advice to use --reduce, unless it cannot help: properties of whole runs do not
-    profit.
+    """Return the advice to use --reduce, unless that cannot help.
+
+    The reduction does not help with properties of whole runs.
     """
     is_open = any(v.verdict is Status.UNKNOWN and v.kind != "eventually" for v in result.verdicts)
     helps = is_open and not (result.reduced or result.symmetry)

@@ -772,7 +772,7 @@ class StateMachine:
 
     @contextlib.contextmanager
     def snapshot(self) -> Iterator[tuple[Header, Iterator[SnapshotChunk]]]:
-        """The state as it is now. The chunks can be read while the store keeps changing."""
+        """Yield the current state. The chunks can be read while the store keeps changing."""
         clients = client_chunks(
             self.users.parts(), self.sessions.snapshot(), self.sessions.snapshot_details()
         )

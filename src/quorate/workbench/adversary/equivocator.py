@@ -29,9 +29,7 @@ class Equivocator(Strategy, gc=False):
         return By(role, told) if type(effect) is By else told
 
     def _changed(self, me: NodeId, value: Any) -> Any:
-        """Return `value` with every string, and every yes or no, in it changed, except names of
-        nodes.
-        """
+        """Change every string and every yes or no in `value`, except for the names of nodes."""
         match value:
             case enum.Enum():  # even if it is a string
                 return next_member(value)

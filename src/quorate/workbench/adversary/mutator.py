@@ -151,8 +151,9 @@ def _replaced(value: Any, mine: tuple[str, ...], left: list[int], change: Change
 
 
 def _rebuilt(value: Any, change: Change) -> Any:
-    """Return the value with `change` applied to each part; of a signature or MAC, to its content
-    only.
+    """Return the value with `change` applied to each part.
+
+    In a signature or a MAC, only the content is changed.
     """
     if isinstance(value, Signed | Authenticated):
         return msgspec.structs.replace(value, content=change(value.content))

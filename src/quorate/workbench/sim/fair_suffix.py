@@ -42,7 +42,7 @@ STEPS_MAX = 100_000
 def comes_to_hold(
     world: World, performed: CausalRun, lost: Lost, prop: Property
 ) -> tuple[bool, int]:
-    """Return whether an Eventually property comes to hold for good once faults cease after this
+    """Return whether an Eventually property comes to hold permanently once faults cease after this
     run.
 
     Nodes that are down or have not started do start, timers go on, and pending messages arrive,

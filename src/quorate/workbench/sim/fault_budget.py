@@ -45,7 +45,7 @@ class FaultBudget:
         return self._survives(self._lost)
 
     def may_lose(self, node: SimNode) -> bool:
-        """Return whether this node may be lost for good.
+        """Return whether this node may be lost permanently.
 
         Unless the faults need not be survivable, every quorum system must keep a quorum, and each
         kind of role on this node must remain on another one.

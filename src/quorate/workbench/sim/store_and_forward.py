@@ -190,8 +190,9 @@ class ForwardingLinks(Links):
             )
 
     def _is_taken(self, what: Hop | int) -> bool:
-        """Return whether this link or node really is full or blocked; otherwise its waiters soon go
-        on.
+        """Return whether this link or node really is full or blocked.
+
+        If it is not, those who wait for it will soon continue.
         """
         if isinstance(what, Hop):
             return len(what.queue) >= self._room

@@ -499,8 +499,10 @@ class Member(Actor, Generic[P, S]):
             self.on_agree(ctx, self.me, self.agree(proposal))
 
     def conclude(self) -> Change[P] | None:
-        """Return the change that follows from the reports: the latest one voted for, if any, since
-        it may be chosen; nodes missing from it join again. None if too few members go on.
+        """Return the view change that follows from the reports, or None if too few members go on.
+
+        If members have voted for changes, the result is the latest of those, because it may have
+        been chosen. Nodes that are missing from that change join again.
         """
         assert self.view is not None
         view = self.view

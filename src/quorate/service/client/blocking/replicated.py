@@ -93,7 +93,7 @@ class Replicated(Generic[T]):
         *args: P.args,
         **kwargs: P.kwargs,
     ) -> R:
-        """Like `call`, but take effect only once for each key, so that the call can be retried.
+        """Run a command like `call`, but only once for each key, so that you can retry safely.
 
         If a call with this key has committed, in any process, the command does not run, and the
         first result is returned, whatever the arguments are. A key is remembered for at least one

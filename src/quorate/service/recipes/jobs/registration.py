@@ -40,8 +40,9 @@ STEP_IN_S = 1.0
 
 
 def steps_to_wait(rank: int, workers: int) -> float:
-    """Return how long a worker with `rank` others before it waits, in units of the second worker's
-    wait.
+    """Return how long a worker waits if `rank` other workers come before it.
+
+    The unit is the time that the second worker waits.
 
     The result is below 2, however many `workers` there are.
     """

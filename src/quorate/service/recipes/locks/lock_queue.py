@@ -263,8 +263,7 @@ class Contender:
         return self.held
 
     async def _would_deadlock(self, leases: Sequence[LeasedKey]) -> bool:
-        """Return whether the caller's own leases take all permits of this lock, so that it would
-        deadlock.
+        """Return whether the caller would deadlock, because its own leases hold all permits.
 
         This asks the store, because a lock of the same name may belong to another cluster, and two
         clients may spell the addresses of one cluster differently.

@@ -160,8 +160,9 @@ class Variables:
         return {}, value
 
     def sizes(self, ahead: bool = False) -> list[int]:
-        """Return the number of values of each column; `ahead`: with room for those
-        expected soon.
+        """Return the number of values in each column.
+
+        With `ahead`, the numbers include room for values that are expected soon.
         """
         sizes = [len(column.values) for column in self.columns]
         if ahead:

@@ -89,8 +89,9 @@ def _with_only(world: World, judged: str) -> World:
 
 
 def _control(protocol: str, mutant: str, settings: Mapping[str, Any], built: World) -> World | None:
-    """Return the real protocol in the configuration of a mutant; None if only that is wrong with
-    it.
+    """Return the real protocol in the configuration of a mutant.
+
+    Returns None if the configuration is the mutant's only mistake.
     """
     maker = find_mutant(protocol, mutant).control
     control = configured(maker, settings)
