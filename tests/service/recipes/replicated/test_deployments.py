@@ -283,7 +283,7 @@ class Fleet:
 
     async def is_locked_out(self, release: ModuleType, shop: Any) -> None:
         for work in (self.buy, self.verify):
-            with pytest.raises(quorate.IncompatibleVersion, match=r"1 migrations.*upgrade"):
+            with pytest.raises(quorate.IncompatibleVersion, match=r"migration 1.*upgrade"):
                 await work(release, shop)
 
 
