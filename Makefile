@@ -2,10 +2,11 @@
 BIN := .venv/bin
 CODE := src tests scripts examples benchmarks noxfile.py
 GATE := -m pytest -n auto --dist worksteal
+RENDER := PYTHONPATH=. $(BIN)/python scripts/render_pages.py
 INSTALLER := requirements-installer.lock pyproject.toml scripts/setup $(wildcard uv.lock)
 # The tests start hundreds of processes, which are much faster with bytecode.
 unexport PYTHONDONTWRITEBYTECODE
-.PHONY: setup run test lint check fmt docs nightly bench coverage lock
+.PHONY: setup run test lint check fmt pages docs nightly bench coverage lock
 
 setup: .venv/.ready
 	@PYTHONPATH=tests $(BIN)/python scripts/install_programs.py
@@ -31,10 +32,14 @@ fmt: .venv/.ready
 	$(BIN)/python scripts/generate_blocking.py
 	$(BIN)/ruff check --fix $(CODE)
 	$(BIN)/ruff format $(CODE)
-docs: setup # QUICK=1 does not run the claims of the lecture, which take minutes
-	PYTHONPATH=. $(BIN)/python scripts/docs.py $(if $(QUICK),--quick)
+	$(RENDER)
+pages: .venv/.ready # renders the generated pages of docs/, which are committed
+	$(RENDER)
+docs: setup pages
+	PYTHONPATH=. $(BIN)/python scripts/docs.py
 nightly bench: setup # PART=checker runs one part; `.venv/bin/nox --list` shows them
-	$(BIN)/nox $(if $(PART),--sessions $(addprefix $@-,$(PART)),--tags $@) -- $(ARGS)
+	$(BIN)/nox $(if $(PART),--sessions $(addprefix $@-,$(PART)),--tags $@) -- $(ARGS); \
+	status=$$?; $(RENDER) && exit $$status # a run that fails may also have recorded results
 coverage: setup
 	$(BIN)/nox --sessions coverage -- $(GATE) $(ARGS)
 lock: .venv/.ready # ARGS=--upgrade takes the newest versions

@@ -5,7 +5,8 @@
 
 ARGS are further options of pytest, or replace the arguments that a campaign has here. SEED repeats
 the faults of a run. Each nightly part takes less than 45 minutes on two cores. All benchmarks
-together take two hours, and need an idle machine.
+together take two hours, and need an idle machine. Afterwards, make renders the pages that show the
+recorded results. If you run nox directly, run `make pages` yourself.
 """
 
 from __future__ import annotations
@@ -93,7 +94,7 @@ def sized(session: Session, *defaults: str) -> list[str]:
 
 
 def record(session: Session, name: str, *arguments: str, program: str = PYTHON) -> None:
-    """Keep what a program prints as benchmarks/results/NAME.json, from which the site is built.
+    """Keep what a program prints as benchmarks/results/NAME.json, from which pages are rendered.
 
     The figures of a run that fails, or that ARGS has changed, stay in the build folder.
     """
@@ -388,6 +389,12 @@ def bench_workbench(session: Session) -> None:
     speed(session, "check", "--plot", "benchmarks/results/check.svg")
     record(session, "cost", "-m", "quorate", "bench", "cost", "--json")
     record(session, "viewer", "-m", "benchmarks.viewer")
+
+
+@part
+def bench_lecture(session: Session) -> None:
+    """After changing a claim of the lecture, or a run that it shows. ARGS: claims."""
+    python(session, "scripts/record_lecture.py", *session.posargs)
 
 
 @part

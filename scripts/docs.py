@@ -1,12 +1,12 @@
 """Builds the documentation site in build/site: `make docs`.
 
-The pages of docs/ and the generated ones are collected in build/docs, and Zensical builds the site
-from there. Any warning, dead link or dead anchor fails the build.
+The pages of docs/ are collected in build/docs, and Zensical builds the site from there. The site
+adds the playground with links into it, and a richer reference of the API.
+Any warning, dead link or dead anchor fails the build.
 """
 
 from __future__ import annotations
 
-import argparse
 import json
 import shutil
 import subprocess
@@ -15,21 +15,18 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
-from docsite import DOCS, ROOT, catalogue, decisions, lecture, measurements, playground, reference
+from docsite import DOCS, ROOT, api, catalogue, decisions, lecture, playground
 from docsite.staging import PROJECT_PAGES, stage
 
-QUICK_CLAIM = "safety-and-liveness"
-"""The only claim of the lecture that a quick build runs."""
 
-
-def build(folder: Path, *, quick: bool = False) -> Path:
+def build(folder: Path) -> Path:
     """Build the site below `folder`, and return the directory that holds it."""
     pages = {
-        **catalogue.pages(),
+        **catalogue.pages(with_playground=True),
+        **lecture.pages(with_playground=True),
         **decisions.pages(),
-        **reference.pages(),
-        **measurements.pages(),
-        **lecture.pages(lambda claim: not quick or claim.name == QUICK_CLAIM),
+        **api.pages(),
+        **api.site_pages(),
     }
     for path in sorted(DOCS.rglob("*.md")):
         pages.setdefault(path.relative_to(DOCS).as_posix(), path.read_text())
@@ -71,7 +68,5 @@ def run_zensical(folder: Path) -> None:
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--quick", action="store_true", help="do not run the lecture's claims")
-    site = build(ROOT / "build", quick=parser.parse_args().quick)
+    site = build(ROOT / "build")
     print(f"To read it: python3 -m http.server -b 127.0.0.1 -d {site.relative_to(ROOT)}")

@@ -1,6 +1,6 @@
 """Draws the pictures of the README: `python scripts/figures.py [NAME…]`.
 
-Unlike the generated pages of the site, they are committed, so that the README shows them anywhere.
+The pictures are committed, so that the README shows them anywhere.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from matplotlib.axes import Axes
 from playwright.sync_api import sync_playwright
 
 from docsite import DOCS, ROOT
-from docsite.diagrams import FONT, sequence
+from docsite.diagrams import FONT, sequence, standalone
 from docsite.measurements import load_result
 from quorate.kernel import Header
 from quorate.workbench.explanation import explained_diagram
@@ -36,12 +36,6 @@ from quorate.workbench.playground.server import PlaygroundServer
 BLUE = "#4f6bed"
 GREY = "#7d8590"
 """Readable on white and on black."""
-THEME = (
-    "<style>svg{color:#1f2328;background:#fff;--md-default-bg-color:#fff}"
-    "@media(prefers-color-scheme:dark)"
-    "{svg{color:#e6edf3;background:#0d1117;--md-default-bg-color:#0d1117}}</style>"
-)
-"""The colours that an inline diagram would inherit from its page."""
 
 
 class Line(NamedTuple):
@@ -132,8 +126,7 @@ def counterexample() -> str:
     world = build_world("paxos", mutant="ignores_votes")
     header = Header(protocol="paxos", mutant="ignores_votes", executor="check")
     trace = next(each.trace for each in check(world, header=header).verdicts if each.trace)
-    svg = sequence(explained_diagram(trace), column=126, lost=False)
-    return svg.replace(">", f">{THEME}", 1) + "\n"
+    return standalone(sequence(explained_diagram(trace), column=126, lost=False))
 
 
 def benchmark() -> str:

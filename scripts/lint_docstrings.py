@@ -53,12 +53,12 @@ def public_objects(modules: Iterable[str] = PUBLIC_MODULES) -> dict[str, Any]:
             thing = getattr(module, name)
             if is_ours(thing) and (inspect.isclass(thing) or inspect.isfunction(thing)):
                 found.setdefault(thing, f"{module.__name__}.{name}")
-                for attribute, member in _members(thing):
+                for attribute, member in public_members(thing):
                     found.setdefault(member, f"{module.__name__}.{name}.{attribute}")
     return {name: thing for thing, name in found.items()}
 
 
-def _members(thing: Any) -> Iterator[tuple[str, Any]]:
+def public_members(thing: Any) -> Iterator[tuple[str, Any]]:
     """The public methods and properties of a class. An override may inherit its docstring."""
     for base in filter(is_ours, getattr(thing, "__mro__", ())):
         for name, member in vars(base).items():

@@ -1,4 +1,4 @@
-"""Copies figures from benchmarks/results into the README: `python scripts/readme_figures.py`."""
+"""Copies figures from benchmarks/results into the README, as a part of `make pages`."""
 
 from __future__ import annotations
 
@@ -99,5 +99,6 @@ def table() -> str:
     )
 
 
-if __name__ == "__main__":
+def update() -> None:
+    """Replace the table in the README."""
     README.write_text(TABLE.sub(table(), README.read_text("utf-8")), "utf-8")

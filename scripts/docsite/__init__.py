@@ -1,6 +1,9 @@
-"""The parts of the documentation site that are generated from code, runs and measurements."""
+"""Renders the generated pages of docs/, and adapts all pages to the documentation site."""
 
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
 DOCS = ROOT / "docs"
+RESULTS = ROOT / "benchmarks" / "results"
+TEMPLATES = Path(__file__).parent / "templates"
+"""Has PAGE.md.jinja for docs/PAGE.md. The links in a template are relative to its page."""

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from importlib import import_module
 
-from docsite.diagrams import timeline
+from docsite.diagrams import standalone, timeline
 from docsite.lecture import link_to
-from docsite.markup import block, escape, figure, fill, table
+from docsite.markup import block, escape, fill, link_to_source, notice, table
 from docsite.playground import play_link
 from quorate.kernel.cost import sentence
 from quorate.protocols import Protocol, all_protocols, chapters, paragraphs, settings_of
@@ -28,8 +29,11 @@ CHAPTER_TITLES = {
 """The heading for each folder of the catalogue, in the order of the lecture."""
 
 
-def pages() -> dict[str, str]:
-    """The index and the pages of all protocols, by their paths in the site."""
+def pages(*, with_playground: bool = False) -> dict[str, str]:
+    """Render the index and the pages of all protocols, by their paths in docs/.
+
+    Only the site has a playground to which the pages can link.
+    """
     protocols = sorted(all_protocols(), key=lambda protocol: protocol.title.lower())
     by_chapter: dict[str, list[Protocol]] = {chapter: [] for chapter in CHAPTER_TITLES}
     chapter_of = chapters()
@@ -37,7 +41,30 @@ def pages() -> dict[str, str]:
         by_chapter[chapter_of[protocol.name]].append(protocol)
     sections = [_chapter(chapter, members) for chapter, members in by_chapter.items()]
     index = fill("protocols/index.md", count=len(protocols), chapters="\n".join(sections))
-    return {"protocols/index.md": index} | {f"protocols/{p.name}.md": _page(p) for p in protocols}
+    return {"protocols/index.md": index} | {
+        _path(protocol): _page(protocol, with_playground) for protocol in protocols
+    }
+
+
+def diagrams() -> dict[str, str]:
+    """Draw the failure-free run of each protocol, by the path of its picture in docs/."""
+    return {
+        f"protocols/{_diagram(protocol)}": _notice(protocol)
+        + standalone(timeline(failure_free_diagram(protocol)))
+        for protocol in all_protocols()
+    }
+
+
+def _path(protocol: Protocol) -> str:
+    return f"protocols/{protocol.name}.md"
+
+
+def _diagram(protocol: Protocol) -> str:
+    return f"diagrams/{protocol.name}.svg"
+
+
+def _notice(protocol: Protocol) -> str:
+    return notice(f"the protocol {protocol.name} by scripts/docsite/catalogue.py")
 
 
 def _chapter(folder: str, protocols: list[Protocol]) -> str:
@@ -48,10 +75,12 @@ def _chapter(folder: str, protocols: list[Protocol]) -> str:
     return _section(CHAPTER_TITLES[folder], ("Protocol", "Summary"), rows)
 
 
-def _page(protocol: Protocol) -> str:
+def _page(protocol: Protocol, with_playground: bool) -> str:
+    module = import_module(f"quorate.protocols.{chapters()[protocol.name]}.{protocol.name}")
     summary = protocol.summary[0].upper() + protocol.summary[1:]
     facts = [
         ("**Name**", f"`{protocol.name}`"),
+        ("**Code**", link_to_source(f"`{module.__name__}`", module, _path(protocol))),
         ("**Model**", escape(protocol.model)),
         ("**Quorum**", escape(protocol.quorum)),
         ("**Cost**", escape(sentence(protocol.cost))),
@@ -72,25 +101,26 @@ def _page(protocol: Protocol) -> str:
         if protocol.name in claim.protocols
     ]
     parts = [
+        _notice(protocol),
         f"# {protocol.title}\n",
-        f"{escape(summary)}.\n{{ .lead }}\n",
-        figure(timeline(failure_free_diagram(protocol))),
-        "A run without failures, in which each message takes 1 ms. Green dots are outputs.\n"
-        "{ .caption }\n",
+        f"{escape(summary)}.\n",
+        f"![Messages between the nodes, over time]({_diagram(protocol)})\n",
+        "*A run without failures, in which each message takes 1 ms. Green dots are outputs.*\n",
         *(f"{escape(paragraph)}\n" for paragraph in protocol.description[1:]),
-        table(("", ""), facts),
+        table(("Fact", "Value"), facts),
         _section("Roles", ("Role", "Duty"), _described(protocol.roles)),
         _section("Messages", ("Message", "Meaning"), _described(protocol.messages)),
         _section("Properties", ("Property", "Must hold"), properties),
         _section("Worlds", ("World", "Settings"), worlds),
         _section("Mutants", ("Mutant", "Mistake", "Violates"), mutants),
         "## Try it\n",
-        f"{play_link('Open it in the playground', f'protocol={protocol.name}')}\n",
         block("\n".join(_commands(protocol)), "sh"),
     ]
+    if with_playground:
+        parts.append(f"{play_link('Open it in the playground', f'protocol={protocol.name}')}\n")
     if mentions:
         parts += ["## In the lecture\n", "".join(mentions)]
-    return "\n".join(parts)
+    return "\n".join(filter(None, parts))
 
 
 def _section(title: str, headings: tuple[str, ...], rows: list[tuple[str, ...]]) -> str:

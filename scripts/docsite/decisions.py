@@ -12,7 +12,7 @@ INDEX = "adr/index.md"
 
 
 def pages() -> dict[str, str]:
-    """The index, by its path in the site."""
+    """Render the index, by its path in docs/."""
     rows = map(_row, sorted(DOCS.glob("adr/[0-9]*.md")))
     return {INDEX: fill(INDEX, decisions=table(["ADR", "Decision", "Status"], rows))}
 

@@ -28,8 +28,19 @@ LETTER = 7.3
 """The width of a letter of FONT at 12 px."""
 HALO = "paint-order:stroke;stroke:var(--md-default-bg-color,#fff);stroke-width:4px"
 """Keeps text readable where it crosses a line."""
+THEME = (
+    "<style>svg{color:#1f2328;background:#fff;--md-default-bg-color:#fff}"
+    "@media(prefers-color-scheme:dark)"
+    "{svg{color:#e6edf3;background:#0d1117;--md-default-bg-color:#0d1117}}</style>"
+)
+"""The colours that an inline diagram would inherit from its page."""
 DELAY_US = 1_000
 """The time that a message takes in a failure-free run."""
+
+
+def standalone(svg: str) -> str:
+    """Give a diagram its own light and dark colours, which it needs in a file of its own."""
+    return svg.replace(">", f">{THEME}", 1) + "\n"
 
 
 def timeline(run: SpaceTime, instants_max: int = 9) -> str:

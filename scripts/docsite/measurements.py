@@ -1,4 +1,4 @@
-"""The pages of measurements: their prose is in docs/, their figures in benchmarks/results/."""
+"""The pages of measurements: their prose is in templates/, their figures in benchmarks/results/."""
 
 from __future__ import annotations
 
@@ -12,12 +12,11 @@ from typing import Any
 
 import msgspec
 
-from docsite import ROOT
+from docsite import RESULTS
 from docsite.markup import block, fill, printed, table
 from quorate.protocols import find
 
 STUDIES = "quorate.workbench.studies"
-RESULTS = ROOT / "benchmarks" / "results"
 LOCK_SYSTEMS = {
     "filelock": "filelock",
     "redis_py": "redis-py",
@@ -40,7 +39,7 @@ Parts = dict[str, object]
 
 
 def pages() -> dict[str, str]:
-    """The pages, by their paths in the site."""
+    """Render the pages, by their paths in docs/."""
     byzantine = _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures")
     catch_up = _study("catch-up", "benchmarks.speed.catch_up", "CatchUpFigures")
     studies = _sections(
@@ -102,8 +101,8 @@ def _speed() -> Parts:
         costs = (round(r["cpu_us"]) for r in (ours, theirs))
         rows.append((callers, what, "shared" if shared else "own", *cells, *times, *costs))
     headings = (
-        *("callers", "", "connection", "Quorate/s", "etcd/s", "ratio"),
-        *("p50/p99 ms", "etcd", "CPU µs", "etcd"),
+        *("callers", "operation", "connection", "Quorate/s", "etcd/s", "ratio"),
+        *("p50/p99 ms: Quorate", "etcd", "CPU µs: Quorate", "etcd"),
     )
     gaps: list[tuple[object, ...]] = [
         (r["leader"], r["times"], f"{r['p50_s']:.2f} s", f"{r['p99_s']:.2f} s")
@@ -112,11 +111,11 @@ def _speed() -> Parts:
     large_store: list[tuple[object, ...]] = [
         (f"memory of a replica with {store['keys']:,} keys of {store['value_bytes']:,} bytes",
          f"{store['memory_mb']:,.0f} MB"),
-        ("its start", f"{store['start_s']:.1f} s"),
-        ("a new disk, until the replica votes again", f"{store['catch_up_s']:.1f} s"),
-        ("a snapshot, under load", f"{store['snapshot_s']:.1f} s"),
-        ("p50 / p99 of writes before it", _span(store, "before")),
-        ("p50 / p99 of writes meanwhile", _span(store, "during")),
+        ("start of that replica", f"{store['start_s']:.1f} s"),
+        ("time until a replica with an empty disk votes again", f"{store['catch_up_s']:.1f} s"),
+        ("time to write a snapshot under load", f"{store['snapshot_s']:.1f} s"),
+        ("p50 / p99 of writes before the snapshot", _span(store, "before")),
+        ("p50 / p99 of writes during the snapshot", _span(store, "during")),
     ]  # fmt: skip
     return {
         "throughput": table(headings, rows),
@@ -290,10 +289,10 @@ def _locks() -> Parts:
         "": "store",
         "workers": "workers",
         "jobs": "jobs",
-        "idle: processor (%)": "idle_percent",
-        "writes a second": "idle_writes_per_s",
-        "busy: processor (%)": "busy_percent",
-        "writes for a run": "writes_per_run",
+        "idle: CPU (%)": "idle_percent",
+        "writes per second": "idle_writes_per_s",
+        "busy: CPU (%)": "busy_percent",
+        "writes per run": "writes_per_run",
         "late (s): median": "late_median_s",
         "longest": "late_max_s",
         "a new worker serves (s)": "start_s",
@@ -332,7 +331,7 @@ def _outbox() -> Parts:
     distant = [(row["database"], row["sent"], row["per_s"]) for row in found["distant"]]
     return {
         **found,
-        "costs": table(("", "waiting", "per second", "processor time (ms)", "ratio"), costs),
+        "costs": table(("", "waiting", "per second", "CPU time (ms)", "ratio"), costs),
         "speeds": table(("", "handler", "concurrency", "per second"), speeds),
         "distant": table(("", "sent", "per second at 40 ms"), distant),
     }
@@ -582,7 +581,7 @@ def _commit_transfers(runs: list[dict[str, Any]]) -> str:
         "in one database only": "halves",
         "money made or lost": "money",
         "keys applied twice": "doubled",
-        "false answers": "lies",
+        "false responses": "lies",
         "branches left prepared": "prepared",
     }
     rows = [
@@ -595,7 +594,7 @@ def _commit_transfers(runs: list[dict[str, Any]]) -> str:
             )
             for style in ("blocking", "asyncio", "Django")
         ),
-        ("calls whose answers were checked", *(sum(run["told"].values()) for run in runs)),
+        ("calls whose responses were checked", *(sum(run["told"].values()) for run in runs)),
         *((label, *(run[name] for run in runs)) for label, name in counts.items()),
         (
             "branches ended after: median, max",
@@ -763,7 +762,7 @@ def _campaigns() -> Parts:
 
 def _long_runs(result: dict[str, Any]) -> Parts:
     columns = {
-        "processor_us": "processor time, µs",
+        "processor_us": "CPU time, µs",
         "written_bytes": "bytes written",
         "memory_mb": "memory, MB",
         "state_kb": "actor's state, kB",
@@ -796,7 +795,7 @@ def _groups() -> Parts:
     ]
     samples = live["result"]["samples"]
     sizes = [tuple(samples[(len(samples) - 1) * part // 4].values()) for part in range(5)]
-    heads = "messages a second", "median, ms", "p99, ms", "µs of processor time a message"
+    heads = "messages per second", "median, ms", "p99, ms", "CPU µs per message"
     return {
         "speed": speed,
         "seeds": seeds,

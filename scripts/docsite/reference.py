@@ -1,25 +1,31 @@
-"""The reference pages of the Python API and of the command line."""
+"""The reference pages of the command line and of the standard properties."""
 
 from __future__ import annotations
 
 import importlib
+import inspect
 import pkgutil
+from types import ModuleType
 
-from docsite.markup import block, escape, fill, printed, table
-from lint_docstrings import PUBLIC_MODULES
+from docsite.markup import block, escape, fill, link_to_source, printed, table
+from docsite.variables import variables_of
 from quorate import properties
 from quorate.cli import run
 from quorate.cli.commands import SECTIONS
+from quorate.kernel import Property
 from quorate.protocols import paragraphs
+
+COMMAND_LINE = "reference/cli.md"
+PROPERTIES = "reference/properties.md"
 
 
 def pages() -> dict[str, str]:
-    """The pages, by their paths in the site."""
-    return {"reference/cli.md": _command_line(), "reference/properties.md": _properties()} | _api()
+    """Render the pages, by their paths in docs/."""
+    return {COMMAND_LINE: _command_line(), PROPERTIES: _properties()}
 
 
 def output_of(*arguments: str) -> str:
-    """The output of a `quorate` command, which must succeed."""
+    """Run a `quorate` command, which must succeed, and return its output."""
 
     def succeed() -> None:
         if code := run(list(arguments)):
@@ -28,46 +34,53 @@ def output_of(*arguments: str) -> str:
     return printed(succeed)
 
 
-def _api() -> dict[str, str]:
-    """A page for each public module. mkdocstrings replaces each `::: name` by its docstring."""
-    rows = []
-    modules = {}
-    for name in PUBLIC_MODULES:
-        module = importlib.import_module(name)
-        rows.append((f"[`{name}`]({name}.md)", escape(paragraphs(module)[0])))
-        members = sorted(module.__all__, key=lambda member: _rank(getattr(module, member)))
-        directives = [f"::: {name}.{member}" for member in members]
-        short_title = f"---\ntitle: {name.removeprefix('quorate.')}\n---"
-        modules[f"reference/api/{name}.md"] = "\n\n".join(
-            [short_title, f"# {name}", module.__doc__ or "", *directives]
-        )
-    index = fill("reference/api/index.md", modules=table(("Module", "Contents"), rows))
-    return {"reference/api/index.md": index} | modules
-
-
-def _properties() -> str:
-    """A section for each module of `quorate.properties`. The package `history` has its own page."""
-    directives = [
-        f"::: {properties.__name__}.{module.name}\n    options:\n      inherited_members: false"
-        for module in pkgutil.iter_modules(properties.__path__)
-        if not module.ispkg
-    ]
-    return fill("reference/properties.md", modules="\n\n".join(directives))
-
-
-def _rank(member: object) -> int:
-    """Clients come first, and exceptions last."""
-    if not isinstance(member, type):
-        return 1
-    if issubclass(member, BaseException):
-        return 2
-    return 0 if member.__name__.endswith("Client") else 1
-
-
 def _command_line() -> str:
     parts = []
     for group, commands in SECTIONS.items():
         parts.append(f"## {group}\n")
         for name in commands:
             parts += [f"### quorate {name}\n", block(output_of(*name.split(), "--help"))]
-    return fill("reference/cli.md", commands="\n".join(parts))
+    return fill(COMMAND_LINE, commands="\n".join(parts))
+
+
+def _properties() -> str:
+    """Render a section for each module. The package `history` is described with the API."""
+    sections = [
+        _properties_of(importlib.import_module(f"{properties.__name__}.{module.name}"))
+        for module in pkgutil.iter_modules(properties.__path__)
+        if not module.ispkg
+    ]
+    return fill(PROPERTIES, modules="\n".join(sections))
+
+
+def _properties_of(module: ModuleType) -> str:
+    rows = [
+        (f"`{name}`", escape(value.name), escape(value.kind.value), escape(sentence))
+        for name, sentence in variables_of(module).items()
+        if not name.startswith("_") and isinstance(value := getattr(module, name), Property)
+    ]
+    definitions = [
+        (f"`{name}{_parameters(value)}`", escape(" ".join(paragraphs(value))))
+        for name, value in vars(module).items()
+        if not name.startswith("_")
+        and (inspect.isclass(value) or inspect.isfunction(value))
+        and value.__module__ == module.__name__
+    ]
+    parts = [
+        f"## {module.__name__.rpartition('.')[2]}\n",
+        *(f"{escape(paragraph)}\n" for paragraph in paragraphs(module)),
+        f"Module: {link_to_source(f'`{module.__name__}`', module, PROPERTIES)}\n",
+    ]
+    if rows:
+        parts.append(table(("Property", "Name in verdicts", "Must hold", "Meaning"), rows))
+    if definitions:
+        parts.append(table(("Class or function", "Description"), definitions))
+    return "\n".join(parts)
+
+
+def _parameters(definition: object) -> str:
+    """List the parameters of a function or the fields of a struct, in parentheses."""
+    if inspect.isfunction(definition):
+        return f"({', '.join(inspect.signature(definition).parameters)})"
+    fields = getattr(definition, "__struct_fields__", ())
+    return f"({', '.join(fields)})" if fields else ""

@@ -5,9 +5,12 @@ from __future__ import annotations
 import os
 import re
 import shutil
+import textwrap
 from pathlib import Path
 
 from docsite import DOCS, ROOT
+from docsite.diagrams import THEME
+from docsite.markup import NOTICE_START
 
 PROJECT_PAGES = {
     ROOT / "CONTRIBUTING.md": "project/contributing.md",
@@ -18,6 +21,9 @@ PROJECT_PAGES = {
 
 LINK = re.compile(r"(!?)\[([^]]*)\]\((?!https?:|mailto:|#)([^)#\s]+)(#[^)]*)?\)")
 FILE_BLOCK = re.compile(r"^```(\w+) (\S+)(?: (\w+))?$", re.MULTILINE)
+NOTICE = re.compile(rf"\A{NOTICE_START}.*-->\n+")
+ALERT = re.compile(r"^> \[!([A-Z]+)\]\n((?:>.*\n)+)", re.MULTILINE)
+"""A note or a warning in GitHub's syntax."""
 LEXERS = {"edn": "clojure"}
 
 
@@ -28,6 +34,8 @@ def stage(page: str, text: str, source: Path, folder: Path) -> None:
     def relink(link: re.Match[str]) -> str:
         image, label, path, anchor = link.groups("")
         target = (source.parent / path).resolve()
+        if image and target.suffix == ".svg" and THEME in (svg := target.read_text()):
+            return _inline(svg)
         if target.is_relative_to(DOCS):
             staged = folder / target.relative_to(DOCS)
         elif target in PROJECT_PAGES:
@@ -39,7 +47,19 @@ def stage(page: str, text: str, source: Path, folder: Path) -> None:
         return f"{image}[{label}]({os.path.relpath(staged, destination.parent)}{anchor})"
 
     destination.parent.mkdir(parents=True, exist_ok=True)
+    text = ALERT.sub(_admonition, NOTICE.sub("", text)).replace("<details>", "<details markdown>")
     destination.write_text(FILE_BLOCK.sub(_titled, LINK.sub(relink, text)))
+
+
+def _inline(svg: str) -> str:
+    """Embed a diagram, so that it takes the colours of the page and scrolls on narrow screens."""
+    drawing = NOTICE.sub("", svg).replace(THEME, "").strip()
+    return f'<div class="diagram" data-search-exclude>{drawing}</div>'
+
+
+def _admonition(alert: re.Match[str]) -> str:
+    kind, quoted = alert.groups()
+    return f"!!! {kind.lower()}\n\n" + textwrap.indent(re.sub(r"(?m)^> ?", "", quoted), "    ")
 
 
 def _titled(fence: re.Match[str]) -> str:

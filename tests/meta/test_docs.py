@@ -1,4 +1,4 @@
-"""Everything that the documentation names exists. test_site.py checks the built site."""
+"""Everything that the documentation names exists. test_pages.py checks the links."""
 
 from __future__ import annotations
 
@@ -52,24 +52,14 @@ def code_words(page: Path) -> set[str]:
     return {word for code in re.findall(r"`([^`\n]+)`", page.read_text()) for word in code.split()}
 
 
-def test_every_relative_link_leads_to_a_file() -> None:
-    """Only pages of the site may link to generated pages; its build checks those links."""
-
-    def dead(page: Path) -> Iterator[str]:
-        for link in re.findall(r"\]\((?!https?:|mailto:|#)([^)#]+)[^)]*\)", page.read_text()):
-            target = (page.parent / link).resolve()
-            if not target.exists() and not (DOCS in page.parents and DOCS in target.parents):
-                yield link
-
-    assert offenders(dead) == []
-
-
 def test_every_file_that_a_page_mentions_exists() -> None:
     """Paths may be relative to any folder: `workbench/sim/engine.py` is a file of the package."""
     files = "".join(f"/{path.relative_to(ROOT)}/" for path in tracked())
     is_path = re.compile(r"[\w.-]+(/[\w.-]+)+/?|[\w-]+\.(py|toml|json)").fullmatch
 
     def missing(page: Path) -> list[str]:
+        if page.parent == DOCS / "reference/api":  # docstrings name the files of a user's project
+            return []
         shown = {name for _, title, _ in BLOCK.findall(page.read_text()) for name in title.split()}
         paths = filter(is_path, code_words(page) - CREATED - shown)
         missed = [path for path in paths if f"/{path.rstrip('/')}/" not in files]

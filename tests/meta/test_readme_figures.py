@@ -7,4 +7,4 @@ from readme_figures import README, TABLE, table
 
 def test_the_readme_shows_the_recorded_figures() -> None:
     shown = [match[0] for match in TABLE.finditer(README.read_text("utf-8"))]
-    assert shown == [table()], "run python scripts/readme_figures.py"
+    assert shown == [table()], "run `make pages`"

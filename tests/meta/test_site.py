@@ -14,7 +14,7 @@ from urllib.parse import unquote, urlsplit
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 
-from docs import QUICK_CLAIM, build
+from docs import build
 from lint_docstrings import PUBLIC_MODULES
 from quorate.cli.commands import all_commands
 from quorate.protocols import names
@@ -24,11 +24,12 @@ from support.workbench.playground.player import GAMES, Player
 
 pytestmark = pytest.mark.slow
 TIMEOUT_MS = 120_000
+PLAYED_CLAIM = "safety-and-liveness"
 
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    return build(tmp_path_factory.mktemp("site"), quick=True)
+    return build(tmp_path_factory.mktemp("site"))
 
 
 @cache
@@ -58,8 +59,8 @@ def pages_outside_the_navigation(site: Path) -> list[str]:
 
 
 def unrendered(site: Path) -> list[str]:
-    """Pages that show the markup of a table, a placeholder or an attribute list."""
-    markup = re.compile(r"\| ---|\{\{ \w+ \}\}|\{ \.\w+|<p>(///|:::)")
+    """Pages that show the markup of a table, a template field, an alert or a code block."""
+    markup = re.compile(r"\| ---|\{\{ \w+ \}\}|\{ \.\w+|<p>(///|:::|!!!|```|\[!)")
     return [page.name for page in site.rglob("*.html") if markup.search(page.read_text())]
 
 
@@ -69,7 +70,7 @@ def undocumented(site: Path) -> Iterator[str]:
         if 'class="diagram"' not in (site / "protocols" / f"{name}.html").read_text():
             yield name
     lecture = {anchor for page in site.glob("lecture/*.html") for anchor in anchors(page)}
-    yield from (claim.name for claim in claims() if claim.name not in lecture)
+    yield from (claim.name for claim in claims() if f"claim-{claim.name}" not in lecture)
     for command in all_commands():
         if f"quorate-{command.replace(' ', '-')}" not in anchors(site / "reference/cli.html"):
             yield command
@@ -120,9 +121,10 @@ def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
 @pytest.mark.nightly
 def test_the_playground_of_the_site_plays_every_game(site: Path, page: Page) -> None:
     """Python is slow in a browser. The playground's own tests play against a server."""
-    chapter = next(each for each in site.glob("lecture/*.html") if QUICK_CLAIM in anchors(each))
+    anchor = f"claim-{PLAYED_CLAIM}"
+    chapter = next(each for each in site.glob("lecture/*.html") if anchor in anchors(each))
     page.goto(f"lecture/{chapter.name}")
-    page.get_by_role("link", name="Open this run in the playground").first.click()
+    page.locator(f"#{anchor} ~ p > a.play").first.click()
     player = Player(page)
     assert player.red()
     for game in GAMES:

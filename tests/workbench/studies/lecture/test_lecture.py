@@ -7,6 +7,7 @@ import shlex
 import pytest
 from msgspec.structs import replace
 
+from docsite import findings
 from docsite import lecture as site
 from quorate._platform import shell
 from quorate.cli import run
@@ -17,8 +18,9 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.commit import two_phase_commit
 from quorate.workbench.mutants.paxos import paxos
+from quorate.workbench.playground.links import run_in
 from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
-from quorate.workbench.studies.lecture.claim import Example
+from quorate.workbench.studies.lecture.claim import Claim, Example
 from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY
 
 
@@ -35,15 +37,36 @@ from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_
 )
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [claim.name for claim in claims()])
-def test_a_claim_holds_and_has_a_run_to_play_or_says_why_not(
+def test_a_claim_holds_as_recorded_and_has_a_run_to_play_or_says_why_not(
     name: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    found = find_claim(name).findings()
+    monkeypatch.setattr(Claim, "findings", lambda claim: found)  # so that the claim runs only once
     monkeypatch.setenv("COLUMNS", "80")
     assert run(["lecture", name]) == 0
     out = capsys.readouterr().out
     assert [line for line in out.splitlines() if len(line) > 80] == []
     is_playable = f"quorate play --claim {name}:1" in out
     assert is_playable != bool(find_claim(name).no_run)
+    is_outdated = f"if this change is intended, run `make bench PART=lecture ARGS={name}`"
+    assert unpacked(findings.records_of(found)) == unpacked(findings.load(name)), is_outdated
+
+
+def unpacked(records: list[findings.Record]) -> list[object]:
+    """Decompress the links, because versions of zlib may compress the same run differently."""
+    return [
+        (replace(each, fragment=""), each.fragment and run_in(each.fragment)) for each in records
+    ]
+
+
+def test_exactly_the_present_claims_are_recorded() -> None:
+    """To record a claim and to drop removed ones, run `make bench PART=lecture ARGS=CLAIM`."""
+    assert findings.recorded_claims() == {claim.name for claim in claims()}
+
+
+def test_a_claim_that_fails_is_not_recorded() -> None:
+    with pytest.raises(AssertionError, match="expected violated, got holds"):
+        findings.records_of([Finding(what="a run", expected="violated", found="holds")])
 
 
 def test_examples_are_run_only_for_a_claim_without_a_run_and_violations_come_first() -> None:
@@ -61,12 +84,12 @@ def test_examples_are_run_only_for_a_claim_without_a_run_and_violations_come_fir
 
 
 def test_each_chapter_has_a_text_of_its_own_and_ends_with_a_lab() -> None:
-    pages = site.pages(should_run=lambda claim: False)
+    pages = site.pages()
     del pages["lecture/index.md"]
     assert len(pages) == len(CHAPTERS)
     for page in pages.values():
         text, *_, last = page.split("\n## ")
-        assert len(text.strip().split("\n\n")) >= 4  # the title, and three paragraphs
+        assert len(text.strip().split("\n\n")) >= 5  # a comment, the title, and three paragraphs
         assert "quorate lab start " in last
 
 
