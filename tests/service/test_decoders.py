@@ -47,6 +47,7 @@ from quorate.service.api.users import Role, User
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import Members, Tls, load_config
 from quorate.service.etcd import grpc, schema
+from quorate.service.health.registry import HealthRegistry
 from quorate.service.recipes.jobs.roster import Version
 from quorate.service.recipes.jobs.state import Definition, JobState
 from quorate.service.recipes.jobs.status import JobKind, RunOutcome, RunRecord
@@ -519,7 +520,8 @@ def record_of_a_job_or_lock(data: bytes, _: Path) -> None:
 
 @fuzzed("service/recipes/multicast/inbox.py", lambda _: [b"[1,[]]"])
 def messages_of_a_group(data: bytes, _: Path) -> None:
-    inbox = multicast_inbox.Inbox(Codec(int, "message"), SimpleNamespace(joined=[None]))
+    health = HealthRegistry().indicator("group")
+    inbox = multicast_inbox.Inbox(Codec(int, "message"), SimpleNamespace(joined=[None]), health)
     inbox._decode(multicast_inbox.MessageBatch(SimpleNamespace(id=1, info=""), 1, data))
 
 

@@ -174,7 +174,7 @@ def test_waves_find_a_deep_bug_and_are_part_of_the_command_that_repeats_it(
     assert quorate(*broken)[0] == 0
     code, out, _ = quorate(*broken, "--waves")
     assert code == 1
-    assert "--waves" in out.partition("Run it again: ")[2]
+    assert "--waves" in out.partition("Run it again:")[2]
 
 
 @pytest.mark.parametrize(

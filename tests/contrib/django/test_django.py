@@ -225,7 +225,7 @@ def test_the_coordinator_follows_the_settings(tmp_path: Path) -> None:
     assert "'ledger'" in alias
     assert "recovery_delay" in value
     assert "'CLIENT'" in key
-    assert "DATABASES, PARTICIPANTS, IDLE_TIMEOUT, " in key
+    assert "DATABASES, PARTICIPANTS, DECISION_LOG, IDLE_TIMEOUT, " in key
 
 
 @pytest.mark.slow
