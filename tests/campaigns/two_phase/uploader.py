@@ -13,7 +13,7 @@ from typing import Any
 import psycopg
 
 import quorate
-from quorate._platform import files
+from quorate._platform.confined_tree import ConfinedTree
 from quorate.service.sql.two_phase.commit import Commit
 from quorate.service.sql.two_phase.decision_log import DecisionLog
 from quorate.sql import Coordinator, FileDirectory, StagedFiles
@@ -25,13 +25,13 @@ STEPS = {
     "one file is written": (StagedFiles, "write", 1),
     "both files and the row are written": (Commit, "_writers", 1),
     "the decision counter is created": (DecisionLog, "create", 1),
-    "the directory is half prepared": (files, "replace", 1),
+    "the directory is half prepared": (ConfinedTree, "replace", 1),
     "the directory is prepared": (FileDirectory, "prepare", 1),
     "PREPARE is sent": (Commit, "_prepare_branch", 1),
     "PostgreSQL is prepared": (Commit, "_prepare", 1),
     "the decision is written": (DecisionLog, "decide", 1),
-    "one file is in place": (files, "replace", 2),
-    "both files are in place": (files, "replace", 3),
+    "one file is in place": (ConfinedTree, "replace", 2),
+    "both files are in place": (ConfinedTree, "replace", 3),
     "the directory has committed": (FileDirectory, "commit", 1),
     "COMMIT is sent": (Commit, "_commit_branch", 1),
     "PostgreSQL has committed": (Commit, "_commit", 1),
