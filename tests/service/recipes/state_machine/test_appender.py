@@ -170,3 +170,46 @@ async def test_a_stopped_copy_sends_no_background_command(site: Site) -> None:
     )
     assert isinstance((await copy_of(counter).submit(command)).error, quorate.Diverged)
     assert await site.count("log/entries/") == 1
+
+
+@on_site
+async def test_an_old_segment_is_closed_as_soon_as_it_is_long(site: Site) -> None:
+    site.patch(appender, "SEGMENT_ENTRIES", 2)
+    counter = await site.open_machine(Counter())
+    for segment in (0, 0, 1):
+        await add(counter)
+        assert copy_of(counter).follower.position.segment.number == segment
+        await asyncio.sleep(appender.SEGMENT_S)
+
+
+@on_site
+async def test_closing_fails_the_sent_and_the_queued_commands_of_a_machine(site: Site) -> None:
+    counter = await site.open_machine(Counter())
+    site.intercept_once(ObjectLog, "append", delayed(60))
+    sent = add(counter)
+    await asyncio.sleep(0.1)
+    queued = add(counter)
+    await asyncio.sleep(0.1)
+    await counter.close()
+    await asyncio.sleep(0.1)
+    assert [type(task.exception()) for task in (sent, queued)] == [OutcomeUnknown, Unavailable]
+
+
+@on_site
+async def test_a_command_that_waits_while_writes_are_lost_is_not_sent(site: Site) -> None:
+    counter = await site.open_machine(Counter())
+    backup = await back_up(site)
+    await add(counter)
+    async with without_watch(site, counter):
+        await restore(site, backup)
+    command = appender.Command(b"10", copy_of(counter).follower.waiters.clock() + 5)
+    assert type((await copy_of(counter).submit(command)).error) is WritesLost
+    assert await counter.read(total) == 0
+
+
+@on_site
+async def test_a_command_above_the_size_of_an_entry_is_sent_alone(site: Site) -> None:
+    counter = await site.open_machine(Counter())
+    site.patch(log, "VALUE_BYTES", 2)
+    assert await asyncio.gather(add(counter, 100), add(counter, 200)) == [b"100", b"300"]
+    assert await site.count("log/entries/") == 2
