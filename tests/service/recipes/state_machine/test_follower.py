@@ -7,15 +7,18 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
+from msgspec import msgpack
 
 import quorate
 from quorate import IncompatibleVersion, Unavailable, WritesLost
 from quorate.service.api.items import Change
 from quorate.service.recipes.prefix_snapshot import snapshot
 from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.journal import CallJournal
+from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, UpdateTable
 from quorate.service.recipes.state_machine import appender
-from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower, SavedLog
+from quorate.service.recipes.state_machine.log import ObjectEntry, ObjectLog
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import (
     back_up,
@@ -129,6 +132,62 @@ async def test_a_denied_watch_stops_a_copy_until_it_works_but_an_outage_does_not
     assert site.client.health().ok
 
 
+@on_site
+async def test_a_read_that_waits_for_an_entry_does_not_list_the_log(site: Site) -> None:
+    bank, other = await site.open(), await site.open()
+    await deposit(other)
+    await bank.read(balance)
+    follower = copy_of(bank).follower
+    listings = follower._listings
+
+    async def advance_late(change: Change) -> None:
+        await asyncio.sleep(1)
+        await ObjectFollower._advance(follower, change)
+
+    site.patch(follower, "_advance", advance_late)
+    await deposit(other)
+    assert await bank.read(balance) == 2
+    await asyncio.sleep(1)
+    assert follower._listings == listings
+
+
+@on_site
+async def test_a_copy_of_an_absent_object_ignores_a_log_without_a_head(site: Site) -> None:
+    await deposit(await site.open())
+    *others, head = sorted(
+        await back_up(site), key=lambda it: (it.key == site.log.head_key, it.create_revision)
+    )
+    await site.client.delete_object("bank")
+    async with site.client.replicated("bank", Bank) as bank:
+        follower = copy_of(bank).follower
+        for item in others:
+            await site.client.put(item.key, item.value)
+        await asyncio.sleep(0.1)
+        assert await bank.read(balance) == 0
+        await asyncio.sleep(0.1)
+        assert follower._listings == 1
+        follower.resynchronize()
+        await asyncio.sleep(0.1)
+        assert await bank.read_local(balance) == 0
+        await site.client.put(head.key, head.value)
+        assert await bank.read(balance) == 1
+
+
+@on_site
+async def test_a_copy_compares_its_state_with_a_snapshot_that_its_watch_has_missed(
+    site: Site,
+) -> None:
+    writer, odd = await site.open_machine(Counter()), await site.open_machine(machine := Counter())
+    machine.total = 100
+    site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+    storing = asyncio.create_task(store_snapshot(writer))
+    await asyncio.sleep(0.5)
+    async with without_watch(site, odd):
+        await storing
+    with pytest.raises(quorate.Diverged, match="differs"):
+        await odd.read_local(repr)
+
+
 # Another store.
 
 
@@ -184,6 +243,46 @@ async def test_a_later_snapshot_in_another_store_may_lack_a_copys_calls(site: Si
     assert await bank.read_local(balance) == 10
 
 
+@on_site
+async def test_another_store_without_the_object_has_lost_its_calls(site: Site) -> None:
+    bank = await site.open()
+    await deposit(bank)
+    async with without_watch(site, bank):
+        await site.log.delete()
+        await change_store_id(site)
+    with pytest.raises(WritesLost):
+        await bank.read_local(balance)
+    assert await bank.read_local(balance) == 0
+
+
+@on_site
+async def test_another_history_of_the_same_length_in_the_same_store_is_a_loss(site: Site) -> None:
+    bank = await site.open()
+    backup = await back_up(site)
+    for _ in range(2):
+        await deposit(bank)
+    async with without_watch(site, bank):
+        await site.log.delete()
+        await site.log.restore(backup)
+        await deposit_and_snapshot(site, 10)
+    with pytest.raises(WritesLost):
+        await bank.read_local(balance)
+    assert await bank.read_local(balance) == 10
+
+
+@on_site
+async def test_a_paused_copy_adds_no_entry_to_a_log_that_was_restored(site: Site) -> None:
+    counter = await site.open_machine(Counter())
+    backup = await back_up(site)
+    await counter.submit(b"1")
+    async with without_watch(site, counter):
+        await site.log.delete()
+        await site.log.restore(backup)
+        with pytest.raises(Unavailable):
+            await counter.submit(b"1")
+    assert await site.count("log/entries/") == 0
+
+
 # Deletion.
 
 
@@ -207,6 +306,18 @@ async def test_a_copy_notices_a_deletion_that_its_watch_has_missed(site: Site) -
         await site.client.delete("quorate/objects/bank/log/manifest")
     with pytest.raises(IncompatibleVersion, match="deleted"):
         await bank.read(balance)
+
+
+@on_site
+async def test_the_deletion_of_a_head_that_a_copy_has_not_adopted_does_not_stop_it(
+    site: Site,
+) -> None:
+    await site.open()
+    with site.log.core.watching(site.log.head_key, site.log.head_key + b"\0") as watch:
+        await watch.next()
+        await site.log.delete()
+        deletion = await watch.next()
+    assert ObjectFollower(site.log, Document(), None)._parse(deletion) == (None, None, [])
 
 
 # The user's code.
@@ -363,6 +474,71 @@ async def test_a_snapshot_of_another_object_is_not_joined_with_the_listed_log(si
         await site.open()
 
 
+@on_site
+async def test_a_copy_does_not_wait_for_the_entries_of_another_objects_snapshot(site: Site) -> None:
+    async def replace(read_snapshot: Any) -> Any:
+        await site.log.delete()
+        await site.log.restore(backup)
+        return await read_snapshot()
+
+    await deposit_and_snapshot(site, 1)
+    backup = await back_up(site)
+    await site.log.delete()
+    await site.open()
+    site.intercept_once(ObjectLog, "read_snapshot", replace)
+    with pytest.raises(Unavailable, match="do not belong together"):
+        await asyncio.wait_for(site.open(), 20)
+
+
+@on_site
+async def test_a_copy_loads_although_a_snapshot_overtakes_each_listing(site: Site) -> None:
+    async def overtake(log: ObjectLog) -> Any:
+        loads.append(await deposit(writer))
+        await store_snapshot(writer)
+        return await read_snapshot(log) if len(loads) < 3 else None
+
+    writer, read_snapshot, loads = await site.open(), ObjectLog.read_snapshot, []
+    site.patch(ObjectLog, "read_snapshot", overtake)
+    assert await (await site.open()).read(balance) == 1
+
+
+@on_site
+async def test_a_new_listing_is_not_appended_to_the_one_that_a_copy_is_loading(site: Site) -> None:
+    async def list_again(_next_change: Any) -> Change:
+        return await listing(site)
+
+    async def overtake(read_snapshot: Any) -> Any:
+        await deposit(writer)
+        await store_snapshot(writer, ends_segment=False)
+        latest = await read_snapshot()
+        site.intercept_once(ObjectLog, "first_change", list_again)
+        return latest
+
+    writer = await site.open()
+    await deposit(writer)
+    site.intercept_once(ObjectLog, "read_snapshot", overtake)
+    assert await (await site.open()).read(balance) == 2
+
+
+@on_site
+async def test_closing_a_copy_ends_the_report_of_its_lag(site: Site) -> None:
+    async def advance_slowly(change: Change) -> None:
+        await asyncio.sleep(1.5)
+        await ObjectFollower._advance(follower, change)
+
+    writer = await site.open_machine(Counter())
+    slow = await site.open_machine(Counter(), site.client)
+    follower = copy_of(slow).follower
+    site.patch(follower, "_advance", advance_slowly)
+    site.patch(follower, "_adopt", lambda *_: asyncio.sleep(60))
+    for _ in range(6):
+        await writer.submit(b"1")
+    await asyncio.sleep(6)
+    assert [problem.reason for problem in site.client.health().problems] == ["object_lagging"]
+    await slow.close()
+    assert not site.client.health().problems
+
+
 # The state in a directory.
 
 
@@ -386,3 +562,43 @@ async def test_a_directory_may_end_between_a_checkpoint_and_its_snapshot(site: S
     await closing
     async with with_directory(site, site.client) as bank:
         assert await bank.read(balance) == 1
+
+
+@on_site
+async def test_a_directory_serves_its_saved_entries_and_only_its_own_object(site: Site) -> None:
+    async with with_directory(site, site.client) as bank:
+        await deposit(bank)
+    async with offline(site) as bank:
+        assert await bank.read_local(balance) == 1
+    await site.log.delete()
+    await deposit(await site.open(), 10)
+    await change_store_id(site)
+    async with with_directory(site, site.client) as bank:
+        with pytest.raises(quorate.UsageError, match="this store does not have"):
+            await bank.read(balance)
+        assert copy_of(bank).document.item("balances", "a") == b"1"
+
+
+@on_site
+async def test_a_directory_saves_the_id_of_the_store_that_has_its_state(site: Site) -> None:
+    await site.open()
+    async with with_directory(site, site.client) as bank:
+        store_id = copy_of(bank).follower.store_id
+    async with offline(site) as bank:
+        assert copy_of(bank).follower.store_id == store_id != 0
+
+
+@on_site
+async def test_a_saved_entry_that_fails_halfway_leaves_nothing_in_the_state(site: Site) -> None:
+    def damaged_log(journal: CallJournal) -> SavedLog:
+        saved = saved_log(journal)
+        foreign = ObjectTransaction(1, {}, {"balances": UpdateTable({"b": b"9"})})
+        entry = ObjectEntry(0, 0, [msgpack.encode(Request(1, foreign)), b"damaged"])
+        return saved._replace(entries=[saved.entries[0]._replace(value=msgpack.encode(entry))])
+
+    async with with_directory(site, site.client) as bank:
+        await deposit(bank)
+    saved_log = CallJournal.saved_log
+    site.patch(CallJournal, "saved_log", damaged_log)
+    async with with_directory(site, site.client) as bank:
+        assert await bank.read(lambda it: dict(it.balances)) == {"a": 1}

@@ -1,7 +1,9 @@
 """Copies on simulated hosts, with each fault at the step where it matters."""
 
 import asyncio
+import math
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -9,8 +11,10 @@ import quorate
 from quorate import OutcomeUnknown, Unavailable
 from quorate.service.api import messages
 from quorate.service.recipes.replicated import control
+from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.state_machine import snapshotter
+from quorate.service.recipes.state_machine.appender import Command
 from quorate.service.recipes.state_machine.follower import ObjectFollower, _Resynchronize
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank, Counter
@@ -275,3 +279,41 @@ async def test_looking_at_an_object_does_not_create_it(site: Site) -> None:
 async def test_processes_that_create_an_object_at_once_share_it(site: Site) -> None:
     banks = [site.new_client().replicated("bank", Bank) for _ in range(3)]
     assert sorted(await asyncio.gather(*map(deposit, banks))) == [1, 2, 3]
+
+
+@on_site
+async def test_other_threads_may_read_only_a_loaded_and_idle_copy_of_an_open_client(
+    site: Site,
+) -> None:
+    assert not ObjectFollower(site.log, Document(), None).is_serving
+    copy = copy_of(await site.open(Bank, site.client))
+    assert copy.is_readable_anywhere
+    with copy.follower.waiters.paused():
+        assert not copy.is_readable_anywhere
+    with mock.patch.object(copy.log, "core", mock.Mock(closed=True)):
+        assert not copy.is_readable_anywhere
+    with mock.patch.object(copy, "_transport_closed", mock.Mock(done=lambda: True)):
+        assert not copy.is_readable_anywhere
+
+
+@on_site
+async def test_a_closed_object_rejects_further_use_and_may_be_closed_again(site: Site) -> None:
+    bank = await site.open()
+    copy = copy_of(bank)
+    for _ in range(2):
+        await bank.close()
+    with pytest.raises(Unavailable, match="open it again"):
+        await bank.read(balance)
+    outcome = await asyncio.wait_for(copy.submit(Command(b"", deadline=math.inf)), 1)
+    assert type(outcome.error) is Unavailable
+
+
+@on_site
+async def test_the_creation_of_an_object_ends_at_the_deadline_of_its_call(site: Site) -> None:
+    async def lose_request(*_: Any) -> None:
+        await asyncio.sleep(1)
+        raise OutcomeUnknown("no response")
+
+    site.patch(ObjectLog, "create", lose_request)
+    with pytest.raises(Unavailable, match="cannot create"):
+        await asyncio.wait_for(site.client.state_machine("bank", Counter()).submit(b"1"), 20)

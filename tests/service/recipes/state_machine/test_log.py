@@ -4,10 +4,19 @@ import asyncio
 from typing import Any
 
 import pytest
+from msgspec import msgpack
 
 from quorate import IncompatibleVersion
-from quorate.service.recipes.state_machine import appender
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.errors import BadMessage
+from quorate.service.api.messages import IMPORT_MARKER_PATH
+from quorate.service.recipes.state_machine import appender, log
+from quorate.service.recipes.state_machine.log import (
+    LogPosition,
+    ObjectEntry,
+    ObjectLog,
+    StoredEntry,
+    decode_entry,
+)
 from quorate.service.store import transaction
 from support.service.recipes.bank import Counter
 from support.service.recipes.object_faults import (
@@ -17,7 +26,7 @@ from support.service.recipes.object_faults import (
     deposit_and_snapshot,
     store_snapshot,
 )
-from support.service.recipes.objects import Site, on_site
+from support.service.recipes.objects import Site, copy_of, on_site
 
 PREFIX = "quorate/objects/bank/"
 
@@ -157,3 +166,40 @@ async def test_a_snapshot_empties_the_large_entries_of_an_open_segment(site: Sit
     assert not await originals[0]()
     for copy in (reader, await site.open_machine(Counter())):
         assert await copy.read(lambda state: state.total) == 3
+
+
+def test_an_entry_of_another_segment_does_not_follow_a_position() -> None:
+    stored = StoredEntry(1, "id", msgpack.encode(ObjectEntry(0, 0, [b"1"])))
+    with pytest.raises(BadMessage, match="deleted from its log"):
+        decode_entry(stored, LogPosition.first())
+
+
+def test_only_an_entry_without_commands_and_checkpoint_reports_a_full_store() -> None:
+    entries = (
+        ObjectEntry(0, 0, []),
+        ObjectEntry(0, 0, [b"1"]),
+        ObjectEntry(0, 0, [], is_checkpoint=True),
+    )
+    assert [entry.reports_full_store for entry in entries] == [True, False, False]
+
+
+@on_site
+async def test_a_snapshot_has_no_empty_part_and_a_replaced_writer_sends_only_one(
+    site: Site,
+) -> None:
+    counter = await site.open_machine(Counter())
+    await counter.submit(b"1234")
+    site.patch(log, "VALUE_BYTES", 2)
+    await store_snapshot(counter)
+    assert await site.count("snapshots/0") == 2
+    chunks, origin = iter([b"12"] * 5), copy_of(counter).follower.origin
+    await site.log.write_snapshot("replaced", await site.manifest(), chunks, [], origin)
+    assert len(list(chunks)) == 3
+
+
+@on_site
+async def test_an_import_is_marked_with_a_deletion_that_the_store_audits(site: Site) -> None:
+    marker = site.log.prefix + IMPORT_MARKER_PATH
+    await site.client.put(marker, "")
+    await site.log.mark_imported()
+    assert await site.count() == 0
