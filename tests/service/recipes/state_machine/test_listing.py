@@ -94,3 +94,10 @@ async def test_deleting_an_object_that_failed_to_load_ends_its_problem(site: Sit
     assert site.client.health().problems
     await site.client.delete_object("bank")
     assert not site.client.health().problems
+
+
+@on_site
+async def test_a_stray_key_does_not_hide_the_objects_whose_names_it_begins(site: Site) -> None:
+    await site.open()
+    await site.client.put("quorate/objects/ba", "stray")
+    assert await site.client.list_objects() == ["bank"]

@@ -8,11 +8,15 @@ from msgspec import msgpack
 
 from quorate import IncompatibleVersion
 from quorate.errors import BadMessage
+from quorate.service.api.items import Item
 from quorate.service.api.messages import IMPORT_MARKER_PATH
 from quorate.service.recipes.state_machine import appender, log
 from quorate.service.recipes.state_machine.log import (
+    LogOrigin,
     LogPosition,
+    Manifest,
     ObjectEntry,
+    ObjectKind,
     ObjectLog,
     StoredEntry,
     decode_entry,
@@ -203,3 +207,67 @@ async def test_an_import_is_marked_with_a_deletion_that_the_store_audits(site: S
     await site.client.put(marker, "")
     await site.log.mark_imported()
     assert await site.count() == 0
+
+
+@on_site
+async def test_a_snapshot_is_read_without_the_parts_of_an_unfinished_one(site: Site) -> None:
+    await deposit(await site.open())
+    await site.client.put(PREFIX + "snapshots/0000000000000002/00000000", "unfinished")
+    assert await (await site.open()).read(balance) == 1
+    await site.client.delete(PREFIX + "snapshots/manifest")
+    with pytest.raises(IncompatibleVersion, match="snapshot was deleted"):
+        await site.open()
+
+
+@on_site
+async def test_a_restore_copies_exactly_the_keys_of_its_backup_and_replaces_no_object(
+    site: Site,
+) -> None:
+    def values_of(items: list[Item]) -> dict[bytes, bytes]:
+        return {item.key: item.value for item in items}
+
+    await deposit(await site.open())
+    for has_writer in (False, True):
+        if has_writer:
+            await site.client.put(PREFIX + "writer", "checkpoint")
+        backup = await back_up(site)
+        await site.log.delete()
+        assert [await site.log.restore(backup) for _ in range(2)] == [True, False]
+        assert values_of(await back_up(site)) == values_of(backup)
+
+
+@on_site
+async def test_a_restore_leaves_no_key_after_it_has_lost_its_claim(site: Site) -> None:
+    async def write_and_delete(*args: Any) -> bool:
+        succeeded = await write_if(*args)
+        if await site.count():
+            await site.client.delete_object("bank")
+        return succeeded
+
+    await deposit(await site.open())
+    backup = await back_up(site)
+    await site.log.delete()
+    write_if = site.log._write_if
+    site.patch(site.log, "_write_if", write_and_delete)
+    assert not await site.log.restore(backup)
+    assert await site.count() == 0
+
+
+@on_site
+async def test_the_end_of_a_deletion_leaves_a_new_object_alone(site: Site) -> None:
+    await deposit(await site.open())
+    await asyncio.wait_for(site.log.finish_deletion(), 1)
+    assert await (await site.open()).read(balance) == 1
+
+
+@on_site
+async def test_creating_an_object_tells_whether_it_is_new(site: Site) -> None:
+    manifest = Manifest("id", ObjectKind.STATE_MACHINE, "Counter", LogPosition.first())
+    assert [await site.log.create(manifest, [b"0"]) for _ in range(2)] == [True, False]
+
+
+@on_site
+async def test_a_copy_that_has_started_from_its_directory_can_append(site: Site) -> None:
+    follower = copy_of(await site.open()).follower
+    origin, entry = LogOrigin(follower.store_id, created_at=0), ObjectEntry(0, 0, [])
+    assert await site.log.append(follower.position.segment, "id", entry, origin, 1)

@@ -118,3 +118,13 @@ def test_a_machine_is_not_restored_while_another_thread_encodes_it() -> None:
     assert machine.snapshot() == [b"1"]
     loader.join()
     assert machine.instance.total == 2
+
+
+def test_the_size_follows_the_state_and_no_snapshot_restores_the_initial_one() -> None:
+    machine = UserMachine("visits", Counter())
+    machine.apply(b"100")
+    assert (machine.snapshot(), machine.size) == ([b"100"], 3)
+    machine.restore(b"12")
+    assert (machine.instance.total, machine.size) == (12, 2)
+    machine.restore(None)
+    assert (machine.instance.total, machine.size) == (0, 1)
