@@ -18,7 +18,7 @@ from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, UpdateTable
 from quorate.service.recipes.state_machine import appender
 from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower, SavedLog
-from quorate.service.recipes.state_machine.log import ObjectEntry, ObjectLog
+from quorate.service.recipes.state_machine.log import ObjectEntry, ObjectLog, new_id
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import (
     back_up,
@@ -383,6 +383,74 @@ async def test_a_command_waits_for_a_slow_snapshot_and_is_applied_once(
     assert (await read, await call) == (1, b"2")
 
 
+# Checkpoints.
+
+
+@on_site
+async def test_a_snapshot_empties_only_the_large_entries_of_its_own_segment(site: Site) -> None:
+    async def sizes() -> list[int]:
+        entries = site.log.parse(await site.log.read_items(site.log.watched)).entries
+        return [len(entry.value) // 1000 if entry.value else -1 for entry in entries]
+
+    counter, large = await site.open_machine(Counter()), b"1".zfill(1000)
+    await counter.submit(large)
+    await asyncio.sleep(appender.SEGMENT_S)
+    site.patch(appender, "SEGMENT_ENTRIES", 1)
+    await counter.submit(b"1")  # ends the segment
+    site.patch(appender, "SEGMENT_ENTRIES", 1000)
+    for command in (large, b"1"):
+        await counter.submit(command)
+    await store_snapshot(counter, ends_segment=False)
+    assert await sizes() == [-1, 0, 0]
+    assert not copy_of(counter).follower._large_entries
+
+
+@on_site
+async def test_a_snapshot_does_not_write_the_keys_of_large_entries_that_were_lost(
+    site: Site,
+) -> None:
+    counter = await site.open_machine(Counter())
+    backup = await back_up(site)
+    await counter.submit(b"1".zfill(1000))
+    async with without_watch(site, counter):
+        await restore(site, backup)
+    await store_snapshot(counter, ends_segment=False)
+    assert await site.count("log/entries/") == 1
+
+
+@on_site
+async def test_only_an_empty_entry_marks_a_checkpoint_and_each_attempt_is_counted(
+    site: Site,
+) -> None:
+    async def append(entry: ObjectEntry) -> Any:
+        segment = follower.position.segment
+        await site.log.append(segment, new_id(), entry, follower.origin, 1, follower.revision)
+        await counter.read(repr)
+        checkpoint = follower.checkpoint
+        return checkpoint and (checkpoint.attempt, checkpoint.did_not_fit)
+
+    follower = copy_of(counter := await site.open_machine(Counter())).follower
+    assert await append(ObjectEntry(0, 0, [])) is None
+    assert await append(ObjectEntry(0, 0, [], is_checkpoint=True)) == (1, False)
+    assert await append(ObjectEntry(0, 0, [b"1"])) == (1, False)
+    assert await append(ObjectEntry(0, 0, [])) == (1, True)
+    assert await append(ObjectEntry(0, 0, [], is_checkpoint=True)) == (2, False)
+
+
+@on_site
+async def test_the_digest_at_a_checkpoint_is_not_compared_with_an_earlier_snapshot(
+    site: Site,
+) -> None:
+    writer, reader = await site.open_machine(Counter()), await site.open_machine(Counter())
+    await writer.submit(b"1")
+    site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+    storing = asyncio.create_task(store_snapshot(writer))
+    await asyncio.sleep(0.5)
+    copy_of(reader).follower.resynchronize()
+    await storing
+    assert await reader.read(lambda state: state.total) == 1
+
+
 # Snapshots that overtake a copy.
 
 
@@ -602,3 +670,12 @@ async def test_a_saved_entry_that_fails_halfway_leaves_nothing_in_the_state(site
     site.patch(CallJournal, "saved_log", damaged_log)
     async with with_directory(site, site.client) as bank:
         assert await bank.read(lambda it: dict(it.balances)) == {"a": 1}
+
+
+@on_site
+async def test_a_directory_replaces_its_entries_with_a_snapshot_at_a_checkpoint(site: Site) -> None:
+    async with with_directory(site, site.client) as bank:
+        await deposit_and_snapshot(site, 1)
+        await bank.read(balance)
+        saved = copy_of(bank)._journal.saved_log()
+    assert (saved.manifest.position.entries, saved.entries) == (2, [])
