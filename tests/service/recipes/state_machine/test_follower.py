@@ -449,6 +449,7 @@ async def test_the_digest_at_a_checkpoint_is_not_compared_with_an_earlier_snapsh
     copy_of(reader).follower.resynchronize()
     await storing
     assert await reader.read(lambda state: state.total) == 1
+    assert copy_of(writer).follower.checkpoint is None
 
 
 # Snapshots that overtake a copy.
