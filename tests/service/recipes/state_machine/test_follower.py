@@ -270,19 +270,6 @@ async def test_another_history_of_the_same_length_in_the_same_store_is_a_loss(si
     assert await bank.read_local(balance) == 10
 
 
-@on_site
-async def test_a_paused_copy_adds_no_entry_to_a_log_that_was_restored(site: Site) -> None:
-    counter = await site.open_machine(Counter())
-    backup = await back_up(site)
-    await counter.submit(b"1")
-    async with without_watch(site, counter):
-        await site.log.delete()
-        await site.log.restore(backup)
-        with pytest.raises(Unavailable):
-            await counter.submit(b"1")
-    assert await site.count("log/entries/") == 0
-
-
 # Deletion.
 
 

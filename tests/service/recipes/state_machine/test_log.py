@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from msgspec import msgpack
 
-from quorate import IncompatibleVersion
+from quorate import IncompatibleVersion, Unavailable
 from quorate.errors import BadMessage
 from quorate.service.api.items import Item
 from quorate.service.api.messages import IMPORT_MARKER_PATH
@@ -29,6 +29,7 @@ from support.service.recipes.object_faults import (
     deposit,
     deposit_and_snapshot,
     store_snapshot,
+    without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
 
@@ -251,6 +252,9 @@ async def test_a_restore_leaves_no_key_after_it_has_lost_its_claim(site: Site) -
     site.patch(site.log, "_write_if", write_and_delete)
     assert not await site.log.restore(backup)
     assert await site.count() == 0
+    site.patch(site.log, "_write_if", write_if)
+    assert await site.log.restore(backup)
+    assert await (await site.open()).read(balance) == 1
 
 
 @on_site
@@ -271,3 +275,16 @@ async def test_a_copy_that_has_started_from_its_directory_can_append(site: Site)
     follower = copy_of(await site.open()).follower
     origin, entry = LogOrigin(follower.store_id, created_at=0), ObjectEntry(0, 0, [])
     assert await site.log.append(follower.position.segment, "id", entry, origin, 1)
+
+
+@on_site
+async def test_a_paused_copy_adds_no_entry_to_a_log_that_was_restored(site: Site) -> None:
+    counter = await site.open_machine(Counter())
+    backup = await back_up(site)
+    await counter.submit(b"1")
+    async with without_watch(site, counter):
+        await site.log.delete()
+        await site.log.restore(backup)
+        with pytest.raises(Unavailable):
+            await counter.submit(b"1")
+    assert await site.count("log/entries/") == 0
