@@ -19,6 +19,7 @@ from support.service.recipes.object_faults import (
     make_distant,
     raising,
     store_snapshot,
+    without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
 
@@ -279,3 +280,94 @@ async def test_during_a_snapshot_of_an_object_all_copies_serve_and_only_one_enco
     await storing
     assert encoders == [copy_of(writer).document]
     assert await (await site.open()).read(balance) == 2
+
+
+def test_the_log_of_a_busy_object_may_grow_longer() -> None:
+    sizes = [snapshotter.allowed_log_bytes(0, is_busy=is_busy) for is_busy in (False, True)]
+    assert sizes == [snapshotter.LOG_BYTES_MIN, snapshotter.BUSY_LOG_BYTES_MIN]
+
+
+async def make_room(bank: Any) -> bool:
+    copy = copy_of(bank)
+    return await copy._snapshotter.make_room(copy.follower.waiters.clock() + 10)
+
+
+async def begin_slow_snapshot(site: Site, seconds: float) -> asyncio.Task[None]:
+    """Let another process make a call and add a checkpoint, whose snapshot takes this long."""
+    await deposit(other := await site.open())
+    site.intercept_once(ObjectLog, "write_snapshot", delayed(seconds))
+    storing = asyncio.create_task(store_snapshot(other, ends_segment=False))
+    await asyncio.sleep(0.1)
+    return storing
+
+
+@on_site
+async def test_no_room_can_be_made_in_an_object_without_a_log(site: Site) -> None:
+    async with site.client.replicated("bank", Bank) as absent:
+        assert not await make_room(absent)
+    assert not await make_room(await site.open())
+    assert await site.count("log/entries/") == 0
+
+
+@on_site
+async def test_making_room_waits_for_a_live_writer_and_replaces_a_dead_one(site: Site) -> None:
+    bank = await site.open()
+    for seconds, covered, entries in ((1, 2, 2), (20, 5, 0)):
+        storing = await begin_slow_snapshot(site, seconds)
+        assert await make_room(bank)
+        assert (await covered_entries(site), await site.count("log/entries/")) == (covered, entries)
+        await storing
+
+
+@on_site
+async def test_making_room_waits_for_a_writer_whose_checkpoint_came_first(site: Site) -> None:
+    async def overtake(append: Any) -> bool:
+        tasks.append(await begin_slow_snapshot(site, 1))
+        return await append()
+
+    tasks: list[asyncio.Task[None]] = []
+    await deposit(bank := await site.open())
+    site.intercept_once(ObjectLog, "append", overtake)
+    assert await asyncio.wait_for(make_room(bank), 3)
+    await tasks[0]
+    assert await covered_entries(site) == 3
+
+
+@on_site
+async def test_a_new_writer_neither_replaces_nor_fails_the_snapshot_of_another(site: Site) -> None:
+    own = copy_of(await site.open())._snapshotter
+    await own._report_full_store("replaced")
+    storing = await begin_slow_snapshot(site, 1)
+    site.patch(own, "_is_due", lambda: True)
+    await own.store_if_due()
+    await own._report_full_store("replaced")
+    await storing
+    assert await site.count("log/entries/") == await covered_entries(site) == 2
+
+
+@on_site
+async def test_a_writer_waits_until_its_copy_has_seen_the_snapshot(site: Site) -> None:
+    async def advance_late(change: Any) -> None:
+        await asyncio.sleep(0.5)
+        await type(follower)._advance(follower, change)
+
+    follower = copy_of(bank := await site.open()).follower
+    site.patch(follower, "_advance", advance_late)
+    await store_snapshot(bank)
+    assert follower.manifest.position.entries == 1
+
+
+@on_site
+async def test_no_snapshot_is_written_to_another_store_that_lacks_the_object(site: Site) -> None:
+    async def lose_object(append: Any) -> bool:
+        is_added = await append()
+        await asyncio.sleep(0.1)
+        async with without_watch(site, bank):
+            await site.log.delete()
+            await change_store_id(site)
+        return is_added
+
+    bank = await site.open()
+    site.intercept_once(ObjectLog, "append", lose_object)
+    await store_snapshot(bank)
+    assert await site.count() == 0
