@@ -20,12 +20,14 @@ from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import (
     balance,
+    change_store_id,
     delayed,
     deposit,
     deposit_and_snapshot,
     offline,
     store_snapshot,
     with_directory,
+    without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
 
@@ -317,3 +319,83 @@ async def test_the_creation_of_an_object_ends_at_the_deadline_of_its_call(site: 
     site.patch(ObjectLog, "create", lose_request)
     with pytest.raises(Unavailable, match="cannot create"):
         await asyncio.wait_for(site.client.state_machine("bank", Counter()).submit(b"1"), 20)
+
+
+@on_site
+async def test_a_new_writer_stores_a_due_snapshot_once_unless_the_store_is_down(site: Site) -> None:
+    one, other = copy_of(await site.open()), copy_of(await site.open())
+    site.patch(snapshotter.Snapshotter, "store_if_due", store_if_due := mock.AsyncMock())
+    for _ in range(2):
+        await one.prepare_to_write()
+    assert store_if_due.await_count == 1
+    site.world.host("n1").restart_s = None
+    site.world.host("n1").crash()
+    await asyncio.sleep(0.5)
+    await other.prepare_to_write()
+    assert store_if_due.await_count == 1
+
+
+@on_site
+async def test_a_copy_that_closes_in_the_background_stores_a_due_snapshot(site: Site) -> None:
+    await deposit(bank := await site.open())
+    site.patch(snapshotter.Snapshotter, "store_if_due", store_if_due := mock.AsyncMock())
+    copy_of(bank).close_soon()
+    await asyncio.sleep(0.1)
+    assert store_if_due.await_count == 1
+
+
+@on_site
+async def test_a_command_outlasts_several_slow_compactions(site: Site) -> None:
+    async def reject(*_: Any) -> bool:
+        raise quorate.StoreFull("full")
+
+    async def compact_slowly(*_: Any) -> bool:
+        await asyncio.sleep(site.log.timeout)
+        if next(rounds) == 2:
+            site.patch(ObjectLog, "append", append)
+        return True
+
+    counter, append, rounds = await site.open_machine(Counter()), ObjectLog.append, iter((1, 2))
+    site.patch(ObjectLog, "append", reject)
+    site.patch(snapshotter.Snapshotter, "make_room", compact_slowly)
+    assert await counter.submit(b"1") == b"1"
+
+
+@on_site
+async def test_a_copy_that_has_stopped_or_lost_its_object_does_not_create_it(site: Site) -> None:
+    counter = await site.open_machine(Counter())
+    async with without_watch(site, counter):
+        await site.log.delete()
+        await change_store_id(site)
+    with pytest.raises(quorate.WritesLost):
+        await counter.submit(b"1")
+    copy = copy_of(counter)
+    await counter.close()
+    with pytest.raises(Unavailable, match="closed"):
+        await copy.create(math.inf)
+    assert await site.count() == 0
+
+
+@on_site
+async def test_creating_an_object_waits_for_the_machines_thread_and_for_the_log(site: Site) -> None:
+    async def pause() -> None:
+        with waiters.paused():
+            await asyncio.sleep(1)
+        waiters.notify()
+
+    async def create(*args: Any) -> bool:
+        was_readable.append(waiters.is_readable())
+        if len(was_readable) > 1:
+            return await real_create(*args)
+        pauses.append(asyncio.create_task(pause()))
+        await asyncio.sleep(0.1)
+        raise OutcomeUnknown("no response")
+
+    async with site.client.state_machine("bank", Counter()) as counter:
+        waiters, real_create = copy_of(counter).follower.waiters, ObjectLog.create
+        was_readable, pauses = [], [asyncio.create_task(pause())]
+        site.patch(ObjectLog, "create", create)
+        site.intercept_once(ObjectFollower, "_adopt", delayed(0.1))
+        await asyncio.sleep(0.1)
+        await copy_of(counter).create(math.inf)
+    assert was_readable == [True, True]
