@@ -1,8 +1,13 @@
 """When a program's reference to an object loads a copy, and when it closes that copy."""
 
+from typing import Any
+from unittest import mock
+
 import pytest
 
 import quorate
+from quorate._util.fork import PerProcess
+from quorate.service.recipes.state_machine.handle import _close_unused
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import balance
@@ -40,3 +45,11 @@ async def test_closing_leaves_the_copy_of_an_earlier_connection_alone(site: Site
     site.patch(LocalCopy, "close", None)  # its tasks may belong to another event loop
     await bank.close()
     assert copy_of(bank) is None
+
+
+def test_a_discarded_handle_closes_its_copy_if_it_has_one() -> None:
+    copies, copy = PerProcess[Any](), mock.Mock()
+    _close_unused(copies)
+    copies.set(copy)
+    _close_unused(copies)
+    copy.close_soon.assert_called_once_with()
