@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from typing import Any
+from unittest import mock
 
 import pytest
 from msgspec import msgpack
@@ -17,6 +18,7 @@ from quorate.service.recipes.replicated.transactions import (
     ObjectTransaction,
     SetValue,
     TransactionPart,
+    UpdateTable,
 )
 from support.service.recipes.documents import Script, commit, prepare, run_on
 
@@ -134,3 +136,32 @@ def test_a_snapshot_has_the_state_and_the_queue_from_when_it_began(
     with pytest.raises(BadMessage):
         loaded.restore(b"".join(state.snapshot())[:-1])
     assert loaded.fields == state.fields
+
+
+def test_a_field_can_turn_from_a_table_into_a_value_and_back() -> None:
+    state = Document()
+    for write, json, size in (
+        (UpdateTable({"a": b"1"}), b'{"a":1}', document.item_size("a", b"1")),
+        (SetValue([b"12"]), b"12", 2),
+        (UpdateTable({"b": b"1"}), b'{"b":1}', document.item_size("b", b"1")),
+    ):
+        assert commit(state, ObjectTransaction(1, {}, {"field": write}))
+        assert (state.json("field"), state.size) == (json, size)
+        assert state.is_table("field") == isinstance(write, UpdateTable)
+
+
+def test_readers_can_tell_that_a_commit_or_a_snapshot_has_changed_the_state() -> None:
+    state, listener = Document(), mock.Mock()
+    state.listeners.add(listener)
+    transaction = prepare(state, setting("a"))
+    assert commit(state, transaction)
+    listener.on_commit.assert_called_once_with(transaction)
+    state.restore(None)
+    assert (state.sequence, state.reloads) == (4, 1)
+
+
+@pytest.mark.parametrize("name", ["absent", "count"])
+def test_a_snapshot_with_items_of_something_that_is_no_table_is_damaged(name: str) -> None:
+    snapshot = b"".join(filled().snapshot()) + document._frame(document._Items(name, {}))
+    with pytest.raises(BadMessage, match="unknown table"):
+        Document().restore(snapshot)

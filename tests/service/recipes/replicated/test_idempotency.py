@@ -8,10 +8,17 @@ from typing import Any
 import pytest
 
 import quorate
+from quorate.errors import BadMessage
 from quorate.service.recipes.replicated import idempotency
+from quorate.service.recipes.replicated.definition import definition_of
+from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.idempotency import PERIOD_S
+from quorate.service.recipes.replicated.runner import Runner
+from quorate.service.recipes.replicated.transactions import ObjectTransaction, UpdateTable
+from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank
+from support.service.recipes.documents import commit
 from support.service.recipes.object_faults import (
     NewerBank,
     balance,
@@ -145,3 +152,20 @@ async def test_an_invalid_key_does_not_fail_the_calls_beside_it(site: Site) -> N
     *errors, result = await asyncio.gather(*calls, return_exceptions=True)
     assert [isinstance(error, quorate.UsageError) for error in errors] == [True] * 4
     assert result == 1
+
+
+def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record() -> None:
+    def call(workspace: Workspace) -> bytes:
+        command = definition.commands["deposit"]
+        return idempotency.call_once(runner, state, workspace, "key", command, ("a", 1), {})
+
+    state, definition = Document(), definition_of(Bank)
+    runner = Runner("bank", definition, ())
+    writes = {"$directories": UpdateTable({"id": b"1"}), "$keys/00000001": UpdateTable({"a": b"1"})}
+    commit(state, ObjectTransaction(1, {}, writes))
+    call(workspace := Workspace(state))
+    assert [workspace.json(name) for name in writes] == [b'{"id":1}', None]
+    (table,) = (name for name in workspace._patches if name.startswith(idempotency.TABLE_PREFIX))
+    workspace.set_item(table, "key", b"1")
+    with pytest.raises(BadMessage, match="damaged"):
+        call(workspace)

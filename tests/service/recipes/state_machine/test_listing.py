@@ -5,7 +5,9 @@ import asyncio
 import pytest
 
 import quorate
+from quorate.service.recipes.state_machine.listing import _names
 from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import balance, deposit, raising
 from support.service.recipes.objects import Site, on_site
@@ -101,3 +103,11 @@ async def test_a_stray_key_does_not_hide_the_objects_whose_names_it_begins(site:
     await site.open()
     await site.client.put("quorate/objects/ba", "stray")
     assert await site.client.list_objects() == ["bank"]
+
+
+@on_site
+async def test_no_empty_range_is_read_after_the_only_object_below_a_prefix(site: Site) -> None:
+    await site.open()
+    with spy(type(site.log.core), "page") as page:
+        assert await _names(site.log.core, site.log.prefix, None) == ["bank"]
+    assert page.call_count == 1
