@@ -1,11 +1,15 @@
 """A workspace shows its own changes, leaves the document alone, and logs only what differs."""
 
+import pytest
+
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.transactions import (
     DeleteField,
+    FieldRead,
     ObjectTransaction,
     SetValue,
     UpdateTable,
+    Write,
 )
 from quorate.service.recipes.replicated.workspace import Workspace
 from support.service.recipes.documents import commit
@@ -56,3 +60,36 @@ def test_a_table_can_be_replaced_with_a_long_value() -> None:
     workspace.set_field("table", value)
     workspace.set_field("value", None)
     assert workspace.writes()[0] == {"table": SetValue(value), "value": DeleteField()}
+
+
+def test_changing_an_item_counts_as_reading_it_unless_the_whole_table_was_read() -> None:
+    workspace = Workspace(stored())
+    workspace.set_item("table", "a", b"5")
+    assert workspace.reads == {"table": FieldRead(items={"a": b"1"})}
+    workspace = Workspace(stored())
+    workspace.json("table")
+    workspace.set_item("table", "a", b"5")
+    assert workspace.reads == {"table": FieldRead(stamp=1)}
+
+
+@pytest.mark.parametrize(
+    ("name", "json", "write"),
+    [
+        ("table", b"7", SetValue(b"7")),
+        ("table", b'{"b":2}', UpdateTable({}, ["a"])),
+        ("table", b'{"a":1,"b":200}', UpdateTable({"b": b"200"})),
+        ("table", b'{"c":3}', UpdateTable({"c": b"3"}, clears=True)),
+        ("new", b"{}", UpdateTable({}, clears=True)),
+    ],
+)
+def test_a_replaced_field_is_logged_as_its_smallest_change_with_its_growth(
+    name: str, json: bytes, write: Write
+) -> None:
+    workspace = Workspace(document := stored())
+    workspace.set_item(name, "discarded", b"1")
+    workspace.set_field(name, json)
+    writes, growth = workspace.writes()
+    assert writes == {name: write}
+    size = document.size
+    assert commit(document, ObjectTransaction(2, workspace.reads, writes))
+    assert (document.json(name), document.size) == (json, size + growth)
