@@ -1,6 +1,7 @@
 """Calls are atomic, share entries, run again after a conflict, and end by their deadlines."""
 
 import asyncio
+import contextlib
 import contextvars
 import time
 from collections.abc import Callable
@@ -30,6 +31,7 @@ from support.service.recipes.object_faults import (
     delayed,
     deposit,
     make_distant,
+    raising,
     restore,
     store_snapshot,
     without_watch,
@@ -304,3 +306,74 @@ async def test_a_call_without_writes_is_told_about_a_loss_that_it_discovers(site
         await asyncio.sleep(0.1)
     with pytest.raises(quorate.WritesLost):
         await call
+
+
+@on_site
+async def test_a_batch_that_fails_for_another_reason_than_space_is_not_split(site: Site) -> None:
+    script = await site.open(Script)
+    site.intercept_once(ObjectLog, "append", raising(quorate.PermissionDenied("denied")))
+    errors = await asyncio.gather(start(script), start(script), return_exceptions=True)
+    assert list(map(type, errors)) == [quorate.PermissionDenied] * 2
+
+
+@on_site
+async def test_a_call_that_frees_no_space_does_not_use_the_reserve(site: Site) -> None:
+    script = await site.open(Script)
+    for _ in range(2):
+        await start(script)
+    entries = await site.log.read_items(site.log.entries)
+    assert [item.key.decode().endswith(RESERVE_ENTRY_MARK) for item in entries] == [False] * 2
+
+
+@on_site
+async def test_a_call_without_writes_gets_the_error_of_its_read(site: Site) -> None:
+    await start(script := await site.open(Script))
+    site.intercept_once(ObjectFollower, "catch_up", raising(quorate.PermissionDenied("denied")))
+    with pytest.raises(quorate.PermissionDenied):
+        await start(script, lambda it: it.count)
+
+
+@on_site
+async def test_the_timeout_still_works_after_an_idle_time(site: Site) -> None:
+    await start(script := await site.open(Script))
+    await asyncio.sleep(2 * site.log.timeout)
+    site.patch(committer.Committer, "_attempt", lambda _: asyncio.sleep(60))
+    with pytest.raises(Unavailable, match="no effect"):
+        await asyncio.wait_for(start(script), 2 * site.log.timeout)
+
+
+@on_site
+async def test_a_call_neither_runs_nor_returns_while_a_snapshot_is_loaded(site: Site) -> None:
+    async def begin_loading(catch_up: Any) -> None:
+        await catch_up()
+        loading.enter_context(waiters.paused())
+
+    await start(script := await site.open(Script))
+    waiters, runs, loading = copy_of(script).follower.waiters, [], contextlib.ExitStack()
+    loading.enter_context(waiters.paused())
+    site.intercept_once(ObjectFollower, "catch_up", begin_loading)
+    call = start(script, lambda it: runs.append(it.count))
+    for expected in ([], [1]):
+        await asyncio.sleep(1)
+        assert (runs, call.done()) == (expected, False)
+        loading.close()
+        waiters.notify()
+    await call
+
+
+@on_site
+async def test_background_work_leaves_a_loss_to_the_program_and_ends_with_its_copy(
+    site: Site,
+) -> None:
+    script, runs = await site.open(Script), []
+    backup = await back_up(site)
+    await start(script)
+    async with without_watch(site, script):
+        await restore(site, backup)
+    copy = copy_of(script)
+    assert (await copy._committer.submit(lambda _: 1, has_caller=False)).unwrap() == 1
+    outcome = copy._committer.submit(runs.append, has_caller=False)
+    copy.follower.waiters.fail(quorate.Diverged("stopped"))
+    assert (type((await outcome).error), runs) == (quorate.Diverged, [])
+    await script.close()
+    assert copy._committer.submit(runs.append).done()
