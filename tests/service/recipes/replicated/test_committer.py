@@ -21,6 +21,7 @@ from quorate.service.api.messages import RESERVE_ENTRY_MARK
 from quorate.service.recipes.replicated import (
     committer,
 )
+from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request
 from quorate.service.recipes.state_machine import log
 from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower
 from quorate.service.recipes.state_machine.log import ObjectLog
@@ -377,3 +378,38 @@ async def test_background_work_leaves_a_loss_to_the_program_and_ends_with_its_co
     assert (type((await outcome).error), runs) == (quorate.Diverged, [])
     await script.close()
     assert copy._committer.submit(runs.append).done()
+
+
+def test_a_transaction_that_fills_its_parts_exactly_has_a_last_part(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    transaction = ObjectTransaction(1, {}, {})
+    monkeypatch.setattr(log, "VALUE_BYTES", len(msgspec.msgpack.encode(transaction)))
+    assert [part.is_last for part in committer._parts_of(transaction)] == [True]
+
+
+@on_site
+async def test_a_call_that_was_rejected_or_sent_only_in_part_had_no_effect(site: Site) -> None:
+    rejected, large = await site.open(Script), await site.open(Script)
+    await conflict_once(site)
+    turns = copy_of(rejected)._committer._turns
+    site.patch(turns, "wait", lambda: asyncio.sleep(60 * turns.has_place))
+    first = start(rejected)
+    await asyncio.sleep(1)
+    site.patch(log, "VALUE_BYTES", 300)
+    make_distant(site, large, 60)
+    second = start(large, fill)
+    await asyncio.sleep(1)
+    for script, call in ((rejected, first), (large, second)):
+        copy_of(script)._stop()
+        with pytest.raises(Unavailable, match="closed"):
+            await call
+
+
+@on_site
+async def test_a_large_call_removes_a_dead_writer_from_the_queue(site: Site) -> None:
+    script = await site.open(Script)
+    await copy_of(script).execute(msgspec.msgpack.encode(Request(1, None, {"items": None}, 100)))
+    site.patch(log, "VALUE_BYTES", 300)
+    await start(script, fill)
+    assert not copy_of(script).document.queue
