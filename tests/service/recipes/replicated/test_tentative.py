@@ -539,3 +539,23 @@ def test_the_example_moves_a_booking_that_was_made_offline(tmp_path: Path) -> No
     assert "9:00 (tentative)" in rooms("127.0.0.1:1", "ada", "9", "10", "--wait", "0")
     assert "9:00 (final)" in rooms("./office", "grace", "9", "--wait", "60")
     assert "10:00 (final)" in rooms("./office", "ada", "--wait", "60")
+
+
+@on_site
+async def test_a_batch_that_is_interrupted_commits_each_call_once(site: Site) -> None:
+    def run(log: TentativeLog, workspace: Any, name: str, arguments: bytes) -> Any:
+        if b"bo" in arguments and interruptions:
+            raise interruptions.pop()
+        return real_run(log, workspace, name, arguments)
+
+    room = await offline_room(site)
+    for who in "ada", "bo", "cy":
+        await room.call_tentative(Room.book, who, 1, 2, 3, 4, 5)
+    await room.close()
+    real_run, interruptions = TentativeLog._run, [MemoryError()]
+    site.patch(TentativeLog, "_run", run)
+    room = await open_room(site, online=True)
+    await asyncio.sleep(5)
+    assert not interruptions
+    assert await room.read(Room.bookings) == {1: "ada", 2: "bo", 3: "cy"}
+    assert [call.result() for call in await room.tentative_calls()] == [1, 2, 3]
