@@ -599,7 +599,8 @@ def field_in_a_migration(data: bytes, _: Path) -> None:
 @fuzzed("service/recipes/replicated/tentative.py", lambda _: [b'[1,"attempt"]'], BadMessage)
 def record_of_a_directory(data: bytes, path: Path) -> None:
     owner = SimpleNamespace(_journal=SimpleNamespace(id="laptop", directory=path))
-    TentativeLog._progress(owner, SimpleNamespace(item=lambda *_: data))
+    owner._document = SimpleNamespace(item=lambda *_: data)
+    TentativeLog._progress(owner)
 
 
 @fuzzed("service/api/values.py", lambda _: [b'{"a":[1]}'], msgspec.ValidationError)

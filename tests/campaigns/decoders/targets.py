@@ -209,7 +209,8 @@ _TENTATIVE: Any = SimpleNamespace(
 
 
 def _read_progress(data: bytes) -> None:
-    TentativeLog._progress(_TENTATIVE, cast("Any", SimpleNamespace(item=lambda *_: data)))
+    _TENTATIVE._document = SimpleNamespace(item=lambda *_: data)
+    TentativeLog._progress(_TENTATIVE)
 
 
 def _read_arguments(data: bytes) -> None:

@@ -267,10 +267,8 @@ class Committer:
         for call, outcome in outcomes.items():
             call.finish(outcome)
         self._finished_at = self._waiters.clock()
-        while self._queue and self._queue[0].outcome.done():
-            self._queue.popleft()
-        if not self._queue:
-            self._has_calls.clear()
+        if all(call.outcome.done() for call in self._queue):
+            self._has_calls.clear()  # `submit` then measures how soon the next call follows
 
     async def _commit(
         self, transaction: ObjectTransaction, calls: list[_Call], frees_space: bool, began_at: float

@@ -49,7 +49,7 @@ class _KeysView(KeysView[Any]):
         return reversed(self._mapping)
 
 
-class _Values(ValuesView[Any]):
+class _ValuesView(ValuesView[Any]):
     _mapping: LazyMapping
 
     def __reversed__(self) -> Iterator[Any]:
@@ -173,7 +173,7 @@ class LazyMapping(MutableMapping[Any, Any]):
         return _KeysView(self)
 
     def values(self) -> ValuesView[Any]:
-        return _Values(self)
+        return _ValuesView(self)
 
     def items(self) -> ItemsView[Any, Any]:
         return _ItemsView(self)

@@ -16,10 +16,7 @@ from quorate.service.api.values import qualified_name
 from quorate.service.recipes.replicated import idempotency
 from quorate.service.recipes.replicated.commands import Migration
 from quorate.service.recipes.replicated.committer import Committer
-from quorate.service.recipes.replicated.definition import (
-    CommandDefinition,
-    ObjectDefinition,
-)
+from quorate.service.recipes.replicated.definition import CommandDefinition, ObjectDefinition
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.instance import IMMUTABLE_TYPES, copied
 from quorate.service.recipes.replicated.journal import CallJournal
@@ -112,8 +109,7 @@ class ObjectCopy(LocalCopy):
     async def _commit(self, work: Callable[[Workspace], Any]) -> Any:
         if self._tentative is not None:
             await self._tentative.drain()
-        if not self.is_writer:
-            await self.prepare_to_write()
+        await self.prepare_to_write()
         context = contextvars.copy_context()
         outcome = await self._committer.submit(
             lambda workspace: context.copy().run(work, workspace)

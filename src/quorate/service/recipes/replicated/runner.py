@@ -134,14 +134,14 @@ class Runner:
             raise WriteNeeded
         document = source if isinstance(source, Document) else None
         sequence = -1 if document is None else document.sequence
-        shared, shared_bytes = self._shared_values(document) if self._cache else (None, 0)
+        shared, shared_bytes = ({}, 0) if document is None else self._shared_values(document)
         key = getattr(function, "__code__", None)
         count = self._reads[key]
         self._reads[key] = count + 1
         is_checked = not count % (CHECKED_READ_INTERVAL + shared_bytes // CHECKED_BYTES_PER_READ)
         instance = TemporaryInstance(self.definition, source, self.default, shared, is_checked)
         try:
-            if document is not None and instance.stored:
+            if document is not None:
                 self._share_large_values(document, sequence, instance)
             return instance.run(function, args, kwargs)
         finally:
@@ -155,10 +155,10 @@ class Runner:
             finally:
                 instance.close()
 
-    def _shared_values(self, document: Document | None) -> tuple[dict[str, Any], int]:
+    def _shared_values(self, document: Document) -> tuple[dict[str, Any], int]:
+        """Return the cached values of the fields that have not changed, and their stored size."""
         values, size = {}, 0
-        for name, (stamp, value) in self._cache.items() if document is not None else ():
-            assert document is not None
+        for name, (stamp, value) in self._cache.items():
             if (field := document.fields.get(name)) is not None and field.stamp == stamp:
                 values[name] = value
                 size += field.size

@@ -46,7 +46,6 @@ from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.definition import CommandDefinition
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal, JournaledCall
-from quorate.service.recipes.replicated.lazy_mapping import Source
 from quorate.service.recipes.replicated.outcomes import StoredOutcome
 from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
 from quorate.service.recipes.replicated.tentative_call import TentativeCall
@@ -185,7 +184,7 @@ class TentativeLog:
 
     def _has_news(self) -> bool:
         """Check whether the log has committed an attempt that the directory has as pending."""
-        attempt = self._progress(self._document).attempt
+        attempt = self._progress().attempt
         return self._waiters.is_readable() and attempt in self._journal.attempts
 
     def _describe(self, call: JournaledCall, *, is_committed: bool) -> TentativeCall[Any]:
@@ -213,14 +212,13 @@ class TentativeLog:
 
     # The tentative state.
 
-    def _progress(self, source: Source) -> DirectoryProgress:
-        record = source.item(DIRECTORIES_FIELD, self._journal.id)
+    def _progress(self) -> DirectoryProgress:
+        """Return what the committed state records about this directory."""
+        record = self._document.item(DIRECTORIES_FIELD, self._journal.id)
+        if record is None:
+            return DirectoryProgress()
         try:
-            return (
-                DirectoryProgress()
-                if record is None
-                else msgspec.json.decode(record, type=DirectoryProgress)
-            )
+            return msgspec.json.decode(record, type=DirectoryProgress)
         except DECODE_ERRORS as error:
             raise BadMessage(
                 f"the record of {self._journal.directory} is damaged: {error}"
@@ -252,7 +250,7 @@ class TentativeLog:
         """Note the calls that the log has committed. Raises UsageError in a copied directory."""
         if not self._waiters.is_readable():  # the directory does not have that state yet
             return
-        journal, progress = self._journal, self._progress(self._document)
+        journal, progress = self._journal, self._progress()
         if progress.attempt in journal.attempts:
             journal.commit_attempt(progress.attempt)
         # A cloned disk has the same directory id, and numbers its own calls as this one does. By

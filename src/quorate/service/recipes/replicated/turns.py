@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.transactions import (
     WHOLE_OBJECT,
@@ -74,7 +72,7 @@ class Turns:
     def contested_field(self, written: Footprint) -> str | None:
         """Note what this writer would change. Returns a field for which it must wait, if any."""
         self._written = written
-        other = self._first_ahead() if self._document.queue else None
+        other = self._first_ahead()
         return None if other is None else first_overlap(self._document.queue[other].claim, written)
 
     def should_queue_again(self) -> bool:
@@ -82,13 +80,11 @@ class Turns:
 
         That saves a separate entry for each call while several writers take turns.
         """
-        return self.latency_s < NEAR_S and any(True for _ in self._competitors())
-
-    def _competitors(self) -> Iterator[int]:
-        for other, place in self._document.queue.items():
-            is_live = other != self._writer and other not in self._expired
-            if is_live and first_overlap(place.claim, self._written) is not None:
-                yield other
+        return self.latency_s < NEAR_S and any(
+            first_overlap(place.claim, self._written) is not None
+            for other, place in self._document.queue.items()
+            if other != self._writer and other not in self._expired
+        )
 
     def request(
         self,

@@ -116,8 +116,7 @@ class LocalCopy:
         if len(data) > VALUE_BYTES:
             raise InvalidValue(f"command must be at most {VALUE_BYTES} bytes long, got {len(data)}")
         self.follower.check()
-        if not self.is_writer:
-            await self.prepare_to_write()
+        await self.prepare_to_write()
         deadline = self.follower.waiters.clock() + self.log.timeout
         return (await self.submit(Command(data, deadline))).unwrap()
 
