@@ -153,6 +153,12 @@ def test_options_that_cannot_be_combined_are_rejected(
     assert quorate("simulate", *arguments)[0] == BAD_ARGUMENTS
 
 
+def test_local_processes_cannot_be_combined_with_a_dask_cluster(quorate: Quorate) -> None:
+    code, _, err = quorate("simulate", "paxos", "--jobs", 2, "--dask", "tcp://127.0.0.1:9")
+    assert code == BAD_ARGUMENTS
+    assert "--jobs cannot be combined with --dask" in err
+
+
 def test_a_goal_that_no_seed_reaches_is_unknown(quorate: Quorate) -> None:
     code, out, _ = quorate(
         "simulate", "paxos", "--seeds", 1, "--set", "heal_ms=0", "--set", "unsafe_ms=0"

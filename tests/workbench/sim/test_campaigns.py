@@ -155,6 +155,23 @@ def test_an_error_in_another_process_shows_where_it_occurred(error: Any) -> None
     assert failure.traceback[-1].name == "fails"
 
 
+class WithoutFiles(Executor):
+    """An executor whose workers fail at work that succeeds in this process."""
+
+    def submit(self, *_: Any, **__: Any) -> Future[Any]:
+        future: Future[Any] = Future()
+        future.set_exception(FileNotFoundError("election.py"))
+        return future
+
+
+def test_work_that_fails_only_on_workers_is_run_here_with_one_warning(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    executor = WithoutFiles()
+    assert [*spread(abs, [-1, -2], executor), *spread(abs, [-3], executor)] == [1, 2, 3]
+    assert capsys.readouterr().err.count("A worker failed with FileNotFoundError: election.py") == 1
+
+
 def test_closing_early_cancels_pending_work() -> None:
     with ThreadPoolExecutor(1) as pool:
         done: list[int] = []

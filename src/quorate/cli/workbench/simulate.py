@@ -133,6 +133,8 @@ def simulate_command(
             "--jobs and --dask cannot be combined with --seed or --scenario, which make a "
             "single run"
         )
+    if jobs > 1 and dask:
+        raise UsageError("--jobs cannot be combined with --dask; start more Dask workers instead")
     if waves and (everything or mutants or scenario):
         raise UsageError("--waves cannot be combined with --all, --mutants or --scenario")
     given = display.parse_settings(settings)

@@ -14,7 +14,9 @@ from collections.abc import Callable, Generator, Iterator, Sequence
 from concurrent.futures import BrokenExecutor, Executor, Future, ProcessPoolExecutor
 from contextlib import contextmanager
 from typing import Any, TypeVar
+from weakref import WeakSet
 
+from quorate._util import terminal
 from quorate.errors import UsageError
 
 W = TypeVar("W")
@@ -24,12 +26,16 @@ CONNECT_S = 5
 AHEAD = 64
 """How many pieces of work are handed out at a time; few, so that the work can end soon."""
 
+_failed_executors: WeakSet[Executor] = WeakSet()
+"""The executors about which the user has been warned."""
+
 
 def spread(
     function: Callable[[W], R], work: Sequence[W], executor: Executor | None
 ) -> Generator[R, None, None]:
     """Apply `function` to each piece of work, in order; without an executor, in this process.
 
+    Work that fails in another process is repeated in this one, with a warning if it then succeeds.
     Closing the generator cancels the work that has not begun.
     """
     if executor is None:
@@ -45,11 +51,23 @@ def spread(
             except Exception as error:
                 if isinstance(error, BrokenExecutor) and error.__cause__ is None:
                     raise  # a process was killed
-                result = function(work[at])  # fails here too, but with the line in its traceback
+                # An error in the work itself is raised again here, with its line in the traceback.
+                result = function(work[at])
+                _warn_once(executor, error)
             yield result
     finally:
         for future in futures:
             future.cancel()
+
+
+def _warn_once(executor: Executor, error: Exception) -> None:
+    if executor not in _failed_executors:
+        _failed_executors.add(executor)
+        terminal.warn(
+            f"A worker failed with {type(error).__name__}: {error}. The work that fails on a "
+            "worker is run in this process instead, which is slower. Check that each worker has "
+            "the same version of Quorate, and a copy of your files in its current directory."
+        )
 
 
 @contextmanager
