@@ -92,12 +92,18 @@ def replay(world: World, trace: Trace) -> Replay:
         The first difference, if any, and the violated property.
 
     Example:
+        >>> from quorate.workbench import Actor, World, always, check
         >>> from quorate.workbench.sim import replay
-        >>> from quorate.workbench.sim.campaigns import Task
-        >>> task = Task(protocol="two_phase_commit")
-        >>> run, trace = task.traced(seed=3)
-        >>> replay(task.build(), trace).verdict
-        'holds'
+        >>> class Light(Actor):
+        ...     on: bool = False
+        ...
+        ...     def on_start(self, ctx, recovered):
+        ...         self.on = True
+        >>> dark = always("dark", lambda state: not state.actors["light"].on)
+        >>> world = World(processes=(Light("light"),), properties=(dark,))
+        >>> result = replay(world, check(world).violation.trace)
+        >>> result.verdict, result.violated
+        ('violated', 'dark')
     """
     loop = -1 if trace.header.loop is None else trace.header.loop
     begun: Any = None
