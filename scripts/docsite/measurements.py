@@ -300,6 +300,7 @@ def _locks() -> Parts:
     return {
         "fleets": _table_of(fleets["rows"], columns),
         "fleets_machine": fleets["machine"],
+        "fleets_loads": [row["load"] for row in fleets["rows"]],
         "website": website,
         "gaps": table(("", "times", "no worker (s): median", "longest"), gaps),
         "ledger": table(("", *kinds), fences),
@@ -340,7 +341,8 @@ def _outbox() -> Parts:
 def _lock_costs() -> Parts:
     found = load_result("lock-costs")
     rows = {row["system"]: row for row in found["rows"]}
-    for row in load_result("lock-calls")["rows"]:
+    calls = load_result("lock-calls")
+    for row in calls["rows"]:
         rows[row["system"]] |= row
     ours = rows["quorate_postgres"]
 
@@ -370,6 +372,8 @@ def _lock_costs() -> Parts:
         "lock_speed": of_systems(speed),
         "postgres_load": of_systems(load),
         "costs_machine": found["machine"],
+        "costs_load": found["load"],
+        "calls_load": calls["load"],
     }
 
 
