@@ -97,7 +97,6 @@ def explained_diagram(trace: Trace, world: World | None = None) -> SpaceTime:
         steps=tuple(steps),
         # The simulator delivers messages to traitors in steps of their own. The checker does not.
         traitors=frozenset() if diagram.timed else _traitors(world),
-        knows_losses=diagram.knows_losses and not _hides_losses(world, trace.header),
     )
     name = trace.header.violated
     if name is None:
@@ -111,16 +110,6 @@ def _traitors(world: World) -> frozenset[NodeId]:
     """Return the Byzantine roles, including those that share a process with one."""
     roles = (role for node in with_traitors(world).processes for role in roles_of(node))
     return frozenset(role.me for role in roles if isinstance(role, Traitor))
-
-
-def _hides_losses(world: World, header: Header) -> bool:
-    """Return whether a run may depend on losses that its trace does not record.
-
-    A walk only lists what has arrived. If a safety property is violated, the other
-    messages may as well be in transit. A run that waits forever may do so because one was lost.
-    """
-    endless = {prop.name for prop in world.properties if prop.kind is Kind.EVENTUALLY}
-    return header.executor == "walk" and header.violated in endless
 
 
 def _state_at_violation(world: World, trace: Trace, name: str) -> tuple[int, dict[NodeId, Actor]]:

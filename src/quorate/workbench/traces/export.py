@@ -78,11 +78,8 @@ def write_trace(
             write = next(FORMATS[end] for end in FORMATS if name.endswith(end))
             diagram = explain(trace) if explain else build_diagram(trace, processes, Notation())
             if not name.endswith(FOR_READERS):
-                diagram = msgspec.structs.replace(
-                    build_diagram(trace, processes),
-                    traitors=diagram.traitors,
-                    knows_losses=diagram.knows_losses,
-                )
+                plain = build_diagram(trace, processes)
+                diagram = msgspec.structs.replace(plain, traitors=diagram.traitors)
             path.write_text(write(diagram), encoding="utf-8")
     except OSError as error:
         raise UsageError(f"cannot write {path}: {error.strerror}") from error

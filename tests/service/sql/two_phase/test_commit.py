@@ -394,7 +394,7 @@ class Transaction:
     """
 
     def __init__(self, *writes: bool, key: str | None = None, committed_before: int = 0) -> None:
-        self.counter = DecisionCounter(1, record=CounterRecord(committed_before))
+        self.counter = DecisionCounter(1, "a", record=CounterRecord(committed_before))
         self.decisions = mock.Mock(take=lambda: self.counter)
         self.decisions.decide.side_effect = self._decide
         self.recovery = mock.Mock(delay_s=0)

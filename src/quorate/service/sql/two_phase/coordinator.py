@@ -28,7 +28,7 @@ from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.service.sql.two_phase.global_transaction import GlobalTransaction
 from quorate.service.sql.two_phase.ids import DEFAULT_LOG, TransactionId, is_key_id
 from quorate.service.sql.two_phase.participant import AnyParticipant
-from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter, running_loop
+from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter
 from quorate.service.sql.two_phase.recovery import (
     Outcome,
     PreparedBranch,
@@ -236,7 +236,7 @@ class Coordinator:
         if key == "":  # usually a missing key; all such calls would look like repeats of the first
             raise InvalidValue("key must not be empty; pass None for no idempotency key")
         services = self._services()
-        if running_loop() is None:  # on an event loop, `__aenter__` waits instead
+        if asyncio._get_running_loop() is None:  # on an event loop, `__aenter__` waits instead
             # The transaction may need the rows or files that an earlier run has left locked.
             self._background.wait_for_first_runs()
         # Vary the timeout, so that one side of a deadlock usually aborts first and frees the other.

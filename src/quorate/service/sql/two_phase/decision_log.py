@@ -97,7 +97,7 @@ class DecisionCounter:
     """The owner's copy of a counter. The key is created only when a transaction has to prepare."""
 
     store_id: int
-    name: str = field(default_factory=lambda: secrets.token_hex(8))
+    name: str
     record: CounterRecord = field(default_factory=CounterRecord)
     changed_at: float = field(default_factory=time.monotonic)
 

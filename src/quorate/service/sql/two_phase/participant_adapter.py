@@ -36,7 +36,7 @@ class ParticipantAdapter:
         self.participant = participant
         self._loop = None
         if isinstance(participant, AsyncParticipant):
-            self._loop = running_loop()
+            self._loop = asyncio._get_running_loop()
             if self._loop is None:
                 raise UsageError(
                     f"participant {name!r} needs an event loop; "
@@ -76,7 +76,7 @@ class ParticipantAdapter:
             # A `prepare` that was never awaited has prepared nothing, and must not count as a yes.
             if self._loop is None:
                 raise UsageError("a class with coroutines must derive from AsyncParticipant")
-            if self._loop is running_loop():
+            if self._loop is asyncio._get_running_loop():
                 raise UsageError(
                     "the call would block the participant's event loop; use `async with` for a "
                     "transaction, and asyncio.to_thread for the coordinator's other methods"
@@ -133,11 +133,3 @@ class ParticipantBranch:
             log.warning("leaving branch %s to recovery: %s", self._xid, error)
         else:
             self.has_ended = True
-
-
-def running_loop() -> asyncio.AbstractEventLoop | None:
-    """Return the event loop that runs in this thread, if there is one."""
-    try:
-        return asyncio.get_running_loop()
-    except RuntimeError:
-        return None
