@@ -42,6 +42,7 @@ NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
         (frozenset({1}), frozenset({2}), ""),
         (deque([1], 2), deque([1]), ""),
         (defaultdict(int), defaultdict(float), ""),
+        (defaultdict(int), defaultdict(None), ""),
         (NOON, NOON.replace(tzinfo=ZoneInfo("Europe/London")), ""),
         (NOON, NOON.replace(fold=1), ""),
         (Vote([math.nan, "valid"]), Vote([math.nan, "forged"]), ".note[1]"),
@@ -66,3 +67,10 @@ def test_an_int_may_become_an_equal_float_only_where_that_is_allowed() -> None:
     assert first_difference([1], [1.0], allows_float=True) is None
     for one, other in (1.0, 1), (True, 1.0), (2**53 + 1, 2.0**53):
         assert first_difference(one, other, allows_float=True)
+
+
+def test_a_tree_of_defaultdicts_is_the_same_as_its_copy() -> None:
+    def tree() -> defaultdict[str, Any]:
+        return defaultdict(tree)
+
+    assert first_difference(tree(), tree()) is None

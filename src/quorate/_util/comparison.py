@@ -25,7 +25,6 @@ from msgspec import Struct, structs
 _SAME_IF_EQUAL = frozenset({str, int, bool, bytes, UUID})
 _RECORD_MARKERS = "__dataclass_fields__", "__attrs_attrs__", "__pydantic_fields_set__"
 _BOOKKEEPING = frozenset({"__orig_class__", "__pydantic_fields_set__", "_attrs_cached_hash"})
-_ABSENT = object()
 
 
 class Difference(NamedTuple):
@@ -77,7 +76,7 @@ def _in_instances(one: Any, other: Any, allows_float: bool) -> Difference | None
     if isinstance(one, set):
         return _in_members(one, other, allows_float)
     if isinstance(one, dict | list | tuple | deque):
-        if first_difference(_setting(one), _setting(other)):
+        if not _have_same_settings(one, other):
             return Difference(one, other)
         compare: Any = _in_entries if isinstance(one, dict) else _in_items
         return compare(one, other, allows_float) or _in_attributes(one, other, allows_float)
@@ -167,11 +166,16 @@ def _without_caches(kind: type, state: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-def _setting(container: Any) -> Any:
-    """Return what affects a container's behaviour, apart from its items."""
-    if isinstance(container, defaultdict) and container.default_factory is not None:
-        return container.default_factory()
-    return container.maxlen if isinstance(container, deque) else _ABSENT
+def _have_same_settings(one: Any, other: Any) -> bool:
+    """Return whether two containers of one class have the same limit, or equivalent factories."""
+    if not isinstance(one, defaultdict):
+        return not isinstance(one, deque) or one.maxlen == other.maxlen
+    mine, theirs = one.default_factory, other.default_factory
+    # One factory must not be called to compare it with itself. Its results may differ each time,
+    # or may contain another such defaultdict, as in a tree, and then the comparison would not end.
+    if mine is theirs or mine is None or theirs is None:
+        return mine is theirs
+    return first_difference(mine(), theirs()) is None
 
 
 def _time_parts(value: datetime | time) -> tuple[Any, ...]:
