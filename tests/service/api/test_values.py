@@ -103,6 +103,20 @@ def test_a_key_that_would_not_be_found_again_is_rejected(key: Any) -> None:
         encode([{"votes": {key: 1}}])
 
 
+@pytest.mark.parametrize("value", [math.inf, {"limits": [1.0, math.nan]}, Price(-math.inf)])
+def test_a_float_that_would_become_null_is_rejected(value: Any) -> None:
+    with pytest.raises(ValueError, match="must be finite"):
+        encode(value)
+    assert encode({"limits": [1.0, None]}) == b'{"limits":[1.0,null]}'
+
+
+def test_a_value_that_contains_itself_is_rejected() -> None:
+    cycle: list[Any] = []
+    cycle.append(cycle)
+    with pytest.raises(ValueError, match="not JSON serializable"):
+        encode(cycle)
+
+
 def test_an_update_does_not_change_the_default_for_the_next_key() -> None:
     default: list[int] = []
     for _ in range(2):

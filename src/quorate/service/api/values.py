@@ -7,6 +7,7 @@ The checks take the name of the argument for their message, and raise InvalidTyp
 
 from __future__ import annotations
 
+import math
 import operator
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator
@@ -117,15 +118,21 @@ def prefix_end(prefix: bytes) -> bytes:
 
 def encode(value: Any) -> bytes:
     """Return the stored form of a value. Raises InvalidType and InvalidValue."""
-    if isinstance(value, str | bytes | bytearray | memoryview):
-        return as_bytes(value, "value")  # type: ignore[arg-type]
+    raw = _stored_form(value)
     # JSON would turn {1: "a"} into {"1": "a"}, and the next reader's lookup of 1 would miss.
     if _has_non_text_keys(value):
         raise InvalidType(f"dictionary keys in a value must be str, got {value!r:.99}")
-    return _encode_json(value)
+    # msgspec writes infinity and NaN as null, so the next reader would get None.
+    if b"null" in raw and _has_non_finite_float(msgspec.to_builtins(value, enc_hook=repr)):
+        raise InvalidValue(
+            f"floats in a value must be finite, got {value!r:.99}; use None or a str instead"
+        )
+    return raw
 
 
-def _encode_json(value: Any) -> bytes:
+def _stored_form(value: Any) -> bytes:
+    if isinstance(value, (str, *BYTES_TYPES)):
+        return as_bytes(value, "value")  # type: ignore[arg-type]
     try:
         return msgspec.json.encode(value)
     except TypeError as error:
@@ -137,14 +144,19 @@ def _encode_json(value: Any) -> bytes:
 
 
 def _has_non_text_keys(value: Any) -> bool:
-    """Return whether a value of built-in types contains a dictionary with a key that is not a
-    `str`.
-    """
+    """Return whether a value of built-in types contains a dict with a key that is not a `str`."""
     if isinstance(value, dict):
         return any(
             not isinstance(key, str) or _has_non_text_keys(item) for key, item in value.items()
         )
     return isinstance(value, list | tuple) and any(map(_has_non_text_keys, value))
+
+
+def _has_non_finite_float(plain: Any) -> bool:
+    if isinstance(plain, float):
+        return not math.isfinite(plain)
+    parts = plain.values() if isinstance(plain, dict) else plain
+    return isinstance(plain, dict | list | tuple) and any(map(_has_non_finite_float, parts))
 
 
 def apply_update(stored: bytes | None, function: Callable[[T], T], default: T) -> tuple[T, bytes]:
@@ -158,7 +170,7 @@ def apply_update(stored: bytes | None, function: Callable[[T], T], default: T) -
     value = function(decode_or(stored, default))
     why = ""
     try:
-        raw = encode(value) if isinstance(value, (str, *BYTES_TYPES)) else _encode_json(value)
+        raw = _stored_form(value)
         if value is not None and (decoded := decode(raw, kind)) is not None:
             difference = first_difference(value, decoded, allows_float=True)
             if difference is None:
@@ -204,8 +216,11 @@ def decode(raw: bytes, kind: type[T]) -> T:
 
 
 def _informal_spellings(raw: bytes) -> Iterator[str]:
-    """Yield the ways to read text that a person typed: unchanged, without surrounding whitespace,
-    and with seconds added to a time such as 22:00."""
+    """Yield the ways to read text that a person typed.
+
+    These are the text itself, the text without surrounding whitespace, and a time such as 22:00
+    with seconds added.
+    """
     with suppress(UnicodeDecodeError):
         text = raw.decode()
         yield text

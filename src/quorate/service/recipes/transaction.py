@@ -90,6 +90,7 @@ class AsyncTransaction:
 
         Raises:
             InvalidType: If the value cannot be encoded.
+            InvalidValue: If the value contains infinity or NaN, which JSON cannot hold.
             UsageError: If the atomic function has already returned.
         """
         self._attempt.writes[self._key(key)] = encode(value)

@@ -70,6 +70,7 @@ class Transaction:
 
         Raises:
             InvalidType: If the value cannot be encoded.
+            InvalidValue: If the value contains infinity or NaN, which JSON cannot hold.
             UsageError: If the atomic function has already returned.
         """
         self._transaction.put(key, value)
