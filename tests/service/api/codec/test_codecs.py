@@ -12,8 +12,8 @@ from dataclasses import dataclass, field, make_dataclass
 from datetime import UTC, date, datetime, time, timedelta, timezone, tzinfo
 from decimal import Decimal
 from pathlib import Path
-from typing import Annotated, Any, Generic, Literal, NamedTuple, NewType, TypedDict, TypeVar
-from uuid import UUID
+from typing import Annotated, Any, Final, Generic, Literal, NamedTuple, NewType, TypedDict, TypeVar
+from uuid import UUID, uuid4
 from zoneinfo import ZoneInfo
 
 import attrs
@@ -22,6 +22,7 @@ import pydantic
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from typing_extensions import TypeAliasType
 
 from quorate._util.comparison import first_difference
 from quorate.errors import BadMessage, InvalidType, InvalidValue
@@ -32,9 +33,11 @@ from quorate.service.api.codec import (
     field_annotations,
     record_builder,
 )
-from quorate.service.api.codec.schema import DEPTH_MAX
+from quorate.service.api.codec.leaves import checked_text
+from quorate.service.api.codec.schema import DEPTH_MAX, Unrepresentable
 
 T = TypeVar("T")
+NIL = UUID(int=0)
 
 
 class Seasonal(tzinfo):
@@ -59,6 +62,10 @@ class Access(enum.Flag):
     WRITE = 2
 
 
+class Mode(enum.IntFlag):
+    READ = 1
+
+
 class Point(NamedTuple):
     x: int
     y: int = 0
@@ -66,6 +73,10 @@ class Point(NamedTuple):
 
 class Options(TypedDict, total=False):
     at: Point
+
+
+class Pair(TypedDict):
+    left: int
 
 
 class Parcel(msgspec.Struct):
@@ -122,6 +133,20 @@ class Page(pydantic.BaseModel, Generic[T]):
     items: list[T]
 
 
+@dataclass
+class Folder:
+    folders: "defaultdict[str, Folder]" = field(default_factory=lambda: defaultdict(Folder))
+
+
+@dataclass
+class Card:
+    id: UUID = field(default_factory=uuid4)
+
+
+Price = TypeAliasType("Price", float)
+Twice = TypeAliasType("Twice", tuple[T, T], type_params=(T,))
+
+
 def changed(instance: Any, **attributes: Any) -> Any:
     for name, value in attributes.items():
         setattr(instance, name, value)
@@ -168,6 +193,19 @@ VALUES = [
     (Any, [Decimal("1.50"), UUID(int=7), date.min, time(1), timedelta(-1, 0, 1), OrderedDict()]),
     (Any, {(1, True): frozenset({datetime(2020, 1, 1, tzinfo=UTC)})}),
     (datetime, datetime(2020, 10, 25, 2, 30, fold=1, tzinfo=ZoneInfo("Europe/Berlin"))),
+    (object, (1, "a")),
+    (tuple, (1, "a")),
+    (list[None], [None]),
+    (int, True),
+    (Counter[str], Counter(a=0.5)),
+    (Twice[Point], (Point(1), Point(2))),
+    (NewType("Id", UUID) | UUID, UUID(int=1)),
+    (list[float | int], [1, 1.0]),
+    (list[UUID | Literal[UUID(int=1)]], [UUID(int=2)]),
+    (dict[Literal[Colour.RED] | str, int], {Colour.RED: 1, "$a": 2}),
+    (defaultdict[str, Price], defaultdict(float)),
+    (defaultdict[str, Options], defaultdict(dict)),
+    (Folder, Folder()),
 ]
 
 
@@ -219,6 +257,21 @@ def test_any_built_in_value_comes_back_the_same(value: Any) -> None:
         (Decimal | None, Decimal("1.50"), '"1.50"'),
         (Any, [1, (2, 3)], '[1,{"$tuple":[2,3]}]'),
         (datetime, datetime(2020, 1, 1, tzinfo=UTC), '"2020-01-01T00:00:00Z"'),
+        (tuple[dict[Price, int], dict[Price, None]], ({1: 1}, {2: None}), '[{"1":1},{"2":null}]'),
+        (Any | Colour, OrderedDict({"a": 1, 2: 2}), '{"$OrderedDict":{"a":1,"$2":2}}'),
+        (list[int | float], [1, math.inf], '[1,"inf"]'),
+        (list[float | str], [1.5, math.inf, "a"], '[1.5,{"$float":"inf"},"a"]'),
+        (list[list[int] | tuple[int, ...]], [[1], (1,)], '[[1],{"$tuple":[1]}]'),
+        (Literal[Colour.RED] | str, Colour.RED, '{"$Colour":"RED"}'),
+        (list[Any | Colour], [{"a": 1, 2: 2}, Colour.RED], '[{"a":1,"$2":2},{"$Colour":"RED"}]'),
+        (dict[UUID | str, int], {NIL: 1, "$": 2}, rf'{{"${{\"$UUID\":\"{NIL}\"}}":1,"$$":2}}'),
+        (Options | Tree, {}, '{"$not":["Tree"],"$type":"Options"}'),
+        (Pair | Tree, {"left": 1}, '{"$type":"Pair","left":1}'),
+        (
+            Pair | make_dataclass("Half", [("left", int)]),
+            {"left": 1},
+            '{"$not":["Half"],"$type":"Pair","left":1}',
+        ),
     ],
 )
 def test_the_json_is_natural(annotation: Any, value: Any, text: str) -> None:
@@ -228,13 +281,13 @@ def test_the_json_is_natural(annotation: Any, value: Any, text: str) -> None:
 @pytest.mark.parametrize(
     ("annotation", "value", "message"),
     [
-        (int, 1.0, "int, got float"),
-        (str, Colour.RED, "Colour"),
+        (int, 1.0, "int, got float; convert the value"),
+        (str, Colour.RED, "got Colour; it would come back as str"),
         (Literal[1], True, "True"),
         (Literal[1], [], r"\[\]"),
         (list[int], (1,), "tuple"),
         (tuple[int, int], (1,), "2 items"),
-        (dict[str, int], defaultdict(int), "defaultdict"),
+        (dict[str, int], defaultdict(int), "annotate it as defaultdict"),
         (dict[str, int], {1: 1}, "key"),
         (Options, {"other": 1}, "'other'"),
         (dict[str, Tree], {"a": Tree(1, [Oak()])}, r"value\['a'\].children\[0\] .* Oak"),
@@ -243,18 +296,34 @@ def test_the_json_is_natural(annotation: Any, value: Any, text: str) -> None:
         (datetime, datetime(2020, 1, 1, tzinfo=Unnamed("Europe/Berlin")), "time zone"),
         (list[int] | list[str], [], "one list"),
         (defaultdict[str, Point], None, "without arguments"),
-        (defaultdict[str, int], defaultdict(lambda: 1), "factory that returns 0"),
+        (defaultdict[str, int], defaultdict(lambda: 1), "returns 0.* one that returns 1"),
         (defaultdict[str, int], defaultdict(None), "no factory"),
         (dict[int, int], {True: 1}, "key"),
         (Box[int], Box("a"), r"value\.item must be int"),
         (Account, Account(other=1), r"value\.other is not a field"),
         (Account, changed(Account(), _visits=1), "_visits"),
         (pydantic.SecretStr, None, "SecretStr"),
-        (TypedDict("Pair", {"left": int}), {}, "'left'.* missing"),
+        (Pair, {}, "'left'.* missing"),
         (make_dataclass("Bag", [], bases=(list,)), None, "built-in class"),
         (Tree | make_dataclass("Tree", []), None, "one class named Tree"),
         (TypeVar("Item"), None, "Item"),
         (make_dataclass("Late", [("x", "Missing")]), None, "Missing"),
+        (Final, None, "can be stored"),
+        (type("Registry", (dict,), {}), None, "can be stored, got Registry"),
+        (Any, 1j, "built-in type that Any admits, got complex"),
+        (float, "inf", "float, got str"),
+        (date, datetime(2020, 1, 1), "date, got datetime"),
+        (Literal[1], 2, "1, got 2"),
+        (int | None, "a", r"int \| None, got str"),
+        (tuple[int, int], [1, 2], "tuple, got list"),
+        (tuple[int, int], (1, "a"), r"value\[1\] must be int"),
+        (Pair, OrderedDict(left=1), "Pair, got OrderedDict"),
+        (TypedDict("Paint", {"red": int}), {Colour.RED: 1}, "not a key of Paint"),
+        (defaultdict[str, Any], None, "without arguments.* got Any;"),
+        (defaultdict[str, int | None], None, r"without arguments.* got int \| None;"),
+        (defaultdict[str, date], None, "without arguments.* got date;"),
+        (defaultdict[str, tuple[int, int]], None, "without arguments.* got tuple;"),
+        (Colour | enum.Enum("Colour", "BLUE"), None, "one class named Colour"),
     ],
 )
 def test_what_would_come_back_changed_is_rejected(
@@ -274,12 +343,78 @@ def test_an_instance_must_have_exactly_its_fields() -> None:
         Codec(Tree, "tree").encode(tree)
 
 
-def test_cycles_and_invalid_text_are_rejected() -> None:
+def test_a_cycle_is_rejected() -> None:
     cycle: list[Any] = []
     cycle.append(cycle)
-    for value in (cycle, "\ud800", -(10**4299)):
-        with pytest.raises(InvalidValue):
-            Codec(Any, "value").encode(value)
+    with pytest.raises(InvalidValue, match="contains itself"):
+        Codec(Any, "value").encode(cycle)
+
+
+class Status(enum.Enum):
+    """Turns each unknown code into a new instance that has the name of a member."""
+
+    OTHER = 0
+
+    @classmethod
+    def _missing_(cls, value: object) -> "Status":
+        member = object.__new__(cls)
+        member._name_, member._value_ = "OTHER", value
+        return member
+
+
+@pytest.mark.parametrize(
+    ("annotation", "value", "message"),
+    [
+        pytest.param(int, -(10**4000), "value must have at most 4000 digits", id="digits"),
+        (Any, {"a": [None, 1, "b", "\ud800"]}, r"value\['a'\]\[3\] cannot be encoded as UTF-8"),
+        (Any, {"\ud800": 1}, "cannot be encoded as UTF-8"),
+        (Mode, Mode(3), "must have a name"),
+        (Status, Status(7), "must have a name"),
+    ],
+)
+def test_what_json_cannot_hold_is_rejected(annotation: Any, value: Any, message: str) -> None:
+    with pytest.raises(InvalidValue, match=message):
+        Codec(annotation, "value").encode(value)
+
+
+def test_the_longest_int_and_a_longer_string_of_digits_come_back() -> None:
+    codec, value = Codec(Any, "value"), [1 - 10**4000, "1" * 5000]
+    assert codec.decode(codec.encode(value)) == value
+
+
+def test_a_value_that_its_own_text_does_not_restore_is_rejected() -> None:
+    class Rounded(float):
+        def __str__(self) -> str:
+            return f"{self:.1f}"
+
+    assert checked_text(Rounded).dump(Rounded(0.5), None, 0) == "0.5"
+    with pytest.raises(Unrepresentable, match="would not come back"):
+        checked_text(Rounded).dump(Rounded(0.25), None, 0)
+
+
+def test_an_ordered_dict_keeps_its_changed_order() -> None:
+    recent = OrderedDict(a=1, b=2)
+    recent.move_to_end("a")
+    assert Codec(OrderedDict[str, int], "recent").encode(recent) == b'{"b":2,"a":1}'
+
+
+def test_a_defaultdict_may_create_records_that_differ_each_time() -> None:
+    codec = Codec(defaultdict[str, Card], "cards")
+    assert codec.decode(codec.encode(defaultdict(Card))).default_factory is Card
+
+
+def test_an_alias_may_refer_to_itself() -> None:
+    class TypeAliasType:
+        """Imitates the statement `type Nested = int | tuple[Nested, ...]` of Python 3.12."""
+
+        __type_params__ = ()
+
+        @property
+        def __value__(self) -> Any:
+            return int | tuple[self, ...]
+
+    codec = Codec(TypeAliasType(), "value")
+    assert codec.decode(codec.encode((1, (2, ())))) == (1, (2, ()))
 
 
 def test_the_deepest_value_that_can_be_stored_can_be_loaded() -> None:
@@ -334,6 +469,31 @@ def test_unknown_fields_are_ignored_and_missing_ones_get_fresh_defaults() -> Non
     assert codec.decode(b"{}") == Account()
 
 
+def test_a_union_prefers_the_stored_name_and_then_a_class_that_has_its_required_fields() -> None:
+    assert Codec(Tree | Oak, "value").decode(b'{"$type":"Oak"}') == Oak()
+    assert Codec(Point | Tree, "value").decode(b'{"y":1}') == Tree()
+
+
+def test_a_narrowed_union_reads_the_member_that_remains() -> None:
+    data = Codec(Point | Tree, "value").encode(Tree())
+    assert Codec(Tree | None, "value").decode(data) == Tree()
+
+
+def test_a_typed_dict_may_have_a_key_named_type() -> None:
+    codec = Codec(TypedDict("Event", {"$type": str}), "event")
+    assert codec.decode(codec.encode({"$type": "click"})) == {"$type": "click"}
+
+
+def test_a_record_with_a_name_is_decoded_only_by_a_class_of_that_name() -> None:
+    codec = Codec(Point, "message", names_classes=True)
+    assert codec.encode(Point(1)) == b'{"$type":"Point","x":1,"y":0}'
+    assert codec.decode(codec.encode(Point(1))) == Point(1)
+    with pytest.raises(BadMessage, match="must be Point, got an object"):
+        codec.decode(b'{"x":1}')
+    with pytest.raises(BadMessage, match="must be Point, got Spot"):
+        Codec(Point | Tree, "message", names_classes=True).decode(b'{"$type":"Spot","x":1}')
+
+
 def test_a_union_finds_a_renamed_class_and_reads_data_from_before_it_was_widened() -> None:
     codec = Codec(Point | Tree | UUID | date, "value")
     assert codec.decode(b'{"$type":"Spot","x":1,"y":2}') == Point(1, 2)
@@ -378,6 +538,8 @@ def test_a_new_member_of_a_union_is_not_taken_for_an_old_one(
         (float, 1.5, False),
         (tuple[Decimal, ...], (Decimal(1),), False),
         (Any, (1, "a"), False),
+        (frozenset[int], frozenset({1}), True),
+        (Decimal | None, None, False),
     ],
 )
 def test_a_key_has_the_same_string_as_in_a_mapping(
@@ -389,9 +551,19 @@ def test_a_key_has_the_same_string_as_in_a_mapping(
     assert first_difference(key, codec.decode(text)) is None
 
 
+def test_a_key_that_does_not_fit_is_rejected() -> None:
+    with pytest.raises(InvalidType, match="a key of items must be int, got str"):
+        KeyCodec(int, "items").encode("1")
+    with pytest.raises(InvalidValue, match="a key of items cannot be encoded"):
+        KeyCodec(str, "items").encode("\ud800")
+    with pytest.raises(BadMessage, match="a key of items must be int, got 'a'"):
+        KeyCodec(int, "items").decode("a")
+
+
 def test_a_codec_describes_its_annotation() -> None:
     assert Codec(Annotated[MutableMapping[str, Tree], 1], "").mapping == (str, Tree)
     assert Codec(dict[str, int] | None, "").mapping is None
+    assert Codec(Counter[str], "").mapping == (str, float)
     assert Codec(Box[defaultdict[str, int]], "").has_defaultdict
     assert not Codec(Any, "").has_defaultdict
     assert field_annotations(Crate[int]) == {"item": list[int], "label": int}
@@ -426,6 +598,20 @@ def test_a_new_field_of_a_struct_needs_a_default_or_a_factory() -> None:
         (datetime, b'"2020-01-01T00:00:00[../zone]"', "datetime"),
         (Literal["a"], b'"b"', "'a'"),
         (Any, b'{"$set":[[]]}', "unhashable"),
+        (int, b'"1"', "must be int, got '1'"),
+        (time, b'"12:00:00[name=CET]"', "must be time"),
+        (datetime, b"1", "must be datetime, got 1"),
+        (tuple[str, str], b'"ab"', "must be tuple, got 'ab'"),
+        (dict[str, int], b"[]", "must be dict, got an array"),
+        (Tree, b"[]", "must be Tree, got an array"),
+        (Pair, b"{}", r"value\['left'\] has neither"),
+        (Pair, b'{"left":"a"}', r"value\['left'\] must be int"),
+        (Pair, b'{"$type":"Half","left":1}', "must be Pair, got Half"),
+        (int | None, b"[]", r"must be int \| None, got an array"),
+        (date | datetime, b'"2026-01-01"', r"must be date \| datetime"),
+        (Point | Tree, b'{"$type":"Circle","radius":1}', "got Circle"),
+        (Tree | Oak, b'{"$not":["Elm"]}', "got an object, whose fields fit several"),
+        (dict[str, int] | list[int] | set[int], b'{"$list":[1]}', "has a key"),
     ],
 )
 def test_other_data_is_a_bad_message(annotation: Any, data: bytes, message: str) -> None:

@@ -60,7 +60,7 @@ class Codec:
         self.mapping = mapping_annotations(annotation)
 
     def encode(self, value: object) -> bytes:
-        """Return a value's JSON. Raises InvalidType or InvalidValue if it would not come back."""
+        """Return a value's JSON. Raises InvalidType or InvalidValue if JSON would change it."""
         return self.write(self.dump(value, None, NO_KEY), NO_KEY)
 
     def decode(self, data: bytes | msgspec.Raw) -> Any:
@@ -83,9 +83,9 @@ class Codec:
             data = to_json(plain)
         except ValueError as error:
             raise _rejection(self._path(key), _find_unwritable(plain) or error) from None
-        if len(data) > _DIGITS_MAX and _TOO_MANY_DIGITS in data.translate(_DIGITS_AS_ZEROS):  # noqa: SIM102
-            if found := _find_unwritable(plain):
-                raise _rejection(self._path(key), found)
+        may_have_long_int = _TOO_MANY_DIGITS in data.translate(_DIGITS_AS_ZEROS)
+        if may_have_long_int and (found := _find_unwritable(plain)):
+            raise _rejection(self._path(key), found)
         return data
 
     def load(self, data: bytes, context: Context, key: Any) -> tuple[Any, Any]:
@@ -121,11 +121,10 @@ class KeyCodec:
         self.is_canonical = schema.is_canonical()
 
     def encode(self, key: object) -> str:
-        """Return a key's string. Raises InvalidType or InvalidValue if it would not come back."""
+        """Return a key's string. Raises InvalidType or InvalidValue if JSON would change it."""
         try:
             text = self._keys.dump(key, None, 1)
-            if not text.isascii():
-                text.encode()
+            text.encode()  # rejects a lone surrogate
         except _DUMP_ERRORS as error:
             raise _rejection(self._name, error) from None
         return text

@@ -80,26 +80,24 @@ class Compiler:
         self._names_classes = names_classes
         self.has_defaultdict = False
         self.has_records = False
-        self._known: list[tuple[tuple[Any, bool], Schema]] = []  # Not every annotation has a hash.
+        # These are lists, because not every annotation has a hash.
+        self._records: list[tuple[tuple[Any, bool], Schema]] = []
+        self._unfinished: list[tuple[tuple[Any, bool], Schema]] = []
 
     def schema(self, annotation: Any, where: str, is_key: bool = False) -> Schema:
         """Return the schema of the value that errors call `where`. Raises InvalidType."""
         options = list(options_of(annotation))
         if Any in options or object in options:
             return self._anything(options, where)
-        if not any(map(is_alias, (annotation, *get_args(annotation)))):
-            members = list(self._members(options, where, is_key))
-            if len(members) == 1:
-                return members[0]
-            union = Union()
-            union.define(members, where)
-            return union
-        if known := self._find(annotation, is_key):
-            return known
+        has_alias = any(map(is_alias, (annotation, *get_args(annotation))))
+        if has_alias and (enclosing := _find(self._unfinished, annotation, is_key)):
+            return enclosing  # The alias refers to itself.
         union = Union()
-        self._known.append(((annotation, is_key), union))
-        union.define(list(self._members(options, where, is_key)), where)
-        return union
+        self._unfinished.append(((annotation, is_key), union))
+        members = list(self._members(options, where, is_key))
+        self._unfinished.pop()
+        union.define(members, where)
+        return members[0] if len(members) == 1 else union
 
     def _anything(self, options: list[Any], where: str) -> Schema:
         declared = [
@@ -108,9 +106,6 @@ class Compiler:
         if not declared:
             return _ANYTHING
         return _define_anything(Anything(), list(self._members(declared, where, is_key=False)))
-
-    def _find(self, annotation: Any, is_key: bool) -> Schema | None:
-        return next((schema for key, schema in self._known if key == (annotation, is_key)), None)
 
     def _members(self, options: list[Any], where: str, is_key: bool) -> Iterator[Schema]:
         literals: dict[type, list[Any]] = {}
@@ -138,7 +133,7 @@ class Compiler:
         is_fixed = class_of(annotation) is tuple and annotation not in (tuple, typing.Tuple)  # noqa: UP006
         if is_fixed and ... not in arguments:
             return containers.FixedTuple([self.schema(item, where, is_key) for item in arguments])
-        if isinstance(kind, type) and kind in _ARRAYS:
+        if kind in _ARRAYS:
             return _ARRAYS[kind](kind, self.schema((*arguments, Any)[0], where, is_key))
         if mapping := mapping_annotations(annotation):
             keys, values = self.schema(mapping[0], where, True), self.schema(mapping[1], where)
@@ -147,7 +142,7 @@ class Compiler:
             self.has_defaultdict = True
             return containers.DefaultMapping(keys, values, _factory(mapping[1], values, where))
         if is_record(kind) or is_typed_dict(kind):
-            return self._find(annotation, is_key) or self._fields(annotation, is_key)
+            return _find(self._records, annotation, is_key) or self._fields(annotation, is_key)
         raise InvalidType(
             f"{where} must have a type that can be stored, got {getattr(kind, '__name__', kind)}; "
             "use dataclasses, enums, dict, list, set, tuple, numbers, strings, bytes or times"
@@ -163,10 +158,16 @@ class Compiler:
             hints = field_annotations(annotation)
             schema = RecordSchema(kind, is_named=self._names_classes)
         self.has_records = True
-        self._known.append(((annotation, is_key), schema))
+        self._records.append(((annotation, is_key), schema))
         for name in sorted(hints):
             schema.fields[name] = self.schema(hints[name], f"{kind.__name__}.{name}", is_key)
         return schema
+
+
+def _find(
+    known: list[tuple[tuple[Any, bool], Schema]], annotation: Any, is_key: bool
+) -> Schema | None:
+    return next((schema for key, schema in known if key == (annotation, is_key)), None)
 
 
 def _leaf(kind: type) -> Schema | None:
@@ -198,7 +199,7 @@ def _factory(annotation: Any, schema: Schema, where: str) -> Callable[[], Any]:
         return functools.partial(defaultdict, schema.factory)
     if isinstance(schema, Fields):
         if not schema.required:
-            return dict if is_typed_dict(kind) else kind
+            return kind  # type: ignore[no-any-return]
     elif not others and kind in _FACTORIES and not isinstance(schema, containers.FixedTuple):
         return kind  # type: ignore[no-any-return]
     got = "Any" if isinstance(schema, Anything) else schema.expected
@@ -209,7 +210,8 @@ def _factory(annotation: Any, schema: Schema, where: str) -> Callable[[], Any]:
 
 
 def _define_anything(schema: Anything, declared: list[Schema]) -> Anything:
-    # The mappings look at the schema of their keys, before that schema has its members.
+    # `schema` is also the schema of the mappings' keys. A mapping reads the shapes of its keys when
+    # it is created, which is before `define` has collected them.
     schema.shapes |= {NoneType, bool, int, float, str, list, dict}
     members = [
         *leaves.BUILT_IN.values(),

@@ -71,7 +71,7 @@ class Array(Schema):
         return self._kind(_convert_all(data, self._items.load, context, depth))
 
     def is_canonical(self) -> bool:
-        return not self._is_mutable and self._items.is_canonical()
+        return self._items.is_canonical()
 
 
 class SortedArray(Array):
@@ -212,8 +212,6 @@ class Mapping(Schema):
             raise self.wrong_value(value)
         if context:
             context.require_unshared(value)
-        if self._kind is not dict:
-            value = dict(value.items())
         return self._convert(value, self._keys.dump, self._values.dump, context, deeper(depth))
 
     def load(self, data: Any, context: Context | None, depth: int) -> Any:
@@ -224,7 +222,7 @@ class Mapping(Schema):
         )
 
     def _build(self, items: dict[Any, Any]) -> Any:
-        return items if self._kind is dict else self._kind(items)
+        return self._kind(items)
 
     def _convert(
         self,
@@ -236,7 +234,7 @@ class Mapping(Schema):
     ) -> dict[Any, Any]:
         keeps_keys = self._keys.are_unchanged(items)
         if keeps_keys and _are_plain(items.values(), self._values):
-            return items.copy()
+            return dict(items)
         results = {}
         plain = self._values.plain
         for key, item in items.items():

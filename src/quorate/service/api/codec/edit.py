@@ -33,7 +33,7 @@ class Edit:
 
     @property
     def probable_renames(self) -> list[tuple[str, str, str]]:
-        """The class, an unknown stored field and a missing field, of records that had both."""
+        """The triples of a class, an unknown field and a missing field that one record had."""
         return self._context.probable_renames
 
     def decode(self, codec: Codec, data: bytes, key: Any = NO_KEY) -> Any:
@@ -60,12 +60,9 @@ class Edit:
             self._stored(codec, previous, key) if previous and codec.has_records else None
             for codec, _, previous, key in values
         ]
-        if not context.unknown:
-            return [
-                codec.write(codec.dump(value, context, key), key) for codec, value, _, key in values
-            ]
         after = [codec.dump(value, context, key) for codec, value, _, key in values]
-        Inheritance(context).apply(zip(before, after, strict=True))
+        if context.unknown:
+            Inheritance(context).apply(zip(before, after, strict=True))
         return [
             codec.write(plain, key) for (codec, _, _, key), plain in zip(values, after, strict=True)
         ]
@@ -74,8 +71,9 @@ class Edit:
         """Return the plain data that was stored in a place, and note its unknown fields."""
         if (codec, data, key) in self._decoded:
             return self._decoded[codec, data, key]
-        # The command has overwritten this value without reading it. It has not seen the defaults,
-        # so they do not count, and it may replace a value that this release cannot decode.
+        # The command has overwritten this value without reading it. The command has not seen the
+        # defaults of missing fields, so a separate context keeps them out of this edit. The command
+        # is also allowed to replace a value that this release cannot decode.
         unread = Context()
         with suppress(BadMessage):
             plain, _ = codec.load(data, unread, key)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import dataclasses
 import typing
 from collections.abc import Iterator
 from types import NoneType, UnionType
@@ -15,12 +14,11 @@ _QUALIFIERS = typing.Annotated, typing.Final, typing.Required, typing.NotRequire
 
 def annotations_of(owner: Any) -> dict[str, Any]:
     """Return the evaluated annotations of a class or function. Raises InvalidType."""
-    own_name = {owner.__name__: owner} if isinstance(owner, type) else None
     try:
         try:
             return typing.get_type_hints(owner)
         except NameError:  # A class that is defined in a function may still refer to itself.
-            return typing.get_type_hints(owner, localns=own_name)
+            return typing.get_type_hints(owner, localns={owner.__name__: owner})
     except NameError as error:
         raise InvalidType(
             f"cannot evaluate the annotations of {owner.__qualname__}: {error}; define or import "
@@ -70,19 +68,17 @@ def class_annotations(annotation: Any) -> dict[str, Any]:
     variables = dict(_variables_by_class(annotation))
     resolved = {}
     for name, hint in annotations_of(kind).items():
-        if isinstance(hint, dataclasses.InitVar):
-            continue
         # A base and its subclass may use the same variable for different types. The annotations of
         # a TypedDict include those of its bases, so the most basic class that has the name counts.
         owners = [base for base in variables if name in getattr(base, "__annotations__", ())]
-        owner = owners[-1 if is_typed_dict(kind) else 0] if owners else kind
+        owner = (owners or [kind])[-1 if is_typed_dict(kind) else 0]
         resolved[name] = substitute(hint, variables[owner])
     return resolved
 
 
 def is_typed_dict(kind: Any) -> bool:
     """Return whether a class is a TypedDict, of `typing` or of `typing_extensions`."""
-    return isinstance(kind, type) and issubclass(kind, dict) and hasattr(kind, "__required_keys__")
+    return hasattr(kind, "__required_keys__")
 
 
 def _variables_by_class(annotation: Any) -> Iterator[tuple[Any, dict[Any, Any]]]:

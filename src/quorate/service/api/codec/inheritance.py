@@ -14,7 +14,8 @@ from quorate.service.api.codec.records import add_unknown
 from quorate.service.api.codec.schema import TYPE_KEY, Context, to_json
 
 _COMPARISONS_MAX = 100_000
-"""The most pairs of items that are compared field by field, between two neighbours in a list."""
+"""The most pairs of a removed and an added item that are compared in one gap of a list. The items
+of a larger gap are paired by position."""
 
 
 class Inheritance:
@@ -49,8 +50,8 @@ class Inheritance:
             self._visit_fields(old, new)
             if found := self._context.unknown.get(id(replaced)):
                 unknown = found[0]
-                if TYPE_KEY in unknown:  # The new record is of this release's class.
-                    unknown = unknown | {TYPE_KEY: new.get(TYPE_KEY, type(record).__name__)}
+                if TYPE_KEY in new:  # The new record keeps this release's name for its class.
+                    unknown = unknown | {TYPE_KEY: new[TYPE_KEY]}
                 add_unknown(new, record, unknown, old)
 
     def _visit_fields(self, old: dict[str, Any], new: dict[str, Any]) -> None:
@@ -59,7 +60,12 @@ class Inheritance:
                 self._visit(old[name], item)
 
     def _corresponding_items(self, old: list[Any], new: list[Any]) -> Iterator[tuple[Any, Any]]:
-        """Pair the items that have survived, and then the others between the same survivors."""
+        """Yield the pairs of an old item and the new item that takes its place.
+
+        An item that is in both lists, a survivor, is paired with itself. The other items form gaps,
+        and a removed item is paired only with an item that was added after the same survivor. A set
+        has no order, so it is a single gap.
+        """
         if not any(type(item) in (dict, list) for item in new):
             return
         origins = self._origins(old, new)

@@ -27,7 +27,7 @@ _PARSE_ERRORS = ArithmeticError, LookupError, OSError, ValueError, msgspec.Valid
 
 
 class Scalar(Schema):
-    """A value that JSON has itself. The first of `classes` gives the schema its name."""
+    """None, a bool, an int or a str. The first of `classes` gives the schema its name."""
 
     def __init__(self, *classes: type) -> None:
         self.expected = "None" if classes[0] is NoneType else classes[0].__name__
@@ -44,11 +44,11 @@ class Scalar(Schema):
         return data
 
     def is_canonical(self) -> bool:
-        return len(self.classes) == 1
+        return True  # A key is never both an int and a bool, because it uses EXACT_INT.
 
 
 class Float(Schema):
-    """A float, or an int, as for type checkers. JSON has no infinity, so that is a string."""
+    """A float, or an int, which type checkers also accept. Infinity and NaN become strings."""
 
     expected = "float"
     classes = frozenset({float, int, bool})
@@ -114,6 +114,7 @@ class Choice(Schema):
         self._values = dict.fromkeys(values)
         self.expected = " | ".join(map(repr, self._values))
         self.classes = frozenset(map(type, self._values))
+        self.class_name = schema.expected
         self.shapes = schema.shapes
 
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
@@ -157,7 +158,7 @@ def enum_schema(kind: Any) -> Text:
 
 
 def checked_text(kind: type) -> Text:
-    """Return the schema of another library's class, whose constructor reads its `str`."""
+    """Return the schema of a class such as `Path`, whose constructor parses `str(value)`."""
 
     def write(value: Any) -> str:
         text = str(value)
@@ -200,9 +201,11 @@ def _parse_time(kind: type[datetime | time], text: str) -> datetime | time:
     value = kind.fromisoformat(stamp).replace(fold=1 if fold else 0)
     if key:
         return value.replace(tzinfo=ZoneInfo(key))
-    if name is not None and (offset := value.utcoffset()) is not None:
-        return value.replace(tzinfo=timezone(offset, name))
-    return value
+    if name is None:
+        return value
+    if (offset := value.utcoffset()) is None:
+        raise ValueError(text)
+    return value.replace(tzinfo=timezone(offset, name))
 
 
 def _as_msgspec_writes(kind: type, *, is_canonical: bool) -> Text:

@@ -27,7 +27,7 @@ Values = dict[str, Any]
 _ATTRS_HASH = "_attrs_cached_hash"
 _BOOKKEEPING = frozenset({
     "__orig_class__", "__pydantic_extra__", "__pydantic_fields_set__", "__pydantic_private__",
-    _ATTRS_HASH,
+    "__msgspec_cached_hash__", _ATTRS_HASH,
 })  # fmt: skip
 
 
@@ -70,8 +70,7 @@ def field_annotations(kind: Any) -> dict[str, Any]:
     """Return the annotation of each field of a class such as `Box[int]`. Raises InvalidType."""
     cls = class_of(kind)
     if _is_model(cls):
-        if not cls.__pydantic_complete__:
-            cls.model_rebuild(raise_errors=False)
+        cls.model_rebuild(raise_errors=False)  # resolves references to classes defined later
         return {name: substitute(info.annotation, {}) for name, info in cls.model_fields.items()}
     hints = {field.name: field.type or Any for field in getattr(cls, "__attrs_attrs__", ())}
     hints |= class_annotations(kind)
@@ -198,7 +197,7 @@ def _layout(kind: Any) -> tuple[list[str], bool]:
         name
         for base in kind.__mro__
         for name, member in vars(base).items()
-        if isinstance(member, MemberDescriptorType) and name not in known and name != "__weakref__"
+        if isinstance(member, MemberDescriptorType) and name not in known
     ]
     return slots, _is_model(kind)
 
@@ -224,12 +223,8 @@ def _declare_attrs(kind: type, name: str, default: Any) -> Declaration:
 
 
 def _is_model(kind: type) -> bool:
-    module = sys.modules.get("pydantic.main")
-    return (
-        module is not None
-        and issubclass(kind, module.BaseModel)
-        and hasattr(kind, "__pydantic_complete__")  # Version 1 is not supported.
-    )
+    # Neither pydantic's dataclasses nor the unsupported models of version 1 have this attribute.
+    return hasattr(kind, "__pydantic_root_model__")
 
 
 def _model_default(info: Any, values: Values) -> Any:

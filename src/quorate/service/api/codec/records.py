@@ -56,10 +56,24 @@ class Fields(Schema):
         """Return the value of plain data. `tag` is what `dump` will get for that value."""
 
     def resembles(self, other: Fields) -> bool:
-        """Check whether some release of another class could fit the JSON of this one."""
+        """Return whether the JSON of this class could fit some release of the class `other`."""
         return not self.fields or not self.fields.keys().isdisjoint(other.fields)
 
+    def _names_other_class(self, data: Values) -> bool:
+        return TYPE_KEY not in self.fields and data.get(TYPE_KEY, self.expected) != self.expected
+
+    def _check_data(self, data: Any, tag: Values | None) -> None:
+        """Raise Mismatch unless plain data is an object that may stand for this class."""
+        if type(data) is not dict:
+            raise self.wrong_data(data)
+        # Another release may have widened `Deposit` to `Deposit | Withdrawal`. Although both have
+        # the same fields, this release must not take a withdrawal for a deposit. If there is a tag,
+        # a union has already chosen this class.
+        if not tag and self._names_other_class(data):
+            raise Mismatch(f"must be {self.expected}, got {data[TYPE_KEY]!s:.40}")
+
     def _remember(self, data: Values, instance: Any, context: Context, tag: Values | None) -> None:
+        """Note a decoded instance, and the stored keys that `dump` would not write again."""
         context.loaded.append((data, instance))
         if data.keys() <= self.fields.keys():
             return
@@ -70,15 +84,25 @@ class Fields(Schema):
         if unknown:
             context.unknown[id(instance)] = unknown, data
 
-    @staticmethod
-    def _restore_unknown(data: Values, instance: Any, context: Context) -> None:
+    def _restore_unknown(
+        self, data: Values, instance: Any, context: Context, tag: Values | None
+    ) -> None:
+        """Note an encoded instance, and add the unknown fields that it was decoded with."""
         context.dumped.append((data, instance))
         if found := context.unknown.get(id(instance)):
-            add_unknown(data, instance, *found)
+            unknown, stored = found
+            # A record of a renamed class keeps its stored `$type`, which only a union can resolve.
+            # If a command moves that record to a place without a union, the old name would make
+            # `_check_data` reject it, and this release could not load what it has just stored.
+            if not tag and self._names_other_class(unknown):
+                unknown = {name: item for name, item in unknown.items() if name not in TAG_KEYS}
+            add_unknown(data, instance, unknown, stored)
 
 
 def add_unknown(data: Values, instance: Any, unknown: Values, stored: Values) -> None:
     """Add unknown fields, which come from the object `stored`, to the plain data of an instance."""
+    # An unchanged value must keep its bytes. A record's keys are always sorted. A TypedDict keeps
+    # the stored order, unless the command has added, removed or reordered its keys.
     merged = data | unknown
     if type(instance) is not dict:
         order = sorted(merged)
@@ -127,18 +151,14 @@ class RecordSchema(Fields):
         except AttributeError:
             raise Mismatch("has no value; assign one").within(f".{name}") from None
         if context and context.unknown:
-            self._restore_unknown(data, value, context)
+            self._restore_unknown(data, value, context, tag)
         return data
 
     def load(
         self, data: Any, context: Context | None, depth: int, tag: Values | None = None
     ) -> Any:
-        if type(data) is not dict:
-            raise self.wrong_data(data)
-        # Another release may have widened `Deposit` to `Deposit | Withdrawal`. Although both have
-        # the same fields, this release must not take a withdrawal for a deposit.
-        is_checked = self._is_named or (TYPE_KEY in data and not tag)
-        if is_checked and data.get(TYPE_KEY) != self.expected:
+        self._check_data(data, tag)
+        if self._is_named and data.get(TYPE_KEY) != self.expected:
             raise Mismatch(f"must be {self.expected}, got {data.get(TYPE_KEY, 'an object')!s:.40}")
         depth = deeper(depth)
         values = {}
@@ -226,14 +246,13 @@ class TypedDictionary(Fields):
             except Mismatch as error:
                 raise error.within(f"[{name!r:.40}]") from None
         if context and context.unknown:
-            self._restore_unknown(data, value, context)
+            self._restore_unknown(data, value, context, tag)
         return data
 
     def load(
         self, data: Any, context: Context | None, depth: int, tag: Values | None = None
     ) -> Any:
-        if type(data) is not dict:
-            raise self.wrong_data(data)
+        self._check_data(data, tag)
         if missing := self.required - data.keys():
             raise Mismatch(_MISSING).within(f"[{min(missing)!r}]")
         depth = deeper(depth)

@@ -62,19 +62,19 @@ class Context:
         self.sets: dict[int, list[Any]] = {}
         self.has_varying_default = False
         self.probable_renames: list[tuple[str, str, str]] = []
-        self._mutable_ids: set[int] = set()
+        self._mutable: dict[int, object] = {}
 
     def require_unshared(self, value: object) -> None:
         """Raise Mismatch if this mutable object has already been encoded in this edit."""
         # Suppose that a state has one order in two dictionaries, by id and by customer. Decoding
         # would create two orders. A command that then cancelled the order by its id would change
         # only one of them, although the same code changes both on an ordinary instance.
-        if id(value) in self._mutable_ids:
+        if id(value) in self._mutable:
             raise Mismatch(
                 f"is a {type(value).__name__} that is also stored elsewhere, and would come back "
                 "as two; store a copy, or refer to it by a key"
             )
-        self._mutable_ids.add(id(value))
+        self._mutable[id(value)] = value
 
 
 class Schema(abc.ABC):
@@ -102,7 +102,7 @@ class Schema(abc.ABC):
         """Return a fresh value for plain data. Raises Mismatch."""
 
     def is_canonical(self) -> bool:
-        """Return whether equal values always have the same JSON."""
+        """Return whether equal keys of this schema always have the same JSON."""
         return False
 
     def wrong_value(self, value: object) -> Mismatch:

@@ -13,7 +13,7 @@ from typing import Any
 
 from quorate.errors import InvalidType
 from quorate.service.api.codec.containers import Mapping
-from quorate.service.api.codec.leaves import Float
+from quorate.service.api.codec.leaves import Choice
 from quorate.service.api.codec.records import Fields
 from quorate.service.api.codec.schema import (
     EXCLUDED_KEY,
@@ -42,7 +42,7 @@ class Union(Schema):
         self._tagged_records: dict[str, Fields] = {}
 
     def define(self, members: list[Schema], where: str) -> None:
-        """Set the members. They are not arguments of the constructor, as they may contain it."""
+        """Set the members. This is a separate step, because a member may contain the union."""
         self._members = members
         self.expected = " | ".join(member.expected for member in members)
         for member in members:
@@ -53,8 +53,7 @@ class Union(Schema):
                         f"{where} must have only one {kind.__name__} in its union, because a "
                         "value does not tell which is meant; merge them, or use dataclasses"
                     )
-                if kind not in self._by_class or kind in member.plain:
-                    self._by_class[kind] = member
+                self._by_class[kind] = member
         self.classes |= self._by_class.keys()
         for member in dict.fromkeys(self._by_class.values()):
             for shape in member.shapes:
@@ -64,14 +63,11 @@ class Union(Schema):
 
     def _assign_tags(self, where: str) -> None:
         for shape, rivals in self._by_shape.items():
-            native = self._by_class.get(shape)
-            if len(rivals) == 1:
-                self._untagged[shape] = rivals[0]
-            elif native in rivals and not isinstance(native, Fields):
-                self._untagged[shape] = native
-        if self._untagged.keys() == self._by_shape.keys() and all(
-            len(rivals) == 1 or shape in (int, bool) for shape, rivals in self._by_shape.items()
-        ):
+            # Among rivals, only the member of JSON's own class, such as `list`, needs no tag.
+            if owner := rivals[0] if len(rivals) == 1 else self._by_class.get(shape):
+                self._untagged[shape] = owner
+        # In `int | float`, both members store an int as it is, so they need not be told apart.
+        if all(len(self._by_shape[shape]) == 1 for shape in self._by_shape.keys() - {int, bool}):
             return
         # Tags are JSON objects too. So the only object that may go without a tag is a mapping,
         # which escapes its keys. Otherwise the dict {"$tuple": []} would come back as a tuple.
@@ -80,9 +76,9 @@ class Union(Schema):
             mapping.escape_keys()
             self._untagged[dict] = mapping
         for member in dict.fromkeys(self._by_class.values()):
-            name = "float" if isinstance(member, Float) else next(iter(member.classes)).__name__
+            name = member.class_name if isinstance(member, Choice) else member.expected
             if isinstance(member, Fields):
-                is_unique = self._tagged_records.setdefault(member.expected, member) is member
+                is_unique = self._tagged_records.setdefault(name, member) is member
             elif all(self._untagged.get(shape) is member for shape in member.shapes - member.plain):
                 continue
             else:
@@ -100,7 +96,7 @@ class Union(Schema):
         if self._tagged_records and isinstance(member, Fields):
             return member.dump(value, context, depth, self._record_tags[member])
         data = member.dump(value, context, depth)
-        if member in self._tags and self._untagged.get(type(data)) is not member:
+        if self._untagged.get(type(data)) is not member:
             return {self._tags[member]: data}
         return data
 
@@ -151,7 +147,7 @@ class Union(Schema):
     def _record_for(self, data: dict[str, Any]) -> Fields:
         """Return the class that the data names, or else the only one whose fields fit."""
         name = data.get(TYPE_KEY)
-        if type(name) is str and name in self._tagged_records:
+        if name in self._tagged_records:
             return self._tagged_records[name]
         stored = data.keys() - TAG_KEYS
         excluded = data.get(EXCLUDED_KEY, ())
@@ -180,7 +176,8 @@ class Anything(Union):
     def wrong_value(self, value: object) -> Mismatch:
         name = type(value).__name__
         return Mismatch(
-            f"must be of a built-in type, got {name}; convert it, or name {name} in an annotation"
+            f"must be of a built-in type that Any admits, got {name}; convert it, or, if {name} "
+            "is a dataclass or an enum, name it in an annotation"
         )
 
     def wrong_data(self, data: object) -> Mismatch:
