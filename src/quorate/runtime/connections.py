@@ -39,7 +39,7 @@ function to call with the reason if TLS fails."""
 
 
 def no_tls(protocol: asyncio.Protocol, *_: object) -> asyncio.Protocol:
-    """Return the Securer for links in plain text."""
+    """Return the protocol unchanged. This function is the Securer for links in plain text."""
     return protocol
 
 

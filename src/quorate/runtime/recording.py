@@ -144,8 +144,10 @@ def from_plain(data: Any, class_at: Callable[[str], Any]) -> Any:
 
 
 def import_path(kind: type) -> str:
-    """Return where a class is defined: `package.module:Name`, or `FILE.py:Name` for a program or a
-    module outside a package. FILE is relative to the current directory if it is below that.
+    """Return where a class is defined, as `package.module:Name` or `FILE.py:Name`.
+
+    The second form is for a program, or for a module outside a package. FILE is relative to the
+    current directory if it is below that directory.
     """
     name = kind.__module__
     file = getattr(sys.modules[name], "__file__", None)

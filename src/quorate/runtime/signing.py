@@ -137,9 +137,7 @@ class Authenticator:
 
 
 def rewritten(value: Any, change: Rewrite) -> Any:
-    """Return `value` with `change` applied to each proof at any depth, but not inside
-    other proofs.
-    """
+    """Apply `change` to each proof in `value`, at any depth, but not inside other proofs."""
     if isinstance(value, Signed | Authenticated):
         return change(value)
     if field_names(value):

@@ -85,7 +85,7 @@ RETIRED_KEY = b"quorate/retired"
 STATUS_PREFIX = b"quorate/status/"
 """The prefix of the records about outboxes and transactions in doubt."""
 DECISION_LOG_PREFIX = b"quorate/decisions/"
-"""The prefix of the decision log of two-phase commit."""
+"""The prefix of the decision logs of two-phase commit."""
 OBJECTS_PREFIX = b"quorate/objects/"
 OBJECT_HEAD_PATH = b"log/head"
 """Follows an object's prefix in the key whose deletion deletes the object."""
@@ -106,7 +106,7 @@ NAMED_PREFIXES = (
     RUNS_PREFIX,
     STATUS_PREFIX,
 )
-"""The prefixes that are followed by the quoted name of a lock, group, job or object."""
+"""The prefixes that are followed by the quoted name of a lock, job, object or the like."""
 NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 """The names of users and roles."""
 
@@ -312,8 +312,9 @@ Operation = Put | Delete | Range | Txn
 
 
 def compare_and_set(key: bytes, expected: bytes | None, value: bytes) -> Txn:
-    """Return the command that sets `key` to `value` if it holds `expected` (None: if it
-    is absent).
+    """Return the command that sets `key` to `value` if its current value is `expected`.
+
+    If `expected` is None, the key must be absent.
     """
     if expected is None:
         compare = Comparison(key, Target.VERSION, Relation.EQUAL, 0)
@@ -719,9 +720,7 @@ def _validate_number(name: str, number: int | None, most: int = COMMAND_NUMBER_M
 
 
 def _count_parts(txn: Txn, depth: int = 0) -> int:
-    """Return the number of comparisons and operations in a transaction, down to the
-    maximum depth.
-    """
+    """Count the comparisons and operations in a transaction, down to the maximum depth."""
     operations = (*txn.success, *txn.failure)
     count = len(txn.compares) + len(operations)
     if depth < TRANSACTION_DEPTH_MAX and count <= OPERATIONS_MAX:

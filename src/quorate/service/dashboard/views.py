@@ -78,9 +78,7 @@ async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
 
 
 async def objects(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
-    """Return the replicated objects and state machines, with the state of the one that `open`
-    names.
-    """
+    """Return the objects and state machines, and the state of the one that `open` names."""
     return [
         {
             "summary": usage.summary,
@@ -94,9 +92,7 @@ async def objects(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
 
 
 async def transactions(client: AsyncClient, query: Query) -> list[Status]:
-    """Return the latest reports of outboxes, and of databases that take part in two-phase
-    commits.
-    """
+    """Return the latest reports of outboxes, and of the databases of two-phase commits."""
     return await read_statuses(core_of(client))
 
 
@@ -163,9 +159,7 @@ def _lock(name: str, entries: list[QueueEntry]) -> dict[str, Any]:
 
 
 def _entry(item: Item, prefix: bytes) -> tuple[dict[str, Any], bytes]:
-    """Return the line for a key or for its folder, and the first key that the line does
-    not cover.
-    """
+    """Return the line for a key or for its folder, and the first key after that line."""
     slash = item.key.find(b"/", len(prefix))
     if slash >= 0:
         folder = item.key[: slash + 1]

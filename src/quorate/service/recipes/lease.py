@@ -142,9 +142,7 @@ class Renewal:
         self._request.add_done_callback(self._on_response)
 
     def supervise(self) -> None:
-        """Report a stall, and later end the lease, if a renewal has had no response for
-        too long.
-        """
+        """Report a stall, and later end the lease, if a renewal gets no response in time."""
         # These checks end the lease at the deadline even if the leader never responds. Without
         # them, a partitioned holder would wait for the response, and `on_expiry` would not cancel
         # the code that the lock guards until long after the next holder had started. On an event
@@ -432,8 +430,9 @@ class LeasedKey:
             await asyncio.wait({self._revocation}, timeout=wait_s)
 
     def _is_worth_waiting_for(self, creation: asyncio.Future[WriteResult]) -> bool:
-        """Return whether `end` should wait for the revocation: the key may exist, and the store is
-        up.
+        """Return whether `end` should wait for the revocation.
+
+        It should if the key may exist and the store is available.
         """
         if self.id:
             return self.remaining_s > 0

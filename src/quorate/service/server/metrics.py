@@ -1,6 +1,8 @@
 """The metrics of a replica for Prometheus, named like those of etcd where both have them.
 
 The values are read from the replica's own counters at each scrape, so they add no cost to requests.
+Each scrape of the leader also checks a limited number of objects; see `object_scan`.
+
 Labels come from fixed sets and from member names: no metric reveals a key, a user or a token. The
 only exception is the name of an object that needs attention.
 """

@@ -355,8 +355,9 @@ def load_tls(config: Config) -> ReplicaTls | None:
 
 
 def loopback_warning(config: Config, bound_to: str) -> str | None:
-    """Return a warning if the replica is bound to a loopback address although it has peers on other
-    hosts. Many systems resolve the host's own name to such an address.
+    """Return a warning if the replica is bound to loopback, but has peers on other hosts.
+
+    Many systems resolve the host's own name to a loopback address.
     """
     hosts = {address(replica.peer)[0] for replica in config.replicas.values()}
     name = address(config.replicas[config.node].peer)[0]

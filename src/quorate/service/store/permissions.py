@@ -34,8 +34,9 @@ class KeySet:
                 self._ends.append(end)
 
     def covers(self, key: bytes, end: bytes | None = None) -> bool:
-        """Return whether the set contains `key`, or all keys from `key` up to `end` (b"":
-        no end).
+        """Return whether the set contains `key`, or all keys from `key` up to `end`.
+
+        An `end` of b"" means that the range has no end.
         """
         index = bisect_right(self._starts, key) - 1
         if index < 0 or key >= self._ends[index]:

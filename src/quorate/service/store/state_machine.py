@@ -386,8 +386,9 @@ class StateMachine:
         return results
 
     def is_certain_release(self, batch: messages.Write) -> bool:
-        """Return whether a batch without a user has only releases, and will not be rejected or
-        deferred.
+        """Return whether a batch without a user has only releases that are certain to apply.
+
+        Certain means that they will be neither rejected nor deferred.
 
         Only such a batch may get ReleaseOrdered before it is applied. The client resends a rejected
         release, but until then, others would find the lock taken.

@@ -86,9 +86,7 @@ class Machine(Protocol):
 
 
 def queue_key_of(item: Item) -> bytes | None:
-    """Return the queue key that belongs to an item, if that may be the plain key of an
-    etcd client.
-    """
+    """Return the queue key of an item, if the item may be an etcd client's plain key."""
     if (name := name_in_plain_key(item.key, item.lease)) is None:
         return None
     return QueueKey(queue_of(name), item.create_revision, item.lease).key

@@ -106,9 +106,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return token.user
 
     def next_expiry(self, now_s: float) -> float:
-        """Return the first time after `now_s` at which a token expires; infinite if there
-        is none.
-        """
+        """Return the first time after `now_s` at which a token expires, or else infinity."""
         times = (token.expires for token in self.tokens.values() if token.expires is not None)
         return min((time for time in times if time > now_s), default=math.inf)
 
@@ -117,9 +115,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return Caller(name, self.user_versions.get(name, 0))
 
     def is_current(self, caller: Caller) -> bool:
-        """Return whether the user still has all permissions and tokens that the write was checked
-        with.
-        """
+        """Return whether the user still has the permissions and tokens that allowed a write."""
         return self.user_versions.get(caller.user, 0) == caller.version
 
     def is_admin(self, name: str) -> bool:
@@ -127,9 +123,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return name in self.users and ADMIN_ROLE in self.users[name].roles
 
     def would_lock_out(self, command: messages.UserCommand) -> bool:
-        """Return whether a command would remove the last administrator, or the last token
-        of one.
-        """
+        """Check whether a command would remove the last administrator, or the last admin token."""
         admins = {user.name for user in self._users_with(ADMIN_ROLE)}
         remaining = set(admins)
         revoked = None

@@ -94,7 +94,7 @@ class KeyMapping:
     def range_to_store(self, start: bytes, end: bytes) -> tuple[bytes, bytes]:
         """Return the store's range for a range of the namespace. An `end` of b"" means no end.
 
-        A range that is not within the keys of locks, groups or jobs covers only ordinary keys.
+        A range that is not within one of `NAMED_PREFIXES` covers only ordinary keys.
         """
         kind = next(
             kind

@@ -66,9 +66,7 @@ class Mutator(Strategy, gc=False):
         return tuple(acted)
 
     def _changed(self, envelope: Envelope, draw: random.Random) -> Envelope:
-        """Return the message with one value changed, at any depth, or replaced by one of an earlier
-        message.
-        """
+        """Change one value in a message, at any depth, or take it from an earlier message."""
         role, to, msg = envelope
         mine = (role, self.me)
         places = len(_values(msg, mine))
@@ -137,9 +135,7 @@ def _values(msg: Message, mine: tuple[str, ...]) -> tuple[Any, ...]:
 
 
 def _replaced(value: Any, mine: tuple[str, ...], left: list[int], change: Change) -> Any:
-    """Return the value with one place changed: the one at index `left[0]` in the order of
-    _places.
-    """
+    """Return the value with one place changed. `left[0]` is its index among `_places`."""
     if _is_place(value):
         if left[0] == 0:
             left[0] = -1

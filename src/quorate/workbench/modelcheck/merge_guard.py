@@ -140,9 +140,7 @@ class MergeGuard:
 
 
 def _observable(sends_in_order: bool, step: Step) -> tuple[Actor, dict[Any, list[Effect]]]:
-    """Return a step, with its effects grouped so that only the orders that have consequences
-    remain.
-    """
+    """Group a step's effects, so that their order remains only where it has consequences."""
     groups: dict[Any, list[Effect]] = {}
     for effect in step[1]:
         inner = unwrapped(effect)

@@ -30,9 +30,7 @@ _NUMBER = re.compile(r"[0-9]{1,18}")
 
 
 def growing_fields(process_states: ProcessStates) -> tuple[str, ...]:
-    """Return what keeps growing: fields of roles or messages, or the messages on their way to a
-    node.
-    """
+    """Return the fields of roles or messages, and the inboxes of nodes, that keep growing."""
     model = process_states.model
     found = [*chain(*(rising_along(local, _sizes_of_local) for local in model.locals))]
     found += rising_along([message for _, _, message in model.envelopes], sizes_of_fields)

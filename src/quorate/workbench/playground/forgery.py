@@ -43,9 +43,7 @@ class Forger:
         }
 
     def forgeries(self, message: Message, keys: Collection[NodeId]) -> list[Message]:
-        """Return the messages that a node with these keys can make of `message`, in a
-        fixed order.
-        """
+        """Return what a node with these keys can forge from `message`, in a fixed order."""
         values: dict[tuple[str, Any], Any] = {}
         _rewritten(message, "", keys, lambda field, value: values.setdefault((field, value), value))
         forgeries = (
@@ -85,9 +83,7 @@ def _swap(field: str, old: Any, new: Any, here: str, value: Any) -> Any:
 def _rewritten(
     value: Any, field: str, keys: Collection[NodeId], change: Callable[[str, Any], Any]
 ) -> Any:
-    """Return `value` with `change` applied to each simple value in it, and to the name of its
-    field.
-    """
+    """Replace each simple value in `value` with `change(name of its field, simple value)`."""
     if type(value) is tuple:
         return tuple(_rewritten(item, field, keys, change) for item in value)
     if isinstance(value, Signed | Authenticated):

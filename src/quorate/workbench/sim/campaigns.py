@@ -53,7 +53,8 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         steps_max: The number of steps after which a run is cut off.
         walks: If False, a seed is only its timed run.
         waves: If True, each seed takes 20 walks, all with the wave scheduler, which is made for
-            protocols with quorums. Otherwise it gets every second walk of a user's file.
+            protocols with quorums. If False, only a user's own protocol uses that scheduler, for
+            every second walk.
     """
 
     protocol: str

@@ -144,9 +144,7 @@ class CausalRun:
         return Crash(during, crash.sent, forgets, undone, unheard)
 
     def _message(self, entry: CausalEntry, event: Event) -> Event | None:
-        """Return an arrival with what its cause sent; otherwise an equal or similar message, if
-        any.
-        """
+        """Return the arrival of what the entry's cause sent, or else of a similar message."""
         asked = arrival_of(event, entry.node)
         if asked is None or entry.cause is None:
             return event
@@ -230,9 +228,7 @@ def _audible(entries: Sequence[CausalEntry]) -> list[CausalEntry]:
 
 
 def violation_kind(name: str) -> str:
-    """Return a violation's name without its details, which is the same for all violations of a
-    kind.
-    """
+    """Return a violation's name without its details, so that equal kinds have equal names."""
     return name.partition(" (")[0]
 
 
@@ -260,9 +256,7 @@ def is_timed(world: World) -> bool:
 
 
 def _losable(node: NodeState, undone: int, during: Event | None) -> int:
-    """Return how many unforced writes a crash can lose, including those of the step it
-    cuts short.
-    """
+    """Count the unforced writes that a crash can lose, including those of an interrupted step."""
     if undone or during is None:
         return node.losable(undone)
     trial = NodeState(node.initial)

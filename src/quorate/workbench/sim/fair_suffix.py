@@ -42,8 +42,7 @@ STEPS_MAX = 100_000
 def comes_to_hold(
     world: World, performed: CausalRun, lost: Lost, prop: Property
 ) -> tuple[bool, int]:
-    """Return whether an Eventually property comes to hold permanently once faults cease after this
-    run.
+    """Return whether an Eventually property holds permanently once faults cease after this run.
 
     Nodes that are down or have not started do start, timers go on, and pending messages arrive,
     except for what is `lost`. Also returns the number of steps that it took to find out.
@@ -60,8 +59,7 @@ def comes_to_hold(
 def fair_suffix(
     world: World, performed: CausalRun, lost: Lost, prop: Property
 ) -> tuple[Record, ...]:
-    """Return the steps that follow once faults cease, up to the last state that violates the
-    property.
+    """Return the steps after faults cease, up to the last state that violates the property.
 
     They end earlier at a state that may recur forever, if there is one.
     """
@@ -127,9 +125,7 @@ def _untimed_state(simulation: Simulation) -> Hashable:
 
 
 def _is_fair(simulation: Simulation, records: list[Record]) -> bool:
-    """Return whether every timer armed now has expired in these records: none is
-    postponed forever.
-    """
+    """Return whether every armed timer has expired in these records, so that none starves."""
     expired: set[tuple[NodeId, NodeId, Timer]] = set()
     for record in records:
         inner: Any = core(record.event)

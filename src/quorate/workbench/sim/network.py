@@ -59,8 +59,7 @@ class Links:
             self._arrivals_us[link] = min(at_us, latest_us)
 
     def _in_order(self, target: SimNode, event: Event, delay_us: int) -> int:
-        """Return the delay of a message with the lag of its receiver, and without overtaking if
-        FIFO.
+        """Add the receiver's lag to a message's delay, and prevent overtaking on a FIFO link.
 
         As in the checker, a link leads from one role to another.
         """

@@ -346,9 +346,7 @@ class _Search:
         return any(self._try(self._with_crash_replaced(at, new)) for new in replacements)
 
     def _with_crash_replaced(self, at: int, new: CausalTrace) -> CausalTrace:
-        """Return the entries with one crash replaced, and the steps that it kept unheard
-        now heard.
-        """
+        """Replace one crash in the entries, and mark the steps that it has silenced as heard."""
         earlier = self._entries[:at]
         for index in reversed(range(at)):
             if earlier[index].node == self._entries[at].node:
@@ -439,9 +437,7 @@ def _simpler_than(entry: CausalEntry, spare: int) -> Iterator[CausalTrace]:
 
 
 def _first_to_overtake(entries: list[CausalEntry], at: int) -> int | None:
-    """Return the first step before `at` that received a later message from the same node,
-    if any.
-    """
+    """Find the first step before `at` that received a later message from the same node."""
     cause = entries[at].cause
     numbers = [entry.number for entry in entries[:at]]
     if cause is None or cause[0] not in numbers:
@@ -466,8 +462,6 @@ def _following(
 
 
 def _follows(entry: CausalEntry, last: CausalEntry, left: list[CausalEntry]) -> bool:
-    """Return whether `entry` was caused by `last`, and its node has nothing else to do
-    before it.
-    """
+    """Return whether `last` caused `entry`, and `entry` is the next step of its node."""
     caused = entry.cause is not None and entry.cause[0] == last.number
     return caused and next(e for e in left if e.node == entry.node) is entry

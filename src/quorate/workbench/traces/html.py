@@ -115,9 +115,7 @@ def _details(diagram: SpaceTime, texts: _Texts) -> dict[int, Any]:
 
 
 def _short(diagram: SpaceTime, step: Step) -> str:
-    """Return the label of a step in a narrow lane: its outputs or its message, without
-    field names.
-    """
+    """Return the label of a step in a narrow lane: its outputs or message, without field names."""
     if step.outputs:
         return ", ".join(diagram.compact(output) for _, output in step.outputs)
     return "" if step.received is None else diagram.compact(diagram.messages[step.received].msg)

@@ -182,9 +182,7 @@ class _Drawing:
         yield from self._unreceived(step)
 
     def _contents(self, message: Sent, arrow: str) -> Iterator[str]:
-        """Yield a line with the fields of a message, if its arrow has no room for them but a line
-        has.
-        """
+        """Yield a line with a message's fields, if they fit into a line but not into its arrow."""
         labels = self.diagram.labels(message)
         if not any(label in arrow for label in labels):
             left = min(message.source, message.target)

@@ -43,9 +43,7 @@ class JobControl:
         return [status for status, _ in await self.histories(1)]
 
     async def histories(self, limit: int) -> list[tuple[JobStatus, list[RunRecord]]]:
-        """Return the jobs like `statuses`, each with up to `limit` of its latest records, newest
-        first.
-        """
+        """Return the jobs like `statuses`, each with up to `limit` records, newest first."""
         items, roster = await self._read_jobs()
         records = _items(await visible_snapshot(self._core, RUNS_PREFIX, self._timeout))
         queues = await list_queues(self._core, self._timeout)

@@ -222,9 +222,7 @@ class Registration:
                     await self._activate()
 
     def _rank(self) -> int | None:
-        """Return how many workers of this version come before this one; None unless it is
-        registered.
-        """
+        """Count the workers of this version before this one. Returns None until it registers."""
         workers = self._roster.workers_of(self._version) or ()
         return sum(worker < self.id for worker in workers) if self.id in workers else None
 

@@ -63,9 +63,7 @@ class Roster:
         return frozenset(self._workers)
 
     def prefix_of(self, version: Version) -> bytes | None:
-        """Return the prefix of the registrations of a version; None if the user may not
-        read them.
-        """
+        """Return the prefix of a version's registrations, or None if the user may not read it."""
         # A registration says only that a version is alive. What that version defines is below the
         # name of each job, so a user who may not write there cannot disturb the job from outside.
         try:

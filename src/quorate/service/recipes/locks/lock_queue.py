@@ -382,9 +382,7 @@ def holder_in(value: bytes) -> Holder:
 
 
 async def list_queues(core: ClientCore, timeout: float | None) -> list[QueueEntry]:
-    """Return the holders and waiters that the user may read, sorted by lock name and queue
-    position.
-    """
+    """Return the holders and waiters that the user may read, by lock name and queue position."""
     snapshot = await visible_snapshot(core, LOCKS_PREFIX, timeout)
     items = [event.item for event in snapshot.events if event.item]
     entries = []

@@ -1,8 +1,8 @@
 """Process groups with virtual synchrony: one stream of views and messages for all members.
 
 The store puts all writes into one order, and a watch delivers that order to every member. That is
-uniform atomic broadcast, so a change of view needs no flush. A member has two keys, and
-both are attached to its lease. Messages travel through the store's history:
+uniform atomic broadcast, so a change of view needs no flush. A member has up to two keys of its
+own, which are attached to its lease. Messages travel through the store's history:
 
     quorate/groups/chat/000000000000002a    its `info`; creating or deleting this key is a view
     quorate/groups/chat/sent/LEASE/batch    its latest batch; the key's version numbers the batches

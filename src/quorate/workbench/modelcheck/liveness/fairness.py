@@ -159,8 +159,9 @@ class FairRuns:
         return None, len(starts) > len(free)
 
     def _unbounded(self, starts: Numbers) -> Numbers | slice:
-        """Return the places of states whose component has a state in which no bound stops
-        a role.
+        """Return the indices of the `starts` whose component is not stopped by a bound.
+
+        Such a component has a state in which no bound stops any role.
         """
         world = self.graph.model.world
         of = self.components.of

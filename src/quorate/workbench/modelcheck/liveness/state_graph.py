@@ -107,9 +107,7 @@ class StateGraph:
         return int(np.searchsorted(self.first, number, "right")) - 1
 
     def path(self, at: int) -> tuple[Path, list[int]]:
-        """Return a shortest path to a state: how every process started, and the transitions from
-        there.
-        """
+        """Return a shortest path to a state: the start of each process, and the transitions."""
         states = self._search.ancestry(at)
         numbers = [
             next(number for number, target, _ in self.leaving(before) if target == after)
