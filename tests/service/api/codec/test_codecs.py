@@ -617,3 +617,7 @@ def test_a_new_field_of_a_struct_needs_a_default_or_a_factory() -> None:
 def test_other_data_is_a_bad_message(annotation: Any, data: bytes, message: str) -> None:
     with pytest.raises(BadMessage, match=message):
         Codec(annotation, "value").decode(data)
+
+
+def test_the_tag_of_a_path_does_not_depend_on_the_operating_system() -> None:
+    assert Codec(Path | str, "value").encode(Path("a")) == b'{"$Path":"a"}'

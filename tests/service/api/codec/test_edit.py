@@ -66,7 +66,9 @@ def renamed(line: Line) -> Line:
         (lambda a, b, c: [renamed(b), renamed(c)], "bc"),
         (lambda a, b, c: [a, b, Line("d"), renamed(c)], "ab-c"),
         (lambda a, b, c: deepcopy([c, b, a]), "cba"),
-        (lambda a, b, c: [Line("x", b.count), Line("y", a.count), c], "abc"),
+        (lambda a, b, c: [*map(renamed, (c, a, b))], "cab"),
+        (lambda a, b, c: [replace(a, count=b.count), replace(b, count=a.count), c], "abc"),
+        (lambda a, b, c: [Line("x"), replace(b, count=a.count), c], "abc"),
     ],
 )
 def test_unknown_fields_stay_with_their_record_in_a_list(command: Any, marks: str) -> None:

@@ -87,8 +87,9 @@ class Inheritance:
             if not is_set:
                 neighbour = origins[index]
         for removed, added in gaps.values():
-            is_aligned = len(removed) == len(added) and not is_set
-            if is_aligned or len(removed) * len(added) > _COMPARISONS_MAX:
+            # The position alone is not enough. A command that replaces all records and sorts them
+            # would give the unknown fields of each record to another one.
+            if len(removed) * len(added) > _COMPARISONS_MAX:
                 yield from zip(removed, added, strict=False)
             else:
                 yield from _most_similar(removed, added)
@@ -120,14 +121,14 @@ class Inheritance:
 
 
 def _most_similar(removed: list[Any], added: list[Any]) -> Iterator[tuple[Any, Any]]:
-    """Pair items one to one, beginning with those that have the most equal fields."""
+    """Pair items one to one, beginning with the most similar ones, and then the nearest ones."""
     pairs = sorted(
-        (-_equal_parts(old, new), old_index, new_index)
+        (-_equal_parts(old, new), abs(old_index - new_index), old_index, new_index)
         for old_index, old in enumerate(removed)
         for new_index, new in enumerate(added)
     )
     unpaired_old, unpaired_new = set(range(len(removed))), set(range(len(added)))
-    for _, old_index, new_index in pairs:
+    for *_, old_index, new_index in pairs:
         if old_index in unpaired_old and new_index in unpaired_new:
             unpaired_old.remove(old_index)
             unpaired_new.remove(new_index)

@@ -229,12 +229,15 @@ BUILT_IN: dict[Any, Schema] = {
 }
 """The schemas of the leaves that `Any` admits."""
 
+_PATH = checked_text(type(pathlib.Path()))
+_PATH.expected = "Path"  # A union stores this name, and Windows must read what Linux has written.
+
 DECLARED: dict[Any, Schema] = {
-    pathlib.Path: checked_text(type(pathlib.Path())),
+    pathlib.Path: _PATH,
+    type(pathlib.Path()): _PATH,
     **{
         kind: checked_text(kind)
         for kind in (
-            type(pathlib.Path()),
             pathlib.PurePosixPath,
             pathlib.PureWindowsPath,
             ipaddress.IPv4Address,
