@@ -7,10 +7,20 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
+from msgspec import msgpack
 
 import quorate
 from quorate import ObjectChange
 from quorate.service.recipes.replicated import change_feed
+from quorate.service.recipes.replicated.transactions import (
+    DeleteField,
+    ObjectTransaction,
+    Request,
+    UpdateTable,
+    Write,
+    new_stamp,
+)
+from quorate.service.recipes.state_machine.follower import ObjectFollower
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
     NewerBank,
@@ -18,6 +28,7 @@ from support.service.recipes.object_faults import (
     balance,
     deposit,
     deposit_and_snapshot,
+    raising,
     restore,
     without_watch,
 )
@@ -67,12 +78,14 @@ async def test_each_change_names_the_fields_and_items_that_it_has_changed(site: 
     await board.call(Board.edit, [], {1: "a", 2: "b", 3: "c"})
     await board.call(Board.edit, [1], {2: "B", 4: "d"}, "new")
     await board.call(Board.edit, [], {2: "B"}, "new")  # changes nothing
+    await board.call(Board.edit, [4], {}, "new")
     await board.call(Board.clear)
-    assert [await anext(changes) for _ in range(3)] == [
+    assert [await anext(changes) for _ in range(4)] == [
         ObjectChange(fields={"notes": {1: "a", 2: "b", 3: "c"}, "title": ""}),
         ObjectChange(
             fields={"title": "new"}, deleted={"notes": [1]}, items={"notes": {2: "B", 4: "d"}}
         ),
+        ObjectChange(deleted={"notes": [4]}),
         ObjectChange(fields={"notes": {}}),
     ]
 
@@ -109,13 +122,14 @@ async def test_the_first_state_has_every_call_that_has_returned(site: Site) -> N
 async def test_a_slow_reader_gets_the_state_after_a_gap_and_nothing_is_kept(site: Site) -> None:
     site.patch(change_feed, "BUFFER_BYTES_MAX", 2000)
     bank, changes = await following(site)
-    for amount in range(2, 12):  # a reader that keeps up never reaches the limit
-        await deposit(bank)
-        assert await anext(changes) == balance_of(amount)
     for _ in range(10):
         await deposit(bank)
     assert not changes._feed._buffer
-    assert await anext(changes) == after_gap(21)
+    site.intercept_once(ObjectFollower, "catch_up", raising(quorate.Unavailable("outage")))
+    assert await anext(changes) == after_gap(11)  # this does not need the store
+    for _ in range(5):  # a reader that keeps up never reaches the limit
+        for amount in [await deposit(bank), await deposit(bank)]:
+            assert await anext(changes) == balance_of(amount)
     await bank.call(Bank.deposit, "b" * 5000, 1)  # one change may exceed the limit
     assert (await anext(changes)).items == {"balances": {"b" * 5000: 1}}
 
@@ -202,3 +216,76 @@ async def test_a_deletion_is_raised_after_the_changes_before_it(site: Site) -> N
     assert await anext(changes) == balance_of(2)
     with pytest.raises(quorate.ObjectDeleted):
         await anext(changes)
+
+
+async def write(handle: Any, name: str, change: Write) -> None:
+    """Commit a change as another release, or an import, would."""
+    transaction = ObjectTransaction(new_stamp(), {}, {name: change})
+    await copy_of(handle).execute(msgpack.encode(Request(1, transaction)))
+
+
+@on_site
+async def test_large_fields_keys_and_values_all_count_towards_the_limit(site: Site) -> None:
+    site.patch(change_feed, "BUFFER_BYTES_MAX", 2000)
+    board = await site.open(Board)
+    await board.call(Board.edit, [], {0: ""})
+    changes = board.changes()
+    await anext(changes)
+    for added, title in (({10**2000: ""}, ""), ({1: "x" * 2000}, ""), ({}, "x" * 2000)):
+        await board.call(Board.edit, [], {2: str(added)[-5:]}, "")
+        await board.call(Board.edit, [], added, title)
+        assert (await anext(changes)).has_gap
+
+
+@on_site
+async def test_a_record_or_a_deleted_mapping_is_reported_as_a_whole_field(site: Site) -> None:
+    @dataclass
+    class Hall(Bank):
+        board: Board = field(default_factory=Board)
+
+    hall = await site.open(Hall)
+    await deposit(hall)
+    changes = hall.changes()
+    await anext(changes)
+    await write(hall, "board", UpdateTable({"title": b'"new"'}))
+    await write(hall, "balances", DeleteField())
+    assert await anext(changes) == ObjectChange(fields={"board": Board(title="new")})
+    assert await anext(changes) == ObjectChange(fields={"balances": {}})
+
+
+@on_site
+async def test_a_change_that_does_not_fit_is_an_error_and_then_a_gap(site: Site) -> None:
+    bank, changes = await following(site)
+    for json in (b'"text"', b"7"):
+        await write(bank, "balances", UpdateTable({"a": json}))
+    with pytest.raises(quorate.IncompatibleVersion):
+        await anext(changes)
+    assert await anext(changes) == after_gap(7)
+
+
+@on_site
+async def test_the_first_call_of_an_object_is_no_gap_but_a_migration_is(site: Site) -> None:
+    bank = await site.open()
+    changes = bank.changes()
+    await anext(changes)
+    await write(bank, "$directories", UpdateTable({"a": b"0"}))
+    await deposit(bank)
+    assert await anext(changes) == ObjectChange(fields={"balances": {"a": 1}})
+    await deposit(await site.open(migrations=[lambda _: None]))
+    with pytest.raises(quorate.IncompatibleVersion):
+        await anext(changes)
+
+
+@on_site
+async def test_no_state_is_read_from_a_copy_that_is_loading_or_has_stopped(site: Site) -> None:
+    site.patch(change_feed, "BUFFER_BYTES_MAX", 0)
+    bank, changes = await following(site)
+    for _ in range(2):
+        await deposit(bank)
+    waiters = copy_of(bank).follower.waiters
+    with waiters.paused():
+        state = asyncio.ensure_future(anext(changes))
+        await asyncio.sleep(0.1)
+    waiters.fail(quorate.Diverged("stopped"))
+    with pytest.raises(quorate.Diverged):
+        await state

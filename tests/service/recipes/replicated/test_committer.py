@@ -210,6 +210,19 @@ async def test_the_event_loop_runs_between_slow_commands_whose_time_does_not_cou
     assert await start(script, work, 1.5) == 4
 
 
+@on_site
+async def test_the_event_loop_also_runs_between_slow_commands_without_writes(site: Site) -> None:
+    def work(_state: Script) -> None:
+        events.append("command")
+        asyncio.get_running_loop().call_soon(events.append, "loop")
+        time.sleep(2 * SLICE_S)
+
+    events: list[str] = []
+    await start(script := await site.open(Script))
+    await asyncio.gather(*(start(script, work) for _ in range(3)))
+    assert events == ["command", "loop"] * 3
+
+
 def fill(state: Script) -> None:
     state.items.update(dict.fromkeys(map(str, range(100)), "item"))
 
@@ -278,9 +291,21 @@ async def test_no_command_runs_during_an_outage(site: Site) -> None:
     site.world.host("n1").restart_s = None
     site.world.host("n1").crash()
     await asyncio.sleep(1)
-    with pytest.raises(Unavailable):
-        await start(script, lambda it: runs.append(increment(it)))
+    first = start(script, lambda it: runs.append(increment(it)))
+    await asyncio.sleep(1)
+    for call in (first, start(script, lambda it: runs.append(increment(it)))):
+        with pytest.raises(Unavailable):
+            await call
     assert not runs
+
+
+@on_site
+async def test_a_call_goes_on_if_the_store_responds_although_it_seemed_unreachable(
+    site: Site,
+) -> None:
+    script = await site.open(Script)
+    site.patch(type(site.log.core), "is_connected", False)
+    assert await start(script) == 1
 
 
 @on_site
@@ -413,3 +438,42 @@ async def test_a_large_call_removes_a_dead_writer_from_the_queue(site: Site) -> 
     site.patch(log, "VALUE_BYTES", 300)
     await start(script, fill)
     assert not copy_of(script).document.queue
+
+
+@on_site
+async def test_a_call_that_times_out_before_the_rest_of_its_batch_is_in_doubt(site: Site) -> None:
+    bank = await site.open()
+    make_distant(site, bank, 2)
+    calls = []
+    for amount in (1, 10, 100):  # the last two calls share an entry
+        calls.append(deposit(bank, amount))
+        await asyncio.sleep(0.9)
+        make_distant(site, bank, site.log.timeout - 0.6)
+    with pytest.raises(OutcomeUnknown):
+        await calls[1]
+    assert await calls[2] == 111
+
+
+@on_site
+async def test_a_call_without_writes_does_not_starve_beside_a_busy_writer(site: Site) -> None:
+    async def catch_up_after_a_change() -> None:
+        await start(other)
+        await ObjectFollower.catch_up(follower)
+
+    await start(script := await site.open(Script))
+    other, follower = await site.open(Script), copy_of(script).follower
+    site.patch(follower, "catch_up", catch_up_after_a_change)
+    assert await start(script, lambda it: it.count) == 2
+
+
+@on_site
+async def test_a_cancelled_call_leaves_a_loss_to_the_next_call(site: Site) -> None:
+    script = await site.open(Script)
+    backup = await back_up(site)
+    await start(script)
+    async with without_watch(site, script):
+        await restore(site, backup)
+    copy_of(script)._committer.submit(repr).cancel()
+    await asyncio.sleep(0.1)
+    with pytest.raises(quorate.WritesLost):
+        await start(script)

@@ -7,7 +7,8 @@ from quorate import IncompatibleVersion, UsageError
 from quorate.service.recipes.replicated import control
 from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, SetValue
 from quorate.service.recipes.state_machine.log import VALUE_BYTES
-from support.service.recipes.bank import Bank
+from support.service.recipes.bank import Bank, Counter
+from support.service.recipes.object_faults import store_snapshot
 from support.service.recipes.objects import Site, copy_of, on_site
 
 
@@ -67,3 +68,26 @@ async def test_each_changed_or_deleted_key_is_reported_as_damage(site: Site) -> 
     assert not await damage(verifies=True)
     await site.client.put(part.key, bytes(len(part.value)))
     assert "changed" in await damage(verifies=True)
+    assert not await damage(verifies=False)  # which does not download the snapshot
+
+
+@on_site
+async def test_an_object_is_shown_from_its_snapshot_and_its_log_and_deleted(site: Site) -> None:
+    bank = await site.open()
+    await bank.call(Bank.deposit, "a", 1)
+    await store_snapshot(bank)
+    await bank.call(Bank.deposit, "b", 2)
+    assert await site.state() == {"balances": {"a": 1, "b": 2}}
+    text, _ = await control.state_preview(site.log, 1000)
+    assert await control.state_preview(site.log, len(text)) == (text, False)
+    assert await control.state_preview(site.log, len(text) - 1) == (text[:-1], True)
+    await control.delete_object(site.log)
+    assert not await site.log.exists()
+
+
+@on_site
+async def test_a_state_machine_is_verified_but_not_decoded(site: Site) -> None:
+    await (await site.open_machine(Counter())).submit(b"1")
+    assert not (await control.summarize(site.log)).damage
+    with pytest.raises(UsageError, match="only its program"):
+        await control.current_state(site.log)

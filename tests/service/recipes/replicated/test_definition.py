@@ -2,9 +2,10 @@
 
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field, make_dataclass
-from typing import Any, NamedTuple
+from typing import Annotated, Any, NamedTuple
 
 import pytest
+from typing_extensions import TypeAliasType
 
 import quorate
 from quorate.service.recipes.replicated.definition import definition_of
@@ -73,3 +74,19 @@ def test_a_key_whose_json_can_vary_needs_a_dict(key: type) -> None:
     with pytest.raises(quorate.InvalidType, match=r"Hall\.seats.*use a dict"):
         definition_of(holder(MutableMapping))
     assert not definition_of(holder(dict)).fields["seats"].is_lazy
+
+
+def test_a_class_with_an_attribute_that_is_not_a_field_is_rejected() -> None:
+    @dataclass
+    class Cached:
+        def __post_init__(self) -> None:
+            self.cache = {}
+
+    with pytest.raises(quorate.UsageError, match="cache"):
+        definition_of(Cached)
+
+
+def test_a_mutable_mapping_is_lazy_behind_metadata_and_aliases() -> None:
+    seats = TypeAliasType("Seats", Annotated[MutableMapping[str, int], "by name"])
+    hall = make_dataclass("Hall", [("seats", seats, field(default_factory=dict))])
+    assert definition_of(hall).fields["seats"].is_lazy

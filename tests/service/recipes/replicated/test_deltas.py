@@ -43,3 +43,13 @@ def test_a_small_change_of_a_long_list_logs_little(change: Callable[[list[str]],
 def test_a_delta_cannot_use_a_byte_twice_or_one_that_is_missing(pieces: list[Any]) -> None:
     with pytest.raises(BadMessage):
         apply_delta(b"old", pieces)
+
+
+def test_a_delta_has_no_empty_pieces() -> None:
+    assert delta_between(b"a" * 300, b"b" * 300) == [b"b" * 300]
+    assert delta_between(b"a" * 400, b"a" * 300) == [(0, 300)]
+
+
+def test_a_value_that_has_moved_from_the_start_is_found() -> None:
+    moved = bytes(range(200))
+    assert delta_between(moved + b"old", b"-" * 200 + moved) == [b"-" * 200, (0, 200)]

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from quorate import UsageError
 from quorate._platform import file_locks
 from quorate.service.recipes.replicated.journal import CallJournal, JournaledCall
 from quorate.service.recipes.replicated.outcomes import StoredOutcome
@@ -47,8 +48,11 @@ async def test_a_new_log_has_its_store_and_no_entry_of_the_old_one(
 ) -> None:
     manifest = Manifest("object", ObjectKind.OBJECT, "Bank", LogPosition.first())
     journal = open_journal(site)
+    journal.save_snapshot(manifest, [b"lost"])
     journal.save_entry(StoredEntry(0, "lost", b""))
     journal.bind(7, manifest)
+    with pytest.raises(UsageError, match="right store"):
+        journal.bind(8, None)
     journal.save_snapshot(manifest, [b"sta", b"te"])
     await journal.flush()
     journal.close()
@@ -100,3 +104,21 @@ def test_closing_releases_the_directory_although_a_child_has_its_descriptor(
             pass
         with contextlib.closing(CallJournal(tmp_path, "bank")) as second:
             assert second.id == first.id
+
+
+@on_site
+async def test_a_discarded_attempt_is_gone_after_a_restart(site: Site) -> None:
+    journal = open_journal(site)
+    for attempt in ("in doubt", "rejected"):
+        journal.add_attempt(attempt, [])
+    journal.discard_attempt("rejected")
+    await journal.flush()
+    journal.close()
+    assert list(open_journal(site).attempts) == ["in doubt"]
+
+
+def test_only_the_owner_can_read_a_new_or_an_existing_database(tmp_path: Path) -> None:
+    for _ in range(2):
+        with contextlib.closing(CallJournal(tmp_path, "bank")):
+            assert {file.stat().st_mode & 0o077 for file in tmp_path.glob("calls.*")} == {0}
+        (tmp_path / "calls.sqlite3").chmod(0o644)

@@ -73,8 +73,24 @@ def test_a_mapping_rejects_a_key_of_another_type_and_any_use_after_its_command()
     run_on(state, lambda it: it.items.update(a=1))
     with pytest.raises(InvalidType, match="key of"):
         run_on(state, lambda it: it.items.get(1))
-    run_on(state, lambda it: kept.extend((it.items, it.items.get(None))))
-    assert kept[1] is None
+    run_on(state, lambda it: kept.extend((it.items, it.items.get(None), None in it.items)))
+    assert kept[1:] == [None, False]
     for use in (len, list, lambda items: items.update(b=1), lambda items: items.clear()):
         with pytest.raises(UsageError, match="only while"):
             use(kept[0])
+
+
+def test_deleted_items_are_gone_at_once_even_during_a_loop() -> None:
+    def command(state: Script) -> None:
+        items = state.items
+        items.update(c=0, d=0)
+        assert [(key, items.pop("d", None))[0] for key in items] == ["a", "b", "c"]
+        assert len(items) == 3
+        assert [(key, items.clear())[0] for key in items] == ["a"]
+        assert "b" not in items
+        with pytest.raises(KeyError, match="empty"):
+            items.popitem()
+
+    state = Document()
+    run_on(state, lambda it: it.items.update(a=0, b=0))
+    run_on(state, command)

@@ -12,6 +12,11 @@ from quorate import (
     IncompatibleVersion,
     UsageError,
 )
+from quorate.errors import BadMessage
+from quorate.service.recipes.replicated.definition import definition_of
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.runner import Runner
+from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
@@ -58,6 +63,15 @@ async def test_each_migration_commits_once_and_old_code_gets_a_clear_error(site:
     newest = await site.open(Ledger, migrations=[to_cents, add_interest])
     assert await newest.call(Ledger.add, 1) == 106
     assert await site.state() == {"cents": {"a": 106}}
+
+
+@on_site
+async def test_a_migration_commits_once_although_the_first_call_after_it_raises(site: Site) -> None:
+    await (await site.open(Ledger)).call(Ledger.add, 1)
+    ledger = await site.open(Ledger, migrations=[add_interest])
+    with pytest.raises(TypeError):
+        await ledger.call(Ledger.add, "one")
+    assert await ledger.read(cents) == 6
 
 
 @on_site
@@ -111,3 +125,20 @@ async def test_a_faulty_migration_changes_nothing(site: Site) -> None:
         with pytest.raises((KeyError, UsageError), match=message):
             await new.call(Ledger.add, 1)
     assert await deposit(old) == 2
+
+
+@pytest.mark.parametrize(
+    ("name", "json", "error"),
+    [
+        ("$migrations", b"x", IncompatibleVersion),
+        ("$migrations", b"9" * 5000, IncompatibleVersion),
+        ("balances", b"damaged", BadMessage),
+    ],
+    ids=["no number", "long number", "no JSON"],
+)
+def test_damaged_data_is_not_migrated(name: str, json: bytes, error: type[Exception]) -> None:
+    workspace = Workspace(Document())
+    workspace.set_field("$migrations", b"0")
+    workspace.set_field(name, json)
+    with pytest.raises(error):
+        Runner("bank", definition_of(Ledger), [to_cents]).migrate(workspace)

@@ -9,6 +9,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from quorate import (
+    IncompatibleVersion,
     InvalidType,
     UsageError,
 )
@@ -17,8 +18,10 @@ from quorate.service.recipes.replicated import (
 )
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
-from quorate.service.recipes.replicated.runner import Runner
+from quorate.service.recipes.replicated.instance import TemporaryInstance
+from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
 from quorate.service.recipes.replicated.workspace import Workspace
+from support.service.client.helpers import spy
 from support.service.recipes.documents import Script, run_on
 from support.service.recipes.object_faults import (
     deposit,
@@ -49,6 +52,7 @@ async def test_results_and_exceptions_do_not_alias_the_state(site: Site) -> None
     await script.call(Script.run, lambda it: (it.notes.append(LARGE), it.items.update(a=[1])))
     (await script.read(lambda it: it.notes)).clear()
     (await script.read(lambda it: it.items["a"])).clear()
+    (await script.read(lambda it: it.items["a"] and it.notes)).clear()
     with pytest.raises(ValueError, match="xxx") as caught:
         await script.read(complain)
     caught.value.args[0].clear()
@@ -76,6 +80,8 @@ def test_a_read_that_changes_the_state_is_undone(change: Callable[[Script], Any]
     for _ in range(2):
         with pytest.raises(UsageError, match="undone"):
             reader.read(state, change, (), {})
+    with pytest.raises(UsageError, match="undone"):
+        reader.call(Workspace(state), change, (), {}, is_read=True)
     assert reader.read(state, lambda it: it, (), {}) == Script(notes=[LARGE], items={"a": [1]})
 
 
@@ -167,14 +173,17 @@ async def test_a_read_that_stores_a_default_stores_none_of_its_own_lookups(site:
     assert await new.read(lambda it: dict(it.votes)) == {"a": 1}
 
 
-def test_a_probable_rename_causes_one_warning(caplog: pytest.LogCaptureFixture) -> None:
+@pytest.mark.parametrize("method", ["call", "read"])
+def test_a_probable_rename_causes_one_warning(
+    caplog: pytest.LogCaptureFixture, method: str
+) -> None:
     old_item, item = (make_dataclass("Item", [(name, int, 0)]) for name in ("count", "amount"))
     state = Document()
     run_on(state, repr, release(item=(old_item, old_item), owner=(str, str)))
     reader = runner_of(release(item=(item, item), keeper=(str, str)))
     for _ in range(2):
         reader.compare_fields(state, "Shop")
-        reader.call(Workspace(state), repr, (), {})
+        getattr(reader, method)(Workspace(state), repr, (), {})
     top, nested = caplog.messages
     assert "Shop has no field for the stored owner, and keeper" in top
     assert "Item has no field for the stored count, and amount" in nested
@@ -191,3 +200,99 @@ async def test_an_unrelated_class_cannot_open_an_object(site: Site) -> None:
 async def test_the_first_call_stores_the_default_that_its_process_has_shown(site: Site) -> None:
     shop = await site.open(release(id=(UUID, uuid4)))
     assert await shop.read(lambda it: it.id) == await shop.call(Script.run, lambda it: it.id)
+
+
+def test_adding_or_removing_a_field_causes_no_warning(caplog: pytest.LogCaptureFixture) -> None:
+    state = Document()
+    run_on(state, repr, release(a=(int, int), b=(int, int)))
+    for names in ("a", "abc"):
+        runner_of(release(**dict.fromkeys(names, (int, int)))).compare_fields(state, "Shop")
+    assert not caplog.messages
+
+
+def test_a_field_may_hold_none() -> None:
+    run_on(state := Document(), repr, release(owner=(str | None, lambda: None)))
+    assert state.json("owner") == b"null"
+
+
+def test_a_read_must_not_replace_an_item_that_is_a_defaultdict() -> None:
+    kind, state = release(votes=(MutableMapping[str, defaultdict[str, int]], dict)), Document()
+    run_on(state, repr, kind)
+    with pytest.raises(UsageError, match="undone"):
+        runner_of(kind).read(state, lambda it: it.votes.update(a=defaultdict(int)), (), {})
+
+
+def test_a_read_cannot_keep_a_mapping_or_return_one_that_does_not_fit() -> None:
+    state, reader, kept = Document(), runner_of(), []
+    run_on(state, lambda it: it.items.update(a=1))
+    reader.read(state, lambda it: kept.append(it.items), (), {})
+    with pytest.raises(UsageError, match="only while"):
+        len(kept[0])
+    state.table("items")["a"] = b"damaged"
+    with pytest.raises(IncompatibleVersion):
+        reader.read(state, lambda it: it.items, (), {})
+
+
+@pytest.mark.parametrize(("note", "checks"), [("small", 2), (LARGE, 1)], ids=["small", "large"])
+def test_only_a_sample_of_reads_is_checked_for_changes(note: str, checks: int) -> None:
+    state, reader = Document(), runner_of()
+    run_on(state, lambda it: it.notes.append(note))
+    with spy(TemporaryInstance, "changed_field") as check:
+        for _ in range(runner.CHECKED_READ_INTERVAL + 1):
+            reader.read(state, id, (), {})
+    assert check.call_count == checks
+
+
+@pytest.mark.parametrize(("note", "sequence"), [("small", 2), (LARGE, 3)], ids=["small", "commit"])
+def test_reads_share_neither_a_small_value_nor_one_from_the_middle_of_a_commit(
+    note: str, sequence: int
+) -> None:
+    state, reader, seen = Document(), runner_of(), []
+    run_on(state, lambda it: it.notes.append(note))
+    state.sequence = sequence
+    for _ in range(2):
+        reader.read(state, lambda it: seen.append(it.notes), (), {})
+    assert seen[0] is not seen[1]
+
+
+def test_a_shared_value_is_used_neither_for_a_workspace_nor_after_its_deletion() -> None:
+    state, reader = Document(), runner_of()
+    run_on(state, lambda it: it.notes.append(LARGE))
+    reader.call(workspace := Workspace(state), lambda it: it.notes.append("new"), (), {})
+    for source, length in ((state, 1), (workspace, 2), (state, 1)):
+        assert reader.read(source, lambda it: len(it.notes), (), {}) == length
+    del state.fields["notes"]
+    assert reader.read(state, lambda it: it.notes, (), {}) == []
+
+
+def test_a_varying_default_in_a_large_value_is_not_shown_until_it_is_stored() -> None:
+    old_order = make_dataclass("Order", [("note", str)])
+    order = make_dataclass("Order", [("note", str), ("id", UUID, field(default_factory=uuid4))])
+    state, reader = Document(), runner_of(release(orders=(list[order], list)))
+    old_kind = release(orders=(list[old_order], list))
+    run_on(state, lambda it: it.orders.append(old_order(LARGE)), old_kind)
+    for _ in range(2):
+        with pytest.raises(WriteNeeded):
+            reader.read(state, repr, (), {})
+
+
+def test_a_varying_default_of_a_new_object_is_shown_without_a_write() -> None:
+    reader = runner_of(release(id=(UUID, uuid4)))
+    assert isinstance(reader.read(Document(), lambda it: it.id, (), {}), UUID)
+
+
+@pytest.mark.parametrize("clears", [False, True])
+def test_an_item_keeps_its_unknown_fields_in_a_new_mapping_unless_it_was_deleted(
+    clears: bool,
+) -> None:
+    def rebuild(shop: Any) -> None:
+        if clears:
+            shop.items.clear()
+        shop.items = {"a": old_item(2)}
+
+    old_item = make_dataclass("Item", [("count", int)])
+    new_item = make_dataclass("Item", [("count", int), ("colour", str, "")])
+    state, new_kind = Document(), release(items=(MutableMapping[str, new_item], dict))
+    run_on(state, lambda it: it.items.update(a=new_item(1, "red")), new_kind)
+    run_on(state, rebuild, release(items=(MutableMapping[str, old_item], dict)))
+    assert (b'"red"' in state.item("items", "a")) is not clears

@@ -20,12 +20,14 @@ from msgspec.structs import replace
 import quorate
 from quorate import AsyncReplicated, HealthReason, UsageError
 from quorate.errors import StorageError
+from quorate.service.health.registry import HealthIndicator
 from quorate.service.recipes.replicated import outcomes
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.tentative import TentativeLog
 from quorate.service.recipes.state_machine.appender import Appender
-from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower
+from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.meta.source import ROOT
 from support.service.client.helpers import spy
@@ -33,6 +35,7 @@ from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
     back_up,
     delayed,
+    raising,
     restore,
     store_snapshot,
     without_watch,
@@ -102,6 +105,10 @@ async def after_a_second(work: Any) -> Any:
 async def offline_room(site: Site) -> AsyncReplicated:
     await (await open_room(site, online=True)).close()
     return await open_room(site, online=False)
+
+
+def reasons_of(room: AsyncReplicated) -> list[HealthReason]:
+    return [problem.reason for problem in copy_of(room).log.core.health.snapshot().problems]
 
 
 @on_site
@@ -201,6 +208,8 @@ async def test_a_shared_or_copied_directory_is_an_error_and_loses_no_call(site: 
     clone = await open_room(site, "b", online=True)
     with pytest.raises(UsageError, match="copied"):
         await clone.wait_committed(2)
+    await asyncio.sleep(1)
+    assert reasons_of(clone) == [HealthReason.OBJECT_STOPPED]
     kept = (await clone.tentative_calls())[-1]
     assert (kept.is_committed, kept.arguments) == (False, {"who": "b", "hours": [3]})
     assert await original.read(Room.bookings) == {1: "both", 2: "a"}
@@ -275,7 +284,7 @@ async def test_a_slow_rebuild_is_postponed_but_not_after_a_committed_read(site: 
     assert await is_shown(4)
 
 
-@pytest.mark.parametrize("asks", ["wait_committed", "tentative_calls"])
+@pytest.mark.parametrize("asks", ["wait_committed", "read_tentative", "tentative_calls"])
 def test_a_call_is_committed_as_soon_as_the_log_has_it(
     asks: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -284,12 +293,14 @@ def test_a_call_is_committed_as_soon_as_the_log_has_it(
             submit(*args, **kwargs)
             return asyncio.get_running_loop().create_future()
 
-        room, submit = await open_room(site, online=True), Appender.submit
+        room, submit = await open_room(site, online=True, kind=Bank), Appender.submit
         site.patch(Appender, "submit", submit_without_result)
-        await room.call_tentative(Room.book, "ada", 9)
+        await room.call_tentative(Bank.deposit, "ada", 9)
         if asks == "wait_committed":
-            await asyncio.wait_for(room.wait_committed(1), 0.3)
+            await asyncio.wait_for(asyncio.gather(*map(room.wait_committed, (1, 1))), 0.3)
         await asyncio.sleep(0.3)
+        if asks == "read_tentative":
+            assert await room.read_tentative(Bank.balance, "ada") == 9
         assert [call.is_committed for call in await room.tentative_calls()] == [True]
 
     on_site(work)(monkeypatch)
@@ -423,6 +434,13 @@ async def test_a_directory_keeps_its_calls_from_an_object_that_is_not_its_own(si
     await room.close()
     right = await back_up(site)
     await site.log.delete()
+    site.intercept_once(ObjectFollower, "_follow", delayed(1))
+    with (
+        mock.patch.object(CallJournal, "saved_log", return_value=None),
+        pytest.raises(UsageError, match="right store"),
+    ):
+        await site.open(Room, site.client, directory=site.world.host("app").directory / "a")
+    assert not await site.log.exists()
     for has_other_object in (False, True):
         if has_other_object:
             await site.open(Room)
@@ -486,27 +504,6 @@ async def test_a_migration_that_raises_is_reported_to_those_who_wait(site: Site)
 
 
 @on_site
-async def test_a_batch_that_is_interrupted_commits_its_earlier_calls_once(site: Site) -> None:
-    class Hungry(Bank):
-        @quorate.command
-        def eat(self) -> None:
-            if errors:
-                raise errors.pop()
-
-    errors: list[BaseException] = []
-    await (await open_room(site, online=True, kind=Hungry)).close()
-    bank = await open_room(site, online=False, kind=Hungry)
-    await bank.call_tentative(Bank.deposit, "a", 1)
-    await bank.call_tentative(Hungry.eat)
-    await bank.close()
-    errors += [MemoryError(), MemoryError()]
-    bank = await open_room(site, online=True, kind=Hungry)
-    await asyncio.sleep(3)
-    assert (await bank.wait_committed(2, wait=5)).result() is None
-    assert await bank.read(Bank.balance, "a") == 1
-
-
-@on_site
 async def test_a_call_is_not_listed_as_committed_before_its_snapshot_is_saved(site: Site) -> None:
     def restore_slowly(document: Document, snapshot: bytes) -> None:
         real_restore(document, snapshot)
@@ -544,18 +541,102 @@ def test_the_example_moves_a_booking_that_was_made_offline(tmp_path: Path) -> No
 @on_site
 async def test_a_batch_that_is_interrupted_commits_each_call_once(site: Site) -> None:
     def run(log: TentativeLog, workspace: Any, name: str, arguments: bytes) -> Any:
-        if b"bo" in arguments and interruptions:
+        if b"20" in arguments and interruptions:
             raise interruptions.pop()
         return real_run(log, workspace, name, arguments)
 
-    room = await offline_room(site)
-    for who in "ada", "bo", "cy":
-        await room.call_tentative(Room.book, who, 1, 2, 3, 4, 5)
-    await room.close()
+    await (await open_room(site, online=True, kind=Bank)).close()
+    bank = await open_room(site, online=False, kind=Bank)
+    for amount in 1, 20, 300:
+        await bank.call_tentative(Bank.deposit, "a", amount)
+    await bank.close()
     real_run, interruptions = TentativeLog._run, [MemoryError()]
     site.patch(TentativeLog, "_run", run)
-    room = await open_room(site, online=True)
+    bank = await open_room(site, online=True, kind=Bank)
     await asyncio.sleep(5)
     assert not interruptions
-    assert await room.read(Room.bookings) == {1: "ada", 2: "bo", 3: "cy"}
-    assert [call.result() for call in await room.tentative_calls()] == [1, 2, 3]
+    assert await bank.read(Bank.balance, "a") == 321
+    assert [call.result() for call in await bank.tentative_calls()] == [1, 21, 321]
+
+
+@on_site
+async def test_a_call_that_is_always_interrupted_is_reported_and_sends_nothing(site: Site) -> None:
+    room = await offline_room(site)
+    await room.call_tentative(Room.draw)
+    await room.close()
+    site.patch(TentativeLog, "_run", mock.Mock(side_effect=MemoryError))
+    room = await open_room(site, online=True)
+    with pytest.raises(UsageError, match="MemoryError"):
+        await room.wait_committed(1, wait=5)
+    assert await site.count("log/entries/") == 0
+
+
+@pytest.mark.parametrize(("command_s", "entries"), [(0, 1), (2 * SLICE_S, 3)])
+def test_pending_calls_share_an_entry_unless_the_event_loop_must_run_between_them(
+    command_s: float, entries: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    class SlowRoom(Room):
+        @quorate.command
+        def draw(self) -> None:
+            events.append("command")
+            asyncio.get_running_loop().call_soon(events.append, "loop")
+            time.sleep(command_s)
+
+    async def work(site: Site) -> None:
+        room = await offline_room(site)
+        for _ in range(3):
+            await room.call_tentative(Room.draw)
+        await room.close()
+        for online in (False, True):  # the calls run for the tentative state, and then to commit
+            events.clear()
+            room = await open_room(site, online=online, kind=SlowRoom)
+            await (asyncio.sleep(1) if online else room.read_tentative(Room.bookings))
+            await room.close()
+            assert events == (["command"] * (3 // entries) + ["loop"] * (3 // entries)) * entries
+        assert await site.count("log/entries/") == entries
+
+    events: list[str] = []
+    on_site(work)(monkeypatch)
+
+
+@on_site
+async def test_a_result_outlives_its_command(site: Site) -> None:
+    room = await open_room(site, online=True)
+    drawn = await room.wait_committed((await room.call_tentative(Room.draw)).number)
+    await room.close()
+    room = await open_room(site, online=True, kind=EditedRoom)
+    assert (await room.wait_committed(1)).result() == drawn.result()
+
+
+@on_site
+async def test_an_outdated_release_lists_its_calls_but_takes_no_more(site: Site) -> None:
+    room = await open_room(site, online=True)
+    await room.wait_committed((await room.call_tentative(Room.draw)).number)
+    await (await site.open(Room, migrations=[lambda _: None])).call(Room.book, "bob", 9)
+    await asyncio.sleep(0.1)
+    await room.close()
+    room = await open_room(site, online=False)
+    with pytest.raises(quorate.IncompatibleVersion):
+        await room.call_tentative(Room.book, "ada", 9)
+    assert [call.command for call in await room.tentative_calls()] == ["draw"]
+
+
+@on_site
+async def test_a_deleted_object_takes_no_more_calls_and_is_reported_once(site: Site) -> None:
+    room = await open_room(site, online=True)
+    site.intercept_once(ObjectLog, "append", after_a_second)
+    await room.call_tentative(Room.draw)
+    await site.log.delete()
+    await asyncio.sleep(3)
+    with pytest.raises(quorate.ObjectDeleted):
+        await room.call_tentative(Room.draw)
+    assert reasons_of(room) == [HealthReason.OBJECT_STOPPED]
+
+
+@on_site
+async def test_a_commit_without_a_response_is_reported_as_an_outage(site: Site) -> None:
+    room = await open_room(site, online=True)
+    site.intercept_once(LocalCopy, "submit", raising(quorate.OutcomeUnknown("no response")))
+    with spy(HealthIndicator, "report_error") as report:
+        await room.wait_committed((await room.call_tentative(Room.draw)).number)
+    assert [type(call.args[1]) for call in report.call_args_list] == [quorate.Unavailable]

@@ -4,6 +4,7 @@ import asyncio
 import itertools
 from collections.abc import Callable
 from typing import Any
+from unittest import mock
 from uuid import uuid4
 
 import pytest
@@ -19,7 +20,9 @@ from quorate.service.recipes.replicated import (
 )
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.transactions import (
+    WHOLE_OBJECT,
     FieldRead,
+    ObjectTransaction,
     Request,
 )
 from quorate.service.recipes.state_machine.log import ObjectLog
@@ -113,11 +116,12 @@ async def test_a_dead_writer_with_a_long_timeout_expires_within_one_call(site: S
     assert await deposit(other) == 2
 
 
-@on_site
-async def test_a_writer_that_has_lost_its_place_asks_for_more_time(site: Site) -> None:
-    state = Document()
-    mine = turns.Turns(state, copy_of(await site.open()).follower.waiters, 5)
-    timeouts = []
+def new_turns(state: Document) -> turns.Turns:
+    return turns.Turns(state, mock.Mock(wait=mock.AsyncMock(return_value=False), clock=float), 5)
+
+
+def test_a_writer_that_has_lost_its_place_asks_for_more_time_until_it_commits() -> None:
+    mine, timeouts = new_turns(state := Document()), []
     for _ in range(3):
         request = mine.request(None, {"count": FieldRead(0)})
         timeouts.append(request.timeout_ms)
@@ -125,6 +129,28 @@ async def test_a_writer_that_has_lost_its_place_asks_for_more_time(site: Site) -
         mine.note_response(0)
         state.queue.clear()
     assert timeouts == [200, 400, 800]
+    assert [mine.request(None, None).timeout_ms for _ in range(2)] == [1600, 1600]
+    mine.note_outcome(is_committed=True)
+    state.apply(msgpack.encode(mine.request(None, {"count": FieldRead(0)})))
+    mine.note_response(0)
+    assert mine.request(None, None).timeout_ms == 200
+
+
+def test_a_writer_claims_more_after_repeated_conflicts() -> None:
+    mine, reads = new_turns(Document()), {"items": FieldRead(items={"a": b""})}
+    for _ in range(turns.EXACT_CLAIMS):
+        assert mine.request(None, reads).claim == {"items": {"a"}}
+        assert mine.request(ObjectTransaction(1, reads, {}), reads).claim is None
+        mine.note_outcome(is_committed=False)
+    assert mine.request(ObjectTransaction(1, reads, {}), reads).claim == {"items": None}
+
+
+def test_a_writer_that_has_read_much_makes_a_short_claim(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(turns, "CLAIM_KEYS_MAX", 2)
+    mine = new_turns(Document())
+    reads = {name: FieldRead(items=dict.fromkeys(name, b"")) for name in ("ab", "abc")}
+    assert mine.request(None, reads).claim == {"ab": {"a", "b"}, "abc": None}
+    assert mine.request(None, reads | {WHOLE_OBJECT: FieldRead(0)}).claim == {WHOLE_OBJECT: None}
 
 
 @on_site
@@ -150,12 +176,50 @@ async def test_constant_conflicts_cause_one_warning(site: Site) -> None:
     assert ["other processes on Bank.balances" in text for text in warnings] == [True] * 3
 
 
-@on_site
-async def test_only_a_near_writer_takes_its_next_place_in_advance(site: Site) -> None:
+def test_only_a_near_writer_takes_its_next_place_in_advance() -> None:
     state = Document()
     state.apply(msgpack.encode(Request(1, None, claim={"count": None})))
-    mine = turns.Turns(state, copy_of(await site.open()).follower.waiters, 5)
+    mine = new_turns(state)
     assert mine.contested_field({"count": None}) == "count"
     assert mine.should_queue_again()
     mine.note_response(2 * turns.NEAR_S)
     assert not mine.should_queue_again()
+
+
+def test_a_writer_takes_no_place_in_advance_if_its_only_competitor_is_dead() -> None:
+    state = Document()
+    state.apply(msgpack.encode(Request(1, None, claim={"count": None})))
+    mine = new_turns(state)
+    mine.contested_field({"count": None})
+    state.apply(msgpack.encode(mine.request(None, {"count": FieldRead(0)})))
+    asyncio.run(mine.wait())
+    assert not mine.should_queue_again()
+
+
+@on_site
+async def test_a_writer_keeps_its_place_for_a_call_that_follows_at_once(site: Site) -> None:
+    site.patch(turns.Turns, "should_queue_again", lambda _: True)
+    site.patch(committer, "NEXT_CALL_S", 1)
+    bank = await site.open()
+    for _ in range(4):
+        await deposit(bank)
+        await asyncio.sleep(0.1)
+    assert copy_of(bank).document.queue
+    assert await site.count("log/entries/") == 4
+    await bank.close()
+    assert await site.count("log/entries/") == 5  # closing gives up the place
+
+
+@pytest.mark.parametrize(
+    ("field", "delayed_commits", "reported"), [("a", 3, ["a"]), ("a", 2, []), (WHOLE_OBJECT, 4, [])]
+)
+def test_a_field_is_reported_if_most_transactions_wait(
+    monkeypatch: pytest.MonkeyPatch, field: str, delayed_commits: int, reported: list[str]
+) -> None:
+    monkeypatch.setattr(committer, "CONFLICT_WINDOW", 4)
+    fields: list[str] = []
+    meter = committer._ContentionMeter(fields.append)
+    meter.note_conflict(field)
+    for number in range(4):
+        meter.note_commit(has_waited=number < delayed_commits)
+    assert fields == reported

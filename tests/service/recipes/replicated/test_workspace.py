@@ -38,7 +38,9 @@ def test_a_workspace_shows_changed_items_and_leaves_the_document_alone() -> None
     workspace = Workspace(document := stored())
     workspace.set_item("new", "a", b"1")
     assert workspace.is_table("new")
-    for key, json in (("a", None), ("b", b"5"), ("c", b"3")):
+    workspace.set_item("table", "a", None)
+    assert workspace.item("table", "b") == b"2"
+    for key, json in (("b", b"5"), ("c", b"3")):
         workspace.set_item("table", key, json)
     assert (workspace.item("table", "a"), workspace.length("table")) == (None, 2)
     for _ in range(2):

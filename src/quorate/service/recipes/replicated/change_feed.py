@@ -57,7 +57,7 @@ class ChangeFeed:
         """Buffer what a transaction has just changed."""
         is_migration = self._had_data and COUNT_FIELD in transaction.writes
         self._had_data = COUNT_FIELD in self._document.fields
-        if is_migration or self._has_missed_changes():
+        if is_migration:
             self._skip_changes()
         if self._needs_state:
             return
@@ -69,7 +69,7 @@ class ChangeFeed:
                 self._skip_changes()
 
     def _has_missed_changes(self) -> bool:
-        return not self._needs_state and self._reloads != self._document.reloads
+        return self._reloads != self._document.reloads
 
     def _skip_changes(self) -> None:
         self._buffer.clear()

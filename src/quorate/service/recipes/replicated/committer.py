@@ -165,7 +165,6 @@ class Committer:
                 self._queue.popleft()
             if not self._queue:
                 await self._wait_for_calls()
-                continue
             try:
                 await self._turns.wait()
                 await self._waiters.wait(self._waiters.is_readable)
@@ -197,7 +196,8 @@ class Committer:
     async def _attempt(self) -> None:
         """Run a batch once. Its calls stay in the queue if it must run again."""
         self._waiters.raise_error()
-        if any(call.has_caller for call in self._queue):
+        # WritesLost is raised only once, so a call that was cancelled must not receive it.
+        if any(call.has_caller and not call.outcome.done() for call in self._queue):
             self._copy.follower.check()
         if not self._copy.log.core.is_connected and self._queue[-1].stage is _Stage.NEW:
             # During an outage, calls that were never sent can be told that they had no effect.

@@ -107,7 +107,7 @@ def _logs(core: ClientCore, names: list[str]) -> Iterator[ObjectLog]:
 async def _verify(log: ObjectLog) -> ObjectSummary | None:
     items = await log.read_items(log.prefix)
     summary = summary_of(log, items)
-    if summary is not None and not summary.damage:
+    if summary is not None:
         try:
             ObjectContents.from_items(log, items)
         except BadMessage as error:

@@ -112,13 +112,11 @@ class TemporaryInstance:
         return copied(result, f"the result of {name_of(function)}")
 
     def _is_item(self, value: object) -> bool:
-        """Check whether a value is the item that was loaded last, which needs no copy."""
-        for mapping in self._mappings.values():
-            for text in reversed(mapping.used):
-                if mapping.used[text][1] is value and text not in mapping.added:
-                    return True
-                break
-        return False
+        """Check whether a value is the item that was used last, which needs no copy."""
+        return any(
+            mapping.used and next(reversed(mapping.used.values()))[1] is value
+            for mapping in self._mappings.values()
+        )
 
     def close(self) -> None:
         """End the use of the stored fields."""
@@ -138,7 +136,7 @@ class TemporaryInstance:
                 continue
             assert field.items is not None
             mapping, codec = self._mappings[name], field.items.values
-            if mapping.added or mapping.deleted or mapping.is_cleared:
+            if mapping.deleted or mapping.is_cleared:
                 return name
             if any(self._has_changed(codec, item, key) for key, item in mapping.used.values()):
                 return name

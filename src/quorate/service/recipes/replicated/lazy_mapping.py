@@ -141,7 +141,7 @@ class LazyMapping(MutableMapping[Any, Any]):
 
     def __setitem__(self, key: Any, value: Any) -> None:
         text = self._items.keys.encode(key)
-        if text not in self.used and self.stored(text) is None:
+        if self.stored(text) is None:
             self.added[text] = None
         self.used[text] = key, value
 

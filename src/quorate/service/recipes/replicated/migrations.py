@@ -52,10 +52,9 @@ class Migrations:
         """Check whether any call has been committed, or has changed the workspace."""
         return source.json(COUNT_FIELD) is not None
 
-    def mark_new_object(self, workspace: Workspace) -> None:
-        """Record that a new object needs none of the migrations."""
-        if not self.has_data(workspace):
-            workspace.set_field(COUNT_FIELD, self._count)
+    def mark_done(self, workspace: Workspace) -> None:
+        """Record that the data needs none of the migrations, as is also true of a new object."""
+        workspace.set_field(COUNT_FIELD, self._count)
 
     def run(self, workspace: Workspace) -> None:
         """Run the migrations that are due. If one raises, the workspace stays as it was."""
@@ -79,7 +78,7 @@ class Migrations:
             workspace.set_field(name, None)
         for name, json in fields.items():
             workspace.set_field(name, json)
-        workspace.set_field(COUNT_FIELD, self._count)
+        self.mark_done(workspace)
 
     def _encode(self, name: str, value: Any) -> bytes:
         # A migration locks the old release out. If it could commit data that the new release cannot

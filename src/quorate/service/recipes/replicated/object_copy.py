@@ -67,10 +67,8 @@ class ObjectCopy(LocalCopy):
 
     async def _load(self) -> None:
         await super()._load()
-        waiters = self.follower.waiters
-        if self._journal is not None and self.follower.manifest is None:
-            await self.create(waiters.clock() + self.log.timeout)  # a directory needs an object
-        await waiters.wait(waiters.is_readable)
+        if self._journal is not None:  # a directory needs an object
+            await self.create(self.follower.waiters.clock() + self.log.timeout)
         try:
             if self.follower.manifest is not None:
                 self.runner.compare_fields(self.document, self.follower.manifest.class_name)
@@ -129,8 +127,7 @@ class ObjectCopy(LocalCopy):
         self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
     ) -> Any:
         """Apply a function to the state as it is."""
-        if not self.follower.is_serving:
-            await self.until_readable()
+        await self.until_readable()
         try:
             with contextlib.suppress(WriteNeeded):
                 return self.runner.read(self.document, function, args, kwargs)
@@ -177,7 +174,7 @@ class ObjectCopy(LocalCopy):
                 raise TimeoutError(f"the condition on {self.log} was false for {timeout} seconds")
 
     async def _finish(self) -> None:
-        if self.is_current and self.follower.is_loaded and self.log.core.is_connected:
+        if self.follower.is_loaded and self.log.core.is_connected:
             if self._tentative is not None:
                 with contextlib.suppress(QuorateError):  # the next run commits them
                     await self._tentative.drain()

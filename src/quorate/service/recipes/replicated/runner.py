@@ -82,7 +82,7 @@ class Runner:
         finally:
             instance.close()
             self._warn_about_nested_renames(instance)
-        self.migrations.mark_new_object(workspace)
+        self.migrations.mark_done(workspace)
         for name, json in instance.stored.items():
             if json is not None and len(json) >= LARGE_FIELD_BYTES:
                 self.warn_once(

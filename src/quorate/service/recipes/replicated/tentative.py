@@ -288,22 +288,16 @@ class TentativeLog:
             await self._journal.flush()
         if self._journal.pending:
             await self._copy.prepare_to_write()
-            attempts: list[tuple[str, list[StoredOutcome]]] = []
-
+            attempts: list[str] = []
             # Nothing is sent before it is on the disk. After a crash, the object would otherwise
             # have calls that the directory lacks, or whose results nobody knows.
-            async def save_attempt() -> None:
-                if attempts and attempts[-1][0] not in self._journal.attempts:  # unless it raised
-                    self._journal.add_attempt(*attempts[-1])
-                    await self._journal.flush()
-
             outcome = await self._committer.submit(
                 lambda workspace: attempts.append(self._attempt(workspace)),
-                before_send=save_attempt,
+                before_send=self._journal.flush,
                 has_caller=False,
             )
             if isinstance(outcome.error, RequestFailed):  # a full store may reject them for days
-                for attempt, _ in attempts:
+                for attempt in attempts:
                     self._journal.discard_attempt(attempt)
             if outcome.error is not None and not isinstance(outcome.error, QuorateError):
                 raise UsageError(
@@ -317,8 +311,8 @@ class TentativeLog:
             self._has_calls.clear()
             await first_of(self._has_calls.wait(), self._save_is_due())
 
-    def _attempt(self, workspace: Workspace) -> tuple[str, list[StoredOutcome]]:
-        """Run the first pending calls on the committed state. Returns an id, and their outcomes."""
+    def _attempt(self, workspace: Workspace) -> str:
+        """Run the first pending calls on the committed state. Returns the id of this attempt."""
         # A kill can leave several attempts with the same calls in doubt. Each reads the directory's
         # record and changes it, so after one has committed, all others conflict.
         journal = self._journal
@@ -339,7 +333,8 @@ class TentativeLog:
                 break
         progress = DirectoryProgress(journal.committed + len(results), new_id())
         workspace.set_item(DIRECTORIES_FIELD, journal.id, msgspec.json.encode(progress))
-        return progress.attempt, results
+        journal.add_attempt(progress.attempt, results)
+        return progress.attempt
 
     async def _save_is_due(self) -> None:
         await self._waiters.wait(lambda: self._journal.is_dirty)
