@@ -25,6 +25,7 @@ from quorate.service.recipes.replicated.transactions import ObjectTransaction, R
 from quorate.service.recipes.state_machine import log
 from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower
 from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.client.helpers import spy
 from support.service.recipes.documents import Script
 from support.service.recipes.object_faults import (
     back_up,
@@ -401,6 +402,9 @@ async def test_background_work_leaves_a_loss_to_the_program_and_ends_with_its_co
     outcome = copy._committer.submit(runs.append, has_caller=False)
     copy.follower.waiters.fail(quorate.Diverged("stopped"))
     assert (type((await outcome).error), runs) == (quorate.Diverged, [])
+    with spy(committer.Committer, "_attempt") as attempt:
+        await asyncio.sleep(0.01)
+    assert attempt.call_count == 0
     await script.close()
     assert copy._committer.submit(runs.append).done()
 

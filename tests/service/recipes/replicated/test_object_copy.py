@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from quorate import Unavailable
+from quorate import Unavailable, WritesLost
 from quorate.service.recipes.replicated import runner
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.state_machine import snapshotter
@@ -14,11 +14,14 @@ from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
+    back_up,
     balance,
     delayed,
     deposit,
     offline,
+    restore,
     with_directory,
+    without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
 
@@ -50,6 +53,19 @@ async def test_another_thread_reads_neither_an_unchecked_nor_an_unsaved_state(si
     await bank.read(balance)
     outcomes.append(copy_of(await online(site)).read_in_any_thread(balance, (), {}))
     assert outcomes == [None, None]
+
+
+@on_site
+async def test_another_thread_does_not_read_past_an_unreported_loss(site: Site) -> None:
+    bank = await site.open()
+    backup = await back_up(site)
+    await deposit(bank)
+    async with without_watch(site, bank):
+        await restore(site, backup)
+    assert copy_of(bank).read_in_any_thread(balance, (), {}) is None
+    with pytest.raises(WritesLost):
+        await bank.read_local(balance)
+    assert copy_of(bank).read_in_any_thread(balance, (), {}).unwrap() == 0
 
 
 @on_site
