@@ -13,6 +13,8 @@ from quorate.kernel import (
     Context,
     Crash,
     Header,
+    Message,
+    NodeId,
     Receive,
     Record,
     Stable,
@@ -70,6 +72,41 @@ def test_in_merged_recordings_messages_arrive_after_they_were_sent(clocks_us: di
         assert message.received is None or message.received > message.sent
     if not clocks_us:
         assert [r.event for r in merged.records] == [r.event for r in trace.records]
+
+
+class Ping(Message):
+    number: int
+
+
+class Caller(Actor):
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        ctx.send("b" if self.me == "a" else "a", Ping(0))
+
+    def on_ping(self, ctx: Context, src: NodeId, m: Ping) -> None:
+        if m.number < 5:
+            ctx.send(src, Ping(m.number + 1))
+
+
+@pytest.mark.parametrize("skew_us", [-1500, 0, 1500])
+@pytest.mark.parametrize("is_deleted", [False, True], ids=["altered", "deleted"])
+def test_a_node_that_only_waits_for_a_wrong_one_is_not_blamed(
+    is_deleted: bool, skew_us: int
+) -> None:
+    def recording(actor: Actor, other: NodeId, began_us: int) -> tuple[Actor, Trace]:
+        state, records = actor, []
+        events = [Start(False), *(Receive(other, Ping(number)) for number in range(6))]
+        for number, event in enumerate(events):
+            state, effects = state.step(event)
+            records.append(Record(1000 * number, actor.me, event, digest(effects)))
+        if actor.me == "b":
+            altered = msgspec.structs.replace(records[3], event=Receive(other, Ping(99)))
+            records[3:4] = [] if is_deleted else [altered]
+        header = Header(protocol="", executor="runtime", settings={"began_us": began_us})
+        return actor, Trace(header, tuple(records))
+
+    _, departure = merge([recording(Caller("a"), "b", 0), recording(Caller("b"), "a", skew_us)])
+    # Without its third step, b has never sent Ping(3), which a receives in its fourth.
+    assert departure[:2] == ((0, 4) if is_deleted else (1, 3))
 
 
 def test_a_single_recording_is_shown_with_the_other_nodes() -> None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
+from contextlib import suppress
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -148,14 +149,13 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
         hosts |= {role.me: part for part in waiting for role in roles_of(part.node.initial)}
         ready = [part for part in waiting if _is_enabled(part, hosts, sent)]
         ready = ready or [part for part in waiting if _may_be_unrecorded(part, hosts, sent)]
-        part = min(ready or waiting, key=lambda candidate: candidate.at_us)
+        if not ready:
+            departure = _unsent_message(waiting, hosts)
+            break
+        part = min(ready, key=lambda candidate: candidate.at_us)
         link = part.awaits()
         at_us = part.at_us
         record = part.records[part.next]
-        if not ready:
-            why = f"the message to {part.node.actor.me} was never sent"
-            departure = Departure(part.number, part.next, why)
-            break
         try:
             messages = part.take()
         except _Impossible as error:
@@ -173,6 +173,32 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
         merged.append(msgspec.structs.replace(record, at_us=at_us))
     header = msgspec.structs.replace(recordings[0][1].header, settings={"nodes": len(parts)})
     return Merged(Trace(header, tuple(merged)), departure)
+
+
+def _unsent_message(waiting: list[_Recording], hosts: dict[NodeId, _Recording]) -> Departure:
+    """Return the step that is to blame when every recording waits for a message.
+
+    This follows each recording to its end, so the recordings cannot be used afterwards.
+    """
+    # One wrong step soon blocks the other nodes, which wait for the messages that follow it. The
+    # clocks cannot tell which step came first, because they disagree. So a step is blamed last if
+    # its message is sent later, and next to last if its sender's later steps are unknown.
+    steps = [(part.at_us, part, part.next, part.awaits()) for part in waiting]
+    sent_later = set[Link]()
+    for part in waiting:
+        with suppress(_Impossible):
+            while not part.is_finished:
+                sent_later.update(part.take())
+    *_, departure = min(
+        (
+            link in sent_later,
+            link is not None and not hosts[link[0]].is_finished,
+            at_us,
+            Departure(part.number, step, f"the message to {part.node.initial.me} was never sent"),
+        )
+        for at_us, part, step, link in steps
+    )
+    return departure
 
 
 def _chain_restarts(parts: list[_Recording]) -> None:
