@@ -24,12 +24,11 @@ from quorate.service.recipes.state_machine.follower import ObjectFollower
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
     NewerBank,
-    back_up,
     balance,
     deposit,
     deposit_and_snapshot,
+    losing_writes,
     raising,
-    restore,
     without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
@@ -147,11 +146,9 @@ async def test_a_copy_that_loads_a_snapshot_reports_a_gap(site: Site) -> None:
 @on_site
 async def test_lost_writes_are_a_gap_and_the_callers_still_get_their_error(site: Site) -> None:
     bank, changes = await following(site)
-    backup = await back_up(site)
-    await deposit(bank)
-    assert await anext(changes) == balance_of(2)
-    async with without_watch(site, bank):
-        await restore(site, backup)
+    async with losing_writes(site, bank):
+        await deposit(bank)
+        assert await anext(changes) == balance_of(2)
     assert await anext(changes) == after_gap(1)
     with pytest.raises(quorate.WritesLost):
         await deposit(bank)

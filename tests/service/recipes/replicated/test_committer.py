@@ -32,6 +32,7 @@ from support.service.recipes.object_faults import (
     balance,
     delayed,
     deposit,
+    losing_writes,
     make_distant,
     raising,
     restore,
@@ -313,10 +314,8 @@ async def test_a_call_goes_on_if_the_store_responds_although_it_seemed_unreachab
 async def test_a_call_without_writes_is_told_about_lost_writes(site: Site) -> None:
     script = await site.open(Script)
     await start(script)
-    backup = await back_up(site)
-    await start(script)
-    async with without_watch(site, script):
-        await restore(site, backup)
+    async with losing_writes(site, script):
+        await start(script)
     with pytest.raises(quorate.WritesLost):
         await start(script, lambda it: it.count)
 
@@ -393,10 +392,8 @@ async def test_background_work_leaves_a_loss_to_the_program_and_ends_with_its_co
     site: Site,
 ) -> None:
     script, runs = await site.open(Script), []
-    backup = await back_up(site)
-    await start(script)
-    async with without_watch(site, script):
-        await restore(site, backup)
+    async with losing_writes(site, script):
+        await start(script)
     copy = copy_of(script)
     assert (await copy._committer.submit(lambda _: 1, has_caller=False)).unwrap() == 1
     outcome = copy._committer.submit(runs.append, has_caller=False)
@@ -473,10 +470,8 @@ async def test_a_call_without_writes_does_not_starve_beside_a_busy_writer(site: 
 @on_site
 async def test_a_cancelled_call_leaves_a_loss_to_the_next_call(site: Site) -> None:
     script = await site.open(Script)
-    backup = await back_up(site)
-    await start(script)
-    async with without_watch(site, script):
-        await restore(site, backup)
+    async with losing_writes(site, script):
+        await start(script)
     copy_of(script)._committer.submit(repr).cancel()
     await asyncio.sleep(0.1)
     with pytest.raises(quorate.WritesLost):

@@ -14,14 +14,12 @@ from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
-    back_up,
     balance,
     delayed,
     deposit,
+    losing_writes,
     offline,
-    restore,
     with_directory,
-    without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
 
@@ -58,10 +56,8 @@ async def test_another_thread_reads_neither_an_unchecked_nor_an_unsaved_state(si
 @on_site
 async def test_another_thread_does_not_read_past_an_unreported_loss(site: Site) -> None:
     bank = await site.open()
-    backup = await back_up(site)
-    await deposit(bank)
-    async with without_watch(site, bank):
-        await restore(site, backup)
+    async with losing_writes(site, bank):
+        await deposit(bank)
     assert copy_of(bank).read_in_any_thread(balance, (), {}) is None
     with pytest.raises(WritesLost):
         await bank.read_local(balance)

@@ -35,6 +35,7 @@ from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
     back_up,
     delayed,
+    losing_writes,
     raising,
     restore,
     store_snapshot,
@@ -456,10 +457,8 @@ async def test_a_directory_keeps_its_calls_from_an_object_that_is_not_its_own(si
 @on_site
 async def test_calls_go_on_after_the_store_has_lost_committed_ones(site: Site) -> None:
     room = await open_room(site, online=True)
-    backup = await back_up(site)
-    await room.wait_committed((await room.call_tentative(Room.book, "ada", 9)).number)
-    async with without_watch(site, room):
-        await restore(site, backup)
+    async with losing_writes(site, room):
+        await room.wait_committed((await room.call_tentative(Room.book, "ada", 9)).number)
     with pytest.raises(quorate.WritesLost):
         await room.read(Room.bookings)
     await room.call_tentative(Room.book, "bob", 9)

@@ -16,6 +16,7 @@ from support.service.recipes.object_faults import (
     delayed,
     deposit,
     deposit_and_snapshot,
+    losing_writes,
     raising,
     restore,
     without_watch,
@@ -148,10 +149,8 @@ async def test_a_cancelled_command_is_not_sent_and_disturbs_no_other(site: Site)
 @on_site
 async def test_a_background_command_leaves_the_notice_of_a_loss_to_the_program(site: Site) -> None:
     counter = await site.open_machine(Counter())
-    backup = await back_up(site)
-    await add(counter, 10)
-    async with without_watch(site, counter):
-        await restore(site, backup)
+    async with losing_writes(site, counter):
+        await add(counter, 10)
     command = appender.Command(
         b"1", copy_of(counter).follower.waiters.clock() + 5, has_caller=False
     )
@@ -198,10 +197,8 @@ async def test_closing_fails_the_sent_and_the_queued_commands_of_a_machine(site:
 @on_site
 async def test_a_command_that_waits_while_writes_are_lost_is_not_sent(site: Site) -> None:
     counter = await site.open_machine(Counter())
-    backup = await back_up(site)
-    await add(counter)
-    async with without_watch(site, counter):
-        await restore(site, backup)
+    async with losing_writes(site, counter):
+        await add(counter)
     command = appender.Command(b"10", copy_of(counter).follower.waiters.clock() + 5)
     assert type((await copy_of(counter).submit(command)).error) is WritesLost
     assert await counter.read(total) == 0

@@ -27,6 +27,7 @@ from support.service.recipes.object_faults import (
     delayed,
     deposit,
     deposit_and_snapshot,
+    losing_writes,
     offline,
     raising,
     restore,
@@ -397,10 +398,8 @@ async def test_a_snapshot_does_not_write_the_keys_of_large_entries_that_were_los
     site: Site,
 ) -> None:
     counter = await site.open_machine(Counter())
-    backup = await back_up(site)
-    await counter.submit(b"1".zfill(1000))
-    async with without_watch(site, counter):
-        await restore(site, backup)
+    async with losing_writes(site, counter):
+        await counter.submit(b"1".zfill(1000))
     await store_snapshot(counter, ends_segment=False)
     assert await site.count("log/entries/") == 1
 

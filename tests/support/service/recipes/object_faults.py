@@ -120,3 +120,12 @@ async def restore(site: Site, backup: list[Item]) -> None:
     await site.log.delete()
     await site.log.restore(backup)
     await change_store_id(site)
+
+
+@contextlib.asynccontextmanager
+async def losing_writes(site: Site, handle: Any) -> AsyncIterator[None]:
+    """The store loses what is written during this block, and a copy then loads the older state."""
+    backup = await back_up(site)
+    yield
+    async with without_watch(site, handle):
+        await restore(site, backup)
