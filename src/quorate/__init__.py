@@ -53,6 +53,7 @@ if TYPE_CHECKING:
     from quorate.service.api.results import RangeResult as RangeResult
     from quorate.service.api.results import StoreInfo as StoreInfo
     from quorate.service.api.results import WriteResult as WriteResult
+    from quorate.service.api.schema_changes import schema_changes as schema_changes
     from quorate.service.api.users import Identity as Identity
     from quorate.service.api.users import LeaseInfo as LeaseInfo
     from quorate.service.api.users import Role as Role
@@ -121,6 +122,7 @@ _EXPORTS = {
     "quorate.service.client.async_replicated": ("AsyncReplicated",),
     "quorate.service.client.blocking.replicated": ("Replicated",),
     "quorate.service.recipes.replicated.commands": ("command",),
+    "quorate.service.api.schema_changes": ("schema_changes",),
     "quorate.service.client.async_object_changes": ("AsyncObjectChanges",),
     "quorate.service.client.blocking.object_changes": ("ObjectChanges",),
     "quorate.service.recipes.replicated.object_change": ("ObjectChange",),

@@ -56,7 +56,6 @@ from quorate.service.recipes.multicast import inbox as multicast_inbox
 from quorate.service.recipes.replicated import transactions
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
-from quorate.service.recipes.replicated.migrations import Migrations
 from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.tentative import TentativeLog
 from quorate.service.recipes.replicated.workspace import Workspace
@@ -83,6 +82,7 @@ from support.service.etcd_wire import Front, grpc_headers, post
 from support.service.fakes import config_of, first_write
 from support.service.fuzzing import damaged
 from support.service.recipes.bank import Bank
+from support.service.recipes.releases import SharedObject, change_nothing, migrated
 from support.service.secured import SecuredReplica
 
 pack = msgspec.msgpack.encode
@@ -107,6 +107,7 @@ DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
     "service/recipes/replicated/idempotency.py": "`campaigns.decoders` fuzzes the records of keys",
     "service/admin/object_export.py": "`campaigns.decoders` fuzzes the files",
+    "service/recipes/replicated/stored_schema.py": "`campaigns.decoders` fuzzes schemas",
     "service/recipes/replicated/control.py": "`test_control` shows a field that is not JSON",
     "runtime/round_trip.py": "it decodes what it has just encoded",
     "service/replication/pbft/state_tree.py": "decodes only pieces that match a certified digest",
@@ -529,7 +530,7 @@ STATE = Codec(list[Bank | set[int] | Decimal], "state")
 
 
 @fuzzed(
-    "service/api/codec/schema.py",
+    "service/api/codec/converter.py",
     lambda _: [STATE.encode([Bank({"a": 1}), {2}, Decimal(3)])],
     BadMessage,
 )
@@ -539,7 +540,7 @@ def state_of_an_object(data: bytes, _: Path) -> None:
 
 def deposit_request() -> bytes:
     workspace = Workspace(Document())
-    Runner("bank", definition_of(Bank), ()).call(workspace, Bank.deposit, ("ada", 5), {})
+    Runner("bank", definition_of(Bank)).call(workspace, Bank.deposit, ("ada", 5), {})
     transaction = transactions.ObjectTransaction(1, workspace.reads, workspace.writes()[0])
     return msgspec.msgpack.encode(transactions.Request(1, transaction))
 
@@ -574,7 +575,7 @@ def snapshot_of_an_object(data: bytes, _: Path) -> None:
     document = Document()
     document.restore(data)
     workspace = Workspace(document)
-    Runner("bank", definition_of(Bank), ()).call(workspace, Bank.deposit, ("ada", 5), {})
+    Runner("bank", definition_of(Bank)).call(workspace, Bank.deposit, ("ada", 5), {})
     workspace.writes()
 
 
@@ -587,13 +588,11 @@ def arguments_of_a_tentative_call(data: bytes, _: Path) -> None:
     definition_of(Bank).commands["deposit"].decode_arguments(data)
 
 
-@fuzzed(
-    "service/recipes/replicated/migrations.py", lambda _: [b'[{"a":1}]'], BadMessage, UsageError
-)
+@fuzzed("service/recipes/replicated/migrations.py", lambda _: [b'{"a":1}'], BadMessage, UsageError)
 def field_in_a_migration(data: bytes, _: Path) -> None:
-    workspace = Workspace(Document())
-    workspace.set_field("old", data)
-    Migrations("bank", definition_of(Bank), [lambda fields: fields]).run(workspace)
+    workspace = Workspace(SharedObject(Bank).document)
+    workspace.set_field("balances", data)
+    Runner("bank", definition_of(migrated(Bank, change_nothing))).migrate(workspace)
 
 
 @fuzzed("service/recipes/replicated/tentative.py", lambda _: [b'[1,"attempt"]'], BadMessage)

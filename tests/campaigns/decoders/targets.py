@@ -21,19 +21,30 @@ import msgspec
 import pydantic
 from msgspec import Raw, msgpack
 
+from quorate import IncompatibleVersion
 from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
 from quorate.service.admin import object_export, object_import
 from quorate.service.admin.object_export import MachineExport, ObjectExport, encode_export
 from quorate.service.api.codec import Codec, KeyCodec
+from quorate.service.api.codec.schema import Schema
 from quorate.service.api.items import Item
 from quorate.service.recipes.replicated import idempotency, outcomes
 from quorate.service.recipes.replicated import transactions as records
 from quorate.service.recipes.replicated.control import ObjectContents
+from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.deltas import Delta, apply_delta, delta_between
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import JournaledCall
+from quorate.service.recipes.replicated.runner import Runner
+from quorate.service.recipes.replicated.stored_schema import (
+    SCHEMA_FIELD,
+    StoredSchema,
+    decode_schema,
+)
 from quorate.service.recipes.replicated.tentative import TentativeLog
+from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine import log
+from support.service.recipes.releases import SharedObject, change_nothing, migrated, shop
 
 T = TypeVar("T")
 
@@ -242,15 +253,33 @@ def _read_export(path: Path, data: bytes) -> None:
 
 def _exports() -> list[bytes]:
     state = {"table": Raw(b'{"a":[1,2.5],"b":"c"}'), "count": Raw(b"1")}
+    schema = StoredSchema(["Bank"], ["to_cents"], Schema({"table": ["Any"], "count": ["int"]}))
     internal = {"$keys/00000001": Raw(b'{"key":["add",1]}')}
     manifest = msgspec.structs.replace(MANIFEST, kind=log.ObjectKind.STATE_MACHINE)
     puts = OBJECT_LOG.first_puts(manifest, [b"state"])
     keys = {put.key.removeprefix(OBJECT_LOG.prefix).decode(): put.value for put in puts}
     keys["log/entries/0000000000/c"] = msgpack.encode(log.ObjectEntry(1.5, 0, [b"command"]))
     return [
-        encode_export(ObjectExport(1, "bank", "Bank", "1", "b" * 16, "1", 0, state, internal)),
+        encode_export(ObjectExport(1, "bank", "Bank", "1", "b" * 16, "1", state, schema, internal)),
         encode_export(MachineExport(1, "bank", "Bank", keys)),
     ]
+
+
+def _schema_target(annotation: Any, value: Any) -> Target:
+    """Return a target that calls and migrates an object whose schema is the input."""
+    kind = shop(annotation, value)
+    document = SharedObject(kind).document
+    runners = [Runner("shop", definition_of(it)) for it in (kind, migrated(kind, change_nothing))]
+
+    def use(data: bytes) -> None:
+        decode_schema(data)
+        for runner in runners:
+            workspace = Workspace(document)
+            workspace.set_field(SCHEMA_FIELD, data)
+            with contextlib.suppress(IncompatibleVersion, InvalidType, InvalidValue):
+                runner.call(workspace, id, (), {})
+
+    return Target(use, [document.json(SCHEMA_FIELD) or b""])
 
 
 def _decode_value(codec: Codec, data: bytes) -> None:
@@ -279,6 +308,7 @@ def all_targets(directory: Path) -> dict[str, list[Target]]:
     return {
         "values": [Target(partial(_decode_value, it), [it.encode(value)]) for it, value in values],
         "keys": [Target(partial(_decode_key, it), [it.encode(key).encode()]) for it, key in keys],
+        "schemas": [_schema_target(kind, value) for kind, value in VALUES],
         "log entries": [Target(_read_entry, [msgpack.encode(entry)])],
         "manifests": [Target(_read_manifest, [msgpack.encode(MANIFEST)])],
         "transactions": [Target(_apply, REQUESTS)],

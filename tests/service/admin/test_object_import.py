@@ -17,12 +17,15 @@ from quorate.service.admin.object_export import (
     read_export,
 )
 from quorate.service.admin.object_import import ImportEffect, ImportResult, import_object
+from quorate.service.api.codec.schema import Pairs, Schema
 from quorate.service.recipes.replicated.committer import Committer
+from quorate.service.recipes.replicated.stored_schema import StoredSchema
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.objects import Site, on_site
 
-EXPORT = ObjectExport(1, "bank", "Bank", "1", "id", "0", 0, {"balances": Raw(b'{"a":1}')}, {})
+SCHEMA = StoredSchema(["Bank"], [], Schema({"balances": [Pairs("dict", ["str"], ["int"])]}))
+EXPORT = ObjectExport(1, "bank", "Bank", "1", "id", "0", {"balances": Raw(b'{"a":1}')}, SCHEMA, {})
 
 
 async def exported(site: Site, balances: bytes | None = None) -> ObjectExport:
@@ -172,10 +175,10 @@ async def test_a_paused_copy_cannot_append_to_a_replaced_state_machine(site: Sit
 def test_a_file_keeps_the_text_of_numbers_and_the_order_of_keys(tmp_path: Path) -> None:
     value = '{"z":[1.0,1e400,-0.0,0.10000000000000000001],"a":123456789012345678901234567890,"é":1}'
     file = tmp_path / "bank.json"
-    file.write_bytes(encode_export(replace(EXPORT, state={"data": Raw(value.encode())})))
+    file.write_bytes(encode_export(replace(EXPORT, state={"balances": Raw(value.encode())})))
     export = read_export(file)
     assert isinstance(export, ObjectExport)
-    assert export.all_fields() == {"$migrations": b"0", "data": value.encode()}
+    assert export.all_fields() == {"$schema": SCHEMA.encode(), "balances": value.encode()}
 
 
 @pytest.mark.parametrize(
@@ -188,8 +191,10 @@ def test_a_file_keeps_the_text_of_numbers_and_the_order_of_keys(tmp_path: Path) 
         ('"format": 1,', "", "not a file of"),
         ('"format": 1', '"format": 2', "must be 1, got 2"),
         ('"state"', '"sate"', "unknown field `sate`"),
-        ('"balances"', '"$directories"', "names of fields"),
-        ('"migrations": 0', '"migrations": null', "must be a number"),
+        ('"balances"', '"$directories"', r"got .\$directories"),
+        ('"balances": {', '"cents": {', "got 'cents'"),
+        ('"int"', '{"type": "class", "id": "Coin"}', "Coin"),
+        ('"internal": {}', '"internal": {"$schema": {}}', "must not be edited"),
         ('"internal": {}', '"internal": {"balances": {}}', "must not be edited"),
     ],
 )

@@ -6,7 +6,7 @@ import json
 from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Any
 from urllib.parse import quote, unquote_to_bytes
 
 import msgspec
@@ -19,7 +19,11 @@ from quorate.errors import BadMessage, UsageError
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end, qualified_name
 from quorate.service.recipes.replicated.control import contents_of
-from quorate.service.recipes.replicated.migrations import COUNT_FIELD
+from quorate.service.recipes.replicated.stored_schema import (
+    SCHEMA_FIELD,
+    StoredSchema,
+    decode_schema,
+)
 from quorate.service.recipes.replicated.transactions import INTERNAL_PREFIX
 from quorate.service.recipes.state_machine.follower import damaged
 from quorate.service.recipes.state_machine.inspection import StoredObject
@@ -50,35 +54,38 @@ class ObjectExport(_Export, tag=ObjectKind.OBJECT.value):
         store_id: The store from which the state comes.
         object_id: The id to which the directories of tentative calls are bound.
         version: The stamp of the latest transaction.
-        migrations: How many migrations the state has been through; None before the first call.
         state: The fields of the user. They are never decoded, so numbers keep their text.
+        schema: What the state means, and its migrations; None before the first call.
         internal: Quorate's other fields: idempotency keys, and the progress of directories.
     """
 
     store_id: str
     object_id: str
     version: str
-    migrations: Annotated[int, msgspec.Meta(ge=0)] | None
     state: dict[str, Raw]
+    schema: StoredSchema | None
     internal: dict[str, Raw]
 
     def check(self) -> None:
         """Raise BadMessage if an edit has made the export invalid."""
+        if self.schema is not None:
+            self.schema.types.check()
+        # A program would read a field that the schema lacks with whatever type it declares.
+        fields = {} if self.schema is None else self.schema.types.fields
         for name in self.state:
-            if not name or name.startswith(INTERNAL_PREFIX):
-                raise BadMessage(f'the keys of "state" must be names of fields, got {name!r:.60}')
+            if name not in fields or not name.isidentifier():
+                raise BadMessage(
+                    f'the keys of "state" must be fields of "schema", got {name!r:.60}'
+                )
         for name, value in self.internal.items():
             is_table = bytes(value).startswith(b"{")
-            if not (name.startswith(INTERNAL_PREFIX) and name != COUNT_FIELD and is_table):
+            if not (name.startswith(INTERNAL_PREFIX) and name != SCHEMA_FIELD and is_table):
                 raise BadMessage(f'"internal" must not be edited, got the field {name!r:.60}')
-        # Programs take an object without this number for a new one, and would skip its migrations.
-        if self.migrations is None and self.state:
-            raise BadMessage('"migrations" must be a number if "state" has fields, got null')
 
     def user_fields(self) -> dict[str, bytes]:
-        """Return the JSON of the user's fields and of the count of their migrations."""
-        count = {} if self.migrations is None else {COUNT_FIELD: b"%d" % self.migrations}
-        return count | _compact(self.state)
+        """Return the JSON of the user's fields and of their schema."""
+        schema = {} if self.schema is None else {SCHEMA_FIELD: self.schema.encode()}
+        return schema | _compact(self.state)
 
     def all_fields(self) -> dict[str, bytes]:
         """Return the JSON of all fields of the object."""
@@ -148,12 +155,14 @@ def _export(keys: ObjectKeys, items: Sequence[Item], name: str, store_id: int) -
         return MachineExport(FORMAT, name, manifest.class_name, values)
     state = contents.state
     internal = {field: value for field, value in contents.fields.items() if field not in state}
-    try:
-        migrations = msgspec.json.decode(internal.pop(COUNT_FIELD, b"null"), type=int | None)
-    except DECODE_ERRORS:
-        raise damaged(keys.name, BadMessage("its count of migrations is not a number")) from None
+    schema = None
+    if SCHEMA_FIELD in internal:
+        try:
+            schema = decode_schema(bytes(internal.pop(SCHEMA_FIELD)))
+        except BadMessage as error:
+            raise damaged(keys.name, error) from None
     identity = str(store_id), manifest.object_id, version_of(contents.stamp)
-    return ObjectExport(FORMAT, name, manifest.class_name, *identity, migrations, state, internal)
+    return ObjectExport(FORMAT, name, manifest.class_name, *identity, state, schema, internal)
 
 
 def encode_export(export: Export) -> bytes:

@@ -15,7 +15,7 @@ from quorate.service.api.values import qualified_name
 from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.control import ObjectContents, not_found
 from quorate.service.recipes.replicated.document import Document
-from quorate.service.recipes.replicated.migrations import COUNT_FIELD
+from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD
 from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, new_stamp
 from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
@@ -100,7 +100,7 @@ async def _update(log: ObjectLog, export: ObjectExport, force: bool) -> ImportEf
     def work(workspace: Workspace) -> ImportEffect:
         # `names` reads the whole object. A call that commits between the comparison of the versions
         # and this transaction therefore causes a conflict, and the comparison is repeated.
-        names = dict.fromkeys([*workspace.names(), COUNT_FIELD, *fields])
+        names = dict.fromkeys([*workspace.names(), SCHEMA_FIELD, *fields])
         changed = [name for name in names if workspace.json(name) != fields.get(name)]
         if changed and not force and version_of(document.stamp) != export.version:
             raise UsageError(

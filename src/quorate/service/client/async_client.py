@@ -10,7 +10,7 @@ import contextlib
 import functools
 import inspect
 import os
-from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from datetime import datetime
 from pathlib import Path
 from types import UnionType
@@ -30,7 +30,6 @@ from quorate.service.api.values import (
     Duration,
     as_bytes,
     as_int,
-    as_list,
     as_str,
     optional_int,
     optional_seconds,
@@ -73,7 +72,6 @@ from quorate.service.recipes.locks.lock_queue import (
 )
 from quorate.service.recipes.mirror import Mirror, open_mirror
 from quorate.service.recipes.multicast.events import M
-from quorate.service.recipes.replicated.commands import Migration
 from quorate.service.recipes.transaction import (
     AsyncTransaction,
     Updater,
@@ -918,7 +916,6 @@ class AsyncClient:
         name: str,
         kind: type[T],
         *,
-        migrations: Sequence[Migration] = (),
         directory: str | os.PathLike[str] | None = None,
         timeout: Duration | None = None,
     ) -> AsyncReplicated[T]:
@@ -931,10 +928,8 @@ class AsyncClient:
         Args:
             name: The name of the object. Until its first call, it has the state `kind()`.
             kind: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
-                defaults. The methods that change it are marked with `quorate.command`.
-            migrations: Functions that convert the stored data after a field was renamed or given
-                another type, oldest first. Each gets a dict with the JSON data of all fields, and
-                changes it. Each is committed once. Only ever append to this list.
+                defaults. The methods that change it are marked with `quorate.command`. Migrations
+                are declared on the class, with `quorate.schema_changes`.
             directory: A local directory for this copy alone, which allows tentative calls. Once it
                 has been opened with the store, it can also be opened without.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
@@ -967,10 +962,7 @@ class AsyncClient:
         if not isinstance(directory, str | os.PathLike | None):
             raise InvalidType(f"directory must be a path, got {type(directory).__name__}")
         path = None if directory is None else Path(directory).absolute()
-        steps = as_list(migrations, "migrations")
-        for step in steps:
-            require_callable(step, "each migration")
-        return AsyncReplicated(self._core, name, kind, steps, path, optional_seconds(timeout))
+        return AsyncReplicated(self._core, name, kind, path, optional_seconds(timeout))
 
     def state_machine(
         self, name: str, machine: S, *, timeout: Duration | None = None

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, Self, TypeVar
 
@@ -11,7 +11,7 @@ from quorate.errors import UsageError
 from quorate.service.api.values import Duration, as_int, as_str, optional_seconds, require_callable
 from quorate.service.client.async_object_changes import AsyncObjectChanges
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.replicated.commands import MARK, Migration
+from quorate.service.recipes.replicated.commands import MARK
 from quorate.service.recipes.replicated.tentative_call import TentativeCall
 
 if TYPE_CHECKING:
@@ -41,7 +41,6 @@ class AsyncReplicated(Generic[T]):
         core: ClientCore,
         name: str,
         kind: type[T],
-        migrations: Sequence[Migration],
         directory: Path | None,
         timeout: float | None,
     ) -> None:
@@ -53,7 +52,7 @@ class AsyncReplicated(Generic[T]):
 
         log = ObjectLog(core, name, timeout)
         self._definition = definition_of(kind)
-        new_copy = functools.partial(ObjectCopy, log, self._definition, migrations, directory)
+        new_copy = functools.partial(ObjectCopy, log, self._definition, directory)
         self._handle = CopyHandle(log, new_copy)
 
     def __repr__(self) -> str:

@@ -33,8 +33,8 @@ from quorate.service.api.codec import (
     field_annotations,
     record_builder,
 )
-from quorate.service.api.codec.leaves import checked_text
-from quorate.service.api.codec.schema import DEPTH_MAX, Unrepresentable
+from quorate.service.api.codec.converter import DEPTH_MAX, Unrepresentable
+from quorate.service.api.codec.leaves import CheckedText
 
 T = TypeVar("T")
 NIL = UUID(int=0)
@@ -265,13 +265,8 @@ def test_any_built_in_value_comes_back_the_same(value: Any) -> None:
         (Literal[Colour.RED] | str, Colour.RED, '{"$Colour":"RED"}'),
         (list[Any | Colour], [{"a": 1, 2: 2}, Colour.RED], '[{"a":1,"$2":2},{"$Colour":"RED"}]'),
         (dict[UUID | str, int], {NIL: 1, "$": 2}, rf'{{"${{\"$UUID\":\"{NIL}\"}}":1,"$$":2}}'),
-        (Options | Tree, {}, '{"$not":["Tree"],"$type":"Options"}'),
+        (Options | Tree, {}, '{"$type":"Options"}'),
         (Pair | Tree, {"left": 1}, '{"$type":"Pair","left":1}'),
-        (
-            Pair | make_dataclass("Half", [("left", int)]),
-            {"left": 1},
-            '{"$not":["Half"],"$type":"Pair","left":1}',
-        ),
     ],
 )
 def test_the_json_is_natural(annotation: Any, value: Any, text: str) -> None:
@@ -387,9 +382,9 @@ def test_a_value_that_its_own_text_does_not_restore_is_rejected() -> None:
         def __str__(self) -> str:
             return f"{self:.1f}"
 
-    assert checked_text(Rounded).dump(Rounded(0.5), None, 0) == "0.5"
+    assert CheckedText(Rounded, "Rounded").dump(Rounded(0.5), None, 0) == "0.5"
     with pytest.raises(Unrepresentable, match="would not come back"):
-        checked_text(Rounded).dump(Rounded(0.25), None, 0)
+        CheckedText(Rounded, "Rounded").dump(Rounded(0.25), None, 0)
 
 
 def test_an_ordered_dict_keeps_its_changed_order() -> None:
@@ -469,9 +464,8 @@ def test_unknown_fields_are_ignored_and_missing_ones_get_fresh_defaults() -> Non
     assert codec.decode(b"{}") == Account()
 
 
-def test_a_union_prefers_the_stored_name_and_then_a_class_that_has_its_required_fields() -> None:
+def test_a_union_chooses_a_class_by_the_stored_name() -> None:
     assert Codec(Tree | Oak, "value").decode(b'{"$type":"Oak"}') == Oak()
-    assert Codec(Point | Tree, "value").decode(b'{"y":1}') == Tree()
 
 
 def test_a_narrowed_union_reads_the_member_that_remains() -> None:
@@ -490,19 +484,8 @@ def test_a_record_with_a_name_is_decoded_only_by_a_class_of_that_name() -> None:
     assert codec.decode(codec.encode(Point(1))) == Point(1)
     with pytest.raises(BadMessage, match="must be Point, got an object"):
         codec.decode(b'{"x":1}')
-    with pytest.raises(BadMessage, match="must be Point, got Spot"):
+    with pytest.raises(BadMessage, match="got Spot"):
         Codec(Point | Tree, "message", names_classes=True).decode(b'{"$type":"Spot","x":1}')
-
-
-def test_a_union_finds_a_renamed_class_and_reads_data_from_before_it_was_widened() -> None:
-    codec = Codec(Point | Tree | UUID | date, "value")
-    assert codec.decode(b'{"$type":"Spot","x":1,"y":2}') == Point(1, 2)
-    assert codec.decode(b'{"x":1,"z":2}') == Point(1)
-    assert codec.decode(b'"2026-01-01"') == date(2026, 1, 1)
-    with pytest.raises(BadMessage, match=r"Circle.*none"):
-        codec.decode(b'{"$type":"Circle","radius":1}')
-    with pytest.raises(BadMessage, match="several"):
-        Codec(Tree | Oak, "value").decode(b"{}")
 
 
 @pytest.mark.parametrize(
@@ -516,12 +499,11 @@ def test_a_new_member_of_a_union_is_not_taken_for_an_old_one(
         return dataclasses.make_dataclass(name, [(it, int) for it in fields])
 
     close, withdraw = record("Close", ["day"]), record("Withdraw", added_fields)
-    deposit, debit = record("Deposit", new_fields), record("Debit", added_fields)
+    deposit = record("Deposit", new_fields)
     values = [5] * len(added_fields)
     data = Codec(deposit | withdraw | close, "event").encode(withdraw(*values))
-    with pytest.raises(BadMessage, match="got Withdraw, which is another class"):
+    with pytest.raises(BadMessage, match="got Withdraw"):
         Codec(record("Deposit", old_fields) | close, "event").decode(data)
-    assert Codec(deposit | debit | close, "event").decode(data) == debit(*values)
 
 
 @pytest.mark.parametrize(
@@ -561,9 +543,6 @@ def test_a_key_that_does_not_fit_is_rejected() -> None:
 
 
 def test_a_codec_describes_its_annotation() -> None:
-    assert Codec(Annotated[MutableMapping[str, Tree], 1], "").mapping == (str, Tree)
-    assert Codec(dict[str, int] | None, "").mapping is None
-    assert Codec(Counter[str], "").mapping == (str, float)
     assert Codec(Box[defaultdict[str, int]], "").has_defaultdict
     assert not Codec(Any, "").has_defaultdict
     assert field_annotations(Crate[int]) == {"item": list[int], "label": int}
@@ -610,7 +589,9 @@ def test_a_new_field_of_a_struct_needs_a_default_or_a_factory() -> None:
         (int | None, b"[]", r"must be int \| None, got an array"),
         (date | datetime, b'"2026-01-01"', r"must be date \| datetime"),
         (Point | Tree, b'{"$type":"Circle","radius":1}', "got Circle"),
-        (Tree | Oak, b'{"$not":["Elm"]}', "got an object, whose fields fit several"),
+        (Point | Tree, b'{"x":1}', r"without the key .\$type"),
+        (Point | Tree, b'{"$type":"Spot","x":1,"y":2}', "got Spot"),
+        (UUID | date, b'"2026-01-01"', "2026-01-01"),
         (dict[str, int] | list[int] | set[int], b'{"$list":[1]}', "has a key"),
     ],
 )

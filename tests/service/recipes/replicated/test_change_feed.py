@@ -32,6 +32,7 @@ from support.service.recipes.object_faults import (
     without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
+from support.service.recipes.releases import change_nothing, migrated
 
 
 @dataclass
@@ -160,8 +161,8 @@ async def test_a_migration_ends_the_stream_of_an_old_release(site: Site) -> None
         data["balances"]["a"] *= 2
 
     _, old = await following(site)
-    new = (await site.open(migrations=[double])).changes()
-    assert await anext(new) == ObjectChange(Bank({"a": 2}))
+    new = (await site.open(migrated(Bank, double))).changes()
+    assert (await anext(new)).state.balances == {"a": 2}
     with pytest.raises(quorate.IncompatibleVersion):
         await anext(old)
 
@@ -268,7 +269,7 @@ async def test_the_first_call_of_an_object_is_no_gap_but_a_migration_is(site: Si
     await write(bank, "$directories", UpdateTable({"a": b"0"}))
     await deposit(bank)
     assert await anext(changes) == ObjectChange(fields={"balances": {"a": 1}})
-    await deposit(await site.open(migrations=[lambda _: None]))
+    await deposit(await site.open(migrated(Bank, change_nothing)))
     with pytest.raises(quorate.IncompatibleVersion):
         await anext(changes)
 

@@ -48,6 +48,7 @@ class Order:
     lines: list[Line]
     note: str = ""
 
+@quorate.schema_changes(migrations=MIGRATIONS)
 @dataclass
 class Shop:
     orders: MutableMapping[int, Order] = field(default_factory=dict)
@@ -159,10 +160,10 @@ FIELDS = {
     "with uuid4 at the root": with_field(
         ROOT, "id: uuid.UUID = field(default_factory=uuid.uuid4)", "pass", "self.id"
     ),
-    "with uuid4 in a record": with_field(
-        ORDER, "id: uuid.UUID = field(default_factory=uuid.uuid4)", "pass", "self.orders[1].id"
-    ),
 }
+NESTED_UUID = with_field(
+    ORDER, "id: uuid.UUID = field(default_factory=uuid.uuid4)", "pass", "self.orders[1].id"
+)
 EDITS = {
     "add a log line": Edit({"cents += FEE": "cents += FEE; logging.debug('sold')"}),
     "change a body": Edit({"cents += FEE": "cents = 2 * cents + FEE"}),
@@ -205,6 +206,10 @@ EDITS = {
     ),
     **{f"add a field {where}": Edit(edit) for where, edit in FIELDS.items()},
     **{f"remove a field {where}": Edit({}, before=edit) for where, edit in FIELDS.items()},
+    "add a field with uuid4 in a record": Edit(NESTED_UUID | with_migration("pass")),
+    "remove a field with uuid4 in a record": Edit(
+        with_migration("for it in data['orders'].values(): del it['id']"), before=NESTED_UUID
+    ),
     "rename a field": Edit(
         {"total": "revenue"} | with_migration("data['revenue'] = data.pop('total')")
     ),
@@ -246,9 +251,7 @@ class Fleet:
         async def program() -> Any:
             if host not in self._copies:
                 client = quorate.AsyncClient()
-                self._copies[host] = client.replicated(
-                    "shop", release.KIND, migrations=release.MIGRATIONS
-                )
+                self._copies[host] = client.replicated("shop", release.KIND)
             return await work(release, self._copies[host])
 
         return await self._world.host(host).run(program)
@@ -283,7 +286,7 @@ class Fleet:
 
     async def is_locked_out(self, release: ModuleType, shop: Any) -> None:
         for work in (self.buy, self.verify):
-            with pytest.raises(quorate.IncompatibleVersion, match=r"migration 1.*upgrade"):
+            with pytest.raises(quorate.IncompatibleVersion, match=r"migration migrate.*upgrade"):
                 await work(release, shop)
 
 

@@ -26,6 +26,7 @@ from support.service.recipes.object_faults import (
     without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
+from support.service.recipes.releases import migrated
 
 NOON = 500_000 * PERIOD_S
 
@@ -132,8 +133,11 @@ async def test_a_call_that_fails_changes_nothing_and_leaves_its_key_unused(site:
 
 @on_site
 async def test_a_key_survives_a_migration(site: Site) -> None:
+    def to_cents(data: dict[str, Any]) -> None:
+        data["balances"]["a"] *= 100
+
     await pay(await site.open())
-    bank = await site.open(migrations=[lambda _data: {"balances": {"a": 100}}])
+    bank = await site.open(migrated(Bank, to_cents))
     assert [await bank.read(balance), await pay(bank), await bank.read(balance)] == [100, 1, 100]
 
 
@@ -160,7 +164,7 @@ def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record
         return idempotency.call_once(runner, state, workspace, "key", command, ("a", 1), {})
 
     state, definition = Document(), definition_of(Bank)
-    runner = Runner("bank", definition, ())
+    runner = Runner("bank", definition)
     writes = {"$directories": UpdateTable({"id": b"1"}), "$keys/00000001": UpdateTable({"a": b"1"})}
     commit(state, ObjectTransaction(1, {}, writes))
     call(workspace := Workspace(state))

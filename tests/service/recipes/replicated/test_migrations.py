@@ -12,9 +12,7 @@ from quorate import (
     IncompatibleVersion,
     UsageError,
 )
-from quorate.errors import BadMessage
 from quorate.service.recipes.replicated.definition import definition_of
-from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.log import ObjectLog
@@ -26,8 +24,10 @@ from support.service.recipes.object_faults import (
     deposit,
 )
 from support.service.recipes.objects import Site, on_site
+from support.service.recipes.releases import SharedObject, change_nothing, migrated
 
 
+@quorate.schema_changes(former_names=["Bank"])
 @dataclass
 class Ledger:
     cents: MutableMapping[str, int] = field(default_factory=dict)
@@ -42,8 +42,8 @@ def to_cents(data: dict[str, Any]) -> None:
     data["cents"] = {name: 100 * amount for name, amount in data.pop("balances").items()}
 
 
-def add_interest(data: dict[str, Any]) -> dict[str, Any]:
-    return {"cents": {name: cents + 5 for name, cents in data["cents"].items()}}
+def add_interest(data: dict[str, Any]) -> None:
+    data["cents"] = {name: cents + 5 for name, cents in data["cents"].items()}
 
 
 def cents(ledger: Ledger) -> int:
@@ -54,13 +54,13 @@ def cents(ledger: Ledger) -> int:
 async def test_each_migration_commits_once_and_old_code_gets_a_clear_error(site: Site) -> None:
     old = await site.open()
     await deposit(old)
-    one, other = [await site.open(Ledger, migrations=[to_cents]) for _ in range(2)]
+    one, other = [await site.open(migrated(Ledger, to_cents)) for _ in range(2)]
     assert await old.read(balance) == 1
     assert await asyncio.gather(one.read(cents), other.read(cents)) == [100, 100]
     for work in (old.read(balance), deposit(old), site.open()):
-        with pytest.raises(IncompatibleVersion, match="migration 1, and this process knows only 0"):
+        with pytest.raises(IncompatibleVersion, match=r"to_cents.*upgrade"):
             await work
-    newest = await site.open(Ledger, migrations=[to_cents, add_interest])
+    newest = await site.open(migrated(Ledger, to_cents, add_interest))
     assert await newest.call(Ledger.add, 1) == 106
     assert await site.state() == {"cents": {"a": 106}}
 
@@ -68,7 +68,7 @@ async def test_each_migration_commits_once_and_old_code_gets_a_clear_error(site:
 @on_site
 async def test_a_migration_commits_once_although_the_first_call_after_it_raises(site: Site) -> None:
     await (await site.open(Ledger)).call(Ledger.add, 1)
-    ledger = await site.open(Ledger, migrations=[add_interest])
+    ledger = await site.open(migrated(Ledger, add_interest))
     with pytest.raises(TypeError):
         await ledger.call(Ledger.add, "one")
     assert await ledger.read(cents) == 6
@@ -77,12 +77,12 @@ async def test_a_migration_commits_once_although_the_first_call_after_it_raises(
 @on_site
 async def test_a_new_object_needs_no_migration(site: Site) -> None:
     for count in (1, 2):
-        assert await (await site.open(Ledger, migrations=[to_cents])).call(Ledger.add, 1) == count
+        assert await (await site.open(migrated(Ledger, to_cents))).call(Ledger.add, 1) == count
 
 
 @on_site
 async def test_a_call_from_before_a_migration_cannot_commit_after_it(site: Site) -> None:
-    old, new = await site.open(), await site.open(Bank, migrations=[lambda data: None])
+    old, new = await site.open(), await site.open(migrated(Bank, change_nothing))
     await deposit(old)
     site.intercept_once(ObjectLog, "append", delayed(1))
     call = deposit(old)
@@ -98,7 +98,7 @@ async def test_a_migration_runs_again_for_a_field_that_is_added_in_the_meantime(
     def shout(data: dict[str, Any]) -> None:
         data.update({name: value.upper() for name, value in data.items() if name == "motto"})
 
-    old, new = await site.open(NewerBank), await site.open(Bank, migrations=[shout])
+    old, new = await site.open(NewerBank), await site.open(migrated(NewerBank, shout))
     await deposit(await site.open())
     site.intercept_once(ObjectLog, "append", delayed(1))
     read = asyncio.create_task(new.read(balance))
@@ -112,33 +112,26 @@ async def test_a_migration_runs_again_for_a_field_that_is_added_in_the_meantime(
 async def test_a_faulty_migration_changes_nothing(site: Site) -> None:
     faults = {
         lambda data: data.pop("missing"): "missing",
-        lambda data: []: "return a dict",
-        lambda data: {"cents": {"a": "1"}}: "not committed",
-        lambda data: {"other": (1, 2)}: "only dicts",
-        lambda data: {"other": object()}: "cannot be encoded",
-        lambda data: {"$migrations": 0}: "names of fields",
+        lambda data: []: "got list",
+        lambda data: data.pop("cents"): "got dict",
+        lambda data: data.update(cents={"a": "1"}): r"cents\['a'\] must be int",
+        lambda data: data.update(cents=(1, 2)): "only dicts",
+        lambda data: data.update(cents=object()): "cannot be encoded",
+        lambda data: data.update({"$schema": 0}): r"'\$schema' is not a field",
     }
     old = await site.open()
     await deposit(old)
     for fault, message in faults.items():
-        new = await site.open(Ledger, migrations=[to_cents, fault])
+        fault.__name__ = "fault"
+        new = await site.open(migrated(Ledger, to_cents, fault))
         with pytest.raises((KeyError, UsageError), match=message):
             await new.call(Ledger.add, 1)
     assert await deposit(old) == 2
 
 
-@pytest.mark.parametrize(
-    ("name", "json", "error"),
-    [
-        ("$migrations", b"x", IncompatibleVersion),
-        ("$migrations", b"9" * 5000, IncompatibleVersion),
-        ("balances", b"damaged", BadMessage),
-    ],
-    ids=["no number", "long number", "no JSON"],
-)
-def test_damaged_data_is_not_migrated(name: str, json: bytes, error: type[Exception]) -> None:
-    workspace = Workspace(Document())
-    workspace.set_field("$migrations", b"0")
-    workspace.set_field(name, json)
-    with pytest.raises(error):
-        Runner("bank", definition_of(Ledger), [to_cents]).migrate(workspace)
+@pytest.mark.parametrize("name", ["$schema", "balances"])
+def test_damaged_data_is_not_migrated(name: str) -> None:
+    workspace = Workspace(SharedObject(Bank).document)
+    workspace.set_field(name, b"damaged")
+    with pytest.raises(quorate.QuorateError, match="malformed"):
+        Runner("bank", definition_of(migrated(Ledger, to_cents))).migrate(workspace)

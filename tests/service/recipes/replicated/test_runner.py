@@ -19,7 +19,7 @@ from quorate.service.recipes.replicated import (
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.instance import TemporaryInstance
-from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
+from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.workspace import Workspace
 from support.service.client.helpers import spy
 from support.service.recipes.documents import Script, run_on
@@ -37,7 +37,7 @@ def release(name: str = "Shop", **fields: tuple[Any, Callable[[], Any]]) -> Any:
 
 
 def runner_of(kind: type = Script) -> Runner:
-    return Runner("test", definition_of(kind), ())
+    return Runner("test", definition_of(kind))
 
 
 LARGE = "x" * runner.CACHED_FIELD_BYTES
@@ -81,7 +81,7 @@ def test_a_read_that_changes_the_state_is_undone(change: Callable[[Script], Any]
         with pytest.raises(UsageError, match="undone"):
             reader.read(state, change, (), {})
     with pytest.raises(UsageError, match="undone"):
-        reader.call(Workspace(state), change, (), {}, is_read=True)
+        reader.write_and_read(Workspace(state), change, (), {})
     assert reader.read(state, lambda it: it, (), {}) == Script(notes=[LARGE], items={"a": [1]})
 
 
@@ -138,7 +138,8 @@ async def test_an_old_release_keeps_the_fields_of_a_newer_one(site: Site) -> Non
     old, new = await site.open(old_kind), await site.open(new_kind)
     await new.call(Script.run, lambda it: it.items.update(a=new_item(1, "red")))
     await new.call(Script.run, lambda it: setattr(it, "motto", "save"))
-    await old.call(Script.run, lambda it: it.items.update(a=old_item(2), b=old_item(3)))
+    await old.call(Script.run, lambda it: setattr(it.items["a"], "count", 2))
+    await old.call(Script.run, lambda it: it.items.update(b=old_item(3)))
     await store_snapshot(old)
     expected = new_kind({"a": new_item(2, "red"), "b": new_item(3)}, "save")
     assert await (await site.open(new_kind)).read(lambda it: it) == expected
@@ -154,14 +155,10 @@ async def test_a_stored_default_outlives_a_change_of_the_default(site: Site) -> 
 
 @on_site
 async def test_a_default_that_varies_is_stored_before_it_is_shown(site: Site) -> None:
-    old_order = make_dataclass("Order", [])
-    order = make_dataclass("Order", [("id", UUID, field(default_factory=uuid4))])
-    old = await site.open(release(orders=(MutableMapping[str, old_order], dict)))
-    await old.call(Script.run, lambda it: it.orders.update(a=old_order()))
-    kind = release(orders=(MutableMapping[str, order], dict), id=(UUID, uuid4))
+    await (await site.open(release(count=(int, int)))).call(Script.run, repr)
+    kind = release(count=(int, int), id=(UUID, uuid4))
     one, other = await site.open(kind), await site.open(kind)
-    for read in (lambda it: it.id, lambda it: it.orders["a"].id):
-        assert await one.read_local(read) == await other.read(read) == await one.read(read)
+    assert await one.read_local(repr) == await other.read(repr) == await one.read(repr)
 
 
 @on_site
@@ -182,9 +179,9 @@ def test_a_probable_rename_causes_one_warning(
     run_on(state, repr, release(item=(old_item, old_item), owner=(str, str)))
     reader = runner_of(release(item=(item, item), keeper=(str, str)))
     for _ in range(2):
-        reader.compare_fields(state, "Shop")
+        reader.resolve(state)
         getattr(reader, method)(Workspace(state), repr, (), {})
-    top, nested = caplog.messages
+    nested, top = caplog.messages
     assert "Shop has no field for the stored owner, and keeper" in top
     assert "Item has no field for the stored count, and amount" in nested
 
@@ -206,7 +203,7 @@ def test_adding_or_removing_a_field_causes_no_warning(caplog: pytest.LogCaptureF
     state = Document()
     run_on(state, repr, release(a=(int, int), b=(int, int)))
     for names in ("a", "abc"):
-        runner_of(release(**dict.fromkeys(names, (int, int)))).compare_fields(state, "Shop")
+        runner_of(release(**dict.fromkeys(names, (int, int)))).resolve(state)
     assert not caplog.messages
 
 
@@ -265,26 +262,13 @@ def test_a_shared_value_is_used_neither_for_a_workspace_nor_after_its_deletion()
     assert reader.read(state, lambda it: it.notes, (), {}) == []
 
 
-def test_a_varying_default_in_a_large_value_is_not_shown_until_it_is_stored() -> None:
-    old_order = make_dataclass("Order", [("note", str)])
-    order = make_dataclass("Order", [("note", str), ("id", UUID, field(default_factory=uuid4))])
-    state, reader = Document(), runner_of(release(orders=(list[order], list)))
-    old_kind = release(orders=(list[old_order], list))
-    run_on(state, lambda it: it.orders.append(old_order(LARGE)), old_kind)
-    for _ in range(2):
-        with pytest.raises(WriteNeeded):
-            reader.read(state, repr, (), {})
-
-
 def test_a_varying_default_of_a_new_object_is_shown_without_a_write() -> None:
     reader = runner_of(release(id=(UUID, uuid4)))
     assert isinstance(reader.read(Document(), lambda it: it.id, (), {}), UUID)
 
 
 @pytest.mark.parametrize("clears", [False, True])
-def test_an_item_keeps_its_unknown_fields_in_a_new_mapping_unless_it_was_deleted(
-    clears: bool,
-) -> None:
+def test_a_new_mapping_must_not_replace_an_item_that_has_unknown_fields(clears: bool) -> None:
     def rebuild(shop: Any) -> None:
         if clears:
             shop.items.clear()
@@ -294,5 +278,5 @@ def test_an_item_keeps_its_unknown_fields_in_a_new_mapping_unless_it_was_deleted
     new_item = make_dataclass("Item", [("count", int), ("colour", str, "")])
     state, new_kind = Document(), release(items=(MutableMapping[str, new_item], dict))
     run_on(state, lambda it: it.items.update(a=new_item(1, "red")), new_kind)
-    run_on(state, rebuild, release(items=(MutableMapping[str, old_item], dict)))
-    assert (b'"red"' in state.item("items", "a")) is not clears
+    with pytest.raises(IncompatibleVersion, match=r"Item\.colour"):
+        run_on(state, rebuild, release(items=(MutableMapping[str, old_item], dict)))

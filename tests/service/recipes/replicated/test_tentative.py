@@ -42,6 +42,7 @@ from support.service.recipes.object_faults import (
     without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
+from support.service.recipes.releases import change_nothing, migrated
 
 
 class Taken(Exception):
@@ -495,7 +496,7 @@ async def test_a_migration_that_raises_is_reported_to_those_who_wait(site: Site)
     room = await offline_room(site)
     await room.call_tentative(Room.book, "ada", 9)
     await room.close()
-    room = await open_room(site, online=True, migrations=[migrate])
+    room = await open_room(site, online=True, kind=migrated(Room, migrate))
     with pytest.raises(UsageError, match="rooms"):
         await room.wait_committed(1, wait=5)
     problems.clear()
@@ -611,7 +612,7 @@ async def test_a_result_outlives_its_command(site: Site) -> None:
 async def test_an_outdated_release_lists_its_calls_but_takes_no_more(site: Site) -> None:
     room = await open_room(site, online=True)
     await room.wait_committed((await room.call_tentative(Room.draw)).number)
-    await (await site.open(Room, migrations=[lambda _: None])).call(Room.book, "bob", 9)
+    await (await site.open(migrated(Room, change_nothing))).call(Room.book, "bob", 9)
     await asyncio.sleep(0.1)
     await room.close()
     room = await open_room(site, online=False)

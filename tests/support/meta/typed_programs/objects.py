@@ -5,11 +5,16 @@ from __future__ import annotations
 import random
 from dataclasses import dataclass
 from datetime import datetime
-from typing import assert_type
+from typing import Any, assert_type
 
 import quorate
 
 
+def rename_count(data: dict[str, Any]) -> None:
+    data["sold"] = data.pop("count")
+
+
+@quorate.schema_changes(migrations=[rename_count], removed_fields=["note"])
 @dataclass
 class Tickets:
     sold: int = 0

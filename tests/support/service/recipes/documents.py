@@ -34,7 +34,7 @@ def prepare(
     document: Document, *functions: Callable[[Any], Any], kind: type = Script
 ) -> ObjectTransaction:
     """Run functions as the commands of one batch, and return its transaction."""
-    workspace, runner = Workspace(document), Runner("test", definition_of(kind), ())
+    workspace, runner = Workspace(document), Runner("test", definition_of(kind))
     for function in functions:
         runner.call(workspace, function, (), {})
     return ObjectTransaction(new_stamp(), workspace.reads, workspace.writes()[0])

@@ -3,21 +3,24 @@
 msgspec reads and writes the JSON. Its typed conversion is not enough here: it accepts a tuple for
 a list and a subclass for its base, drops attributes that are not fields, loses the `maxlen` of a
 deque and the name of a time zone, and runs the class's validators on stored data. So an annotation
-is compiled to a tree of schemas, which check a value and convert it to and from plain data.
+is compiled to a tree of converters, which check a value and convert it to and from plain data.
 
 - `codecs`: the entry points for one value, and for one key of a mapping.
-- `edit`, `inheritance`: several values that a command changes, and the fields of other releases.
 - `compiler`, `hints`, `record_classes`: what an annotation or a user's class means.
-- `schema`, `leaves`, `containers`, `records`, `unions`: the JSON of each kind of type.
+- `converter`, `leaves`, `containers`, `records`, `unions`: the JSON of each kind of type.
+- `schema`, `description`: the schema that is stored with data, and that of this release.
+- `compatibility`, `plain_data`: how a release reads the data of other releases, or migrates it.
 
 Import this package only where it is needed, because most programs never use it.
 """
 
 from quorate.service.api.codec.codecs import NO_KEY, Codec, KeyCodec
-from quorate.service.api.codec.edit import Edit
+from quorate.service.api.codec.compiler import Compiler
+from quorate.service.api.codec.converter import Context, Resolution
 from quorate.service.api.codec.hints import annotations_of
 from quorate.service.api.codec.record_classes import (
     check_attributes,
+    check_class_attributes,
     field_annotations,
     is_record,
     record_builder,
@@ -26,10 +29,13 @@ from quorate.service.api.codec.record_classes import (
 __all__ = [
     "NO_KEY",
     "Codec",
-    "Edit",
+    "Compiler",
+    "Context",
     "KeyCodec",
+    "Resolution",
     "annotations_of",
     "check_attributes",
+    "check_class_attributes",
     "field_annotations",
     "is_record",
     "record_builder",

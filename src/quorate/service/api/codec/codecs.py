@@ -1,22 +1,26 @@
-"""The codecs of a value and of a key, which turn a schema's mismatches into public errors."""
+"""The codecs of a value and of a key, which turn a converter's mismatches into public errors."""
 
 from __future__ import annotations
 
+import functools
 from typing import Any
 
 import msgspec
 
 from quorate.errors import BadMessage, InvalidType, InvalidValue, QuorateError
-from quorate.service.api.codec.compiler import Compiler, mapping_annotations
-from quorate.service.api.codec.containers import Keys
-from quorate.service.api.codec.schema import (
+from quorate.service.api.codec.compiler import Compiler
+from quorate.service.api.codec.containers import Array, DefaultMapping, FixedTuple, Keys, Mapping
+from quorate.service.api.codec.converter import (
     DEPTH_MAX,
     Context,
+    Converter,
     Mismatch,
     Unrepresentable,
     from_json,
     to_json,
 )
+from quorate.service.api.codec.records import Fields
+from quorate.service.api.codec.unions import Union
 
 NO_KEY: Any = object()
 """Stands for the key of a value that is not an item of a mapping."""
@@ -37,66 +41,64 @@ class Codec:
     """Encodes the values of one annotation as JSON, and decodes them.
 
     Args:
-        annotation: The type of the values. `Any` admits all supported built-in types.
+        annotation: The type of the values, or a converter that was compiled from it. `Any` admits
+            all supported built-in types.
         name: What error messages call a value, such as "message".
         names_classes: Whether each record is stored with the name of its class, and is decoded
-            only by a class of that name. Otherwise, classes can be renamed.
-
-    Attributes:
-        has_defaultdict: Whether the annotation contains a defaultdict, which a lookup can change.
-        has_records: Whether the annotation contains a class to which a release can add fields.
-        mapping: The annotations of the keys and the values, if the annotation is of a mapping.
+            only by a class of that name. Otherwise, classes outside unions can be renamed.
 
     Raises:
         InvalidType: If the annotation contains a type that is not supported.
     """
 
     def __init__(self, annotation: Any, name: str, *, names_classes: bool = False) -> None:
-        compiler = Compiler(names_classes=names_classes)
+        if not isinstance(annotation, Converter):
+            annotation = Compiler(names_classes=names_classes).converter(annotation, name)
+        self.converter: Converter = annotation
         self._name = name
-        self._schema = compiler.schema(annotation, name)
-        self.has_defaultdict = compiler.has_defaultdict
-        self.has_records = compiler.has_records
-        self.mapping = mapping_annotations(annotation)
 
-    def encode(self, value: object) -> bytes:
-        """Return a value's JSON. Raises InvalidType or InvalidValue if JSON would change it."""
-        return self.write(self.dump(value, None, NO_KEY), NO_KEY)
+    @functools.cached_property
+    def has_defaultdict(self) -> bool:
+        """Whether the annotation contains a defaultdict, which a mere lookup can change."""
+        return _has_defaultdict(self.converter, set())
 
-    def decode(self, data: bytes | msgspec.Raw) -> Any:
-        """Return a fresh value. Raises BadMessage if the data does not fit the annotation."""
+    def encode(self, value: object, context: Context | None = None, key: Any = NO_KEY) -> bytes:
+        """Return a value's JSON. Raises InvalidType or InvalidValue if JSON would change it.
+
+        Args:
+            value: The value.
+            context: The context in which the value's records were decoded, if it has a schema.
+            key: The key or the index of the value, if it is an item of a container.
+        """
         try:
-            return self._schema.load(from_json(data), None, 0)
-        except _LOAD_ERRORS as error:
-            raise _bad_message(self._name, error) from None
-
-    def dump(self, value: object, context: Context | None, key: Any) -> Any:
-        """Check a value and return its plain data, as the first half of `encode`."""
-        try:
-            return self._schema.dump(value, context, 0)
+            # An item counts its container, so that the container can also be decoded as a whole.
+            plain = self.converter.dump(value, context, 0 if key is NO_KEY else 1)
         except _DUMP_ERRORS as error:
-            raise _rejection(self._path(key), error) from None
-
-    def write(self, plain: Any, key: Any) -> bytes:
-        """Return plain data as JSON, as the second half of `encode`."""
+            raise _rejection(self.path(key), error) from None
         try:
             data = to_json(plain)
         except ValueError as error:
-            raise _rejection(self._path(key), _find_unwritable(plain) or error) from None
+            raise _rejection(self.path(key), _find_unwritable(plain) or error) from None
         may_have_long_int = _TOO_MANY_DIGITS in data.translate(_DIGITS_AS_ZEROS)
         if may_have_long_int and (found := _find_unwritable(plain)):
-            raise _rejection(self._path(key), found)
+            raise _rejection(self.path(key), found)
         return data
 
-    def load(self, data: bytes, context: Context, key: Any) -> tuple[Any, Any]:
-        """Decode as a part of an edit, and return both the plain data and the value."""
-        try:
-            plain = from_json(data)
-            return plain, self._schema.load(plain, context, 0)
-        except _LOAD_ERRORS as error:
-            raise _bad_message(self._path(key), error) from None
+    def decode(
+        self, data: bytes | msgspec.Raw, context: Context | None = None, key: Any = NO_KEY
+    ) -> Any:
+        """Return a fresh value. Raises BadMessage if the data does not fit the annotation.
 
-    def _path(self, key: Any) -> str:
+        Without a context, a missing field gets this release's default, and an unknown field is
+        ignored.
+        """
+        try:
+            return self.converter.load(from_json(data), context, 0)
+        except _LOAD_ERRORS as error:
+            raise _bad_message(self.path(key), error) from None
+
+    def path(self, key: Any) -> str:
+        """Return what error messages call the value with this key."""
         return self._name if key is NO_KEY else f"{self._name}[{key!r:.40}]"
 
 
@@ -104,7 +106,7 @@ class KeyCodec:
     """Converts the keys of a mapping to and from the strings in its JSON object.
 
     Args:
-        annotation: The type of the keys.
+        annotation: The type of the keys, or a converter that was compiled from it.
         name: What error messages call the mapping.
 
     Attributes:
@@ -115,10 +117,11 @@ class KeyCodec:
     """
 
     def __init__(self, annotation: Any, name: str) -> None:
-        schema = Compiler().schema(annotation, name, is_key=True)
+        if not isinstance(annotation, Converter):
+            annotation = Compiler().converter(annotation, name, is_key=True)
         self._name = f"a key of {name}"
-        self._keys = Keys(schema)
-        self.is_canonical = schema.is_canonical()
+        self._keys = Keys(annotation)
+        self.is_canonical: bool = annotation.is_canonical()
 
     def encode(self, key: object) -> str:
         """Return a key's string. Raises InvalidType or InvalidValue if JSON would change it."""
@@ -135,6 +138,26 @@ class KeyCodec:
             return self._keys.load(text, None, 1)
         except _LOAD_ERRORS as error:
             raise _bad_message(self._name, error) from None
+
+
+def _has_defaultdict(converter: Converter, visited: set[Converter]) -> bool:
+    visited.add(converter)
+    match converter:
+        case DefaultMapping():
+            return True
+        case Mapping():
+            parts = [converter.values]
+        case Array():
+            parts = [converter.items]
+        case FixedTuple():
+            parts = list(converter.items)
+        case Fields():
+            parts = list(converter.fields.values())
+        case Union():
+            parts = converter.members
+        case _:
+            return False
+    return any(_has_defaultdict(part, visited) for part in parts if part not in visited)
 
 
 def _rejection(name: str, error: Exception) -> QuorateError:

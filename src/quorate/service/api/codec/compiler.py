@@ -1,4 +1,4 @@
-"""Turns an annotation into a tree of schemas."""
+"""Turns an annotation into a tree of converters."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from typing import Any, get_args
 
 from quorate.errors import InvalidType
 from quorate.service.api.codec import containers, leaves
+from quorate.service.api.codec.converter import Converter
 from quorate.service.api.codec.hints import (
     class_annotations,
     class_of,
@@ -22,8 +23,7 @@ from quorate.service.api.codec.hints import (
     options_of,
 )
 from quorate.service.api.codec.record_classes import field_annotations, is_record
-from quorate.service.api.codec.records import Fields, RecordSchema, TypedDictionary
-from quorate.service.api.codec.schema import Schema
+from quorate.service.api.codec.records import Fields, RecordConverter, TypedDictionary
 from quorate.service.api.codec.unions import Anything, Union
 
 _ARRAYS: dict[Any, type[containers.Array]] = {
@@ -55,7 +55,7 @@ _PYDANTIC_MARKERS = {
 """Classes of pydantic that only ask for validation, and the classes of their values."""
 
 
-def mapping_annotations(annotation: Any) -> tuple[Any, Any] | None:
+def _mapping_annotations(annotation: Any) -> tuple[Any, Any] | None:
     """Return the annotations of the keys and the values, if `annotation` is of a mapping."""
     option, *others = options_of(annotation)
     kind = class_of(option)
@@ -66,26 +66,24 @@ def mapping_annotations(annotation: Any) -> tuple[Any, Any] | None:
 
 
 class Compiler:
-    """Compiles one annotation. It remembers classes and aliases, which may refer to themselves.
+    """Compiles annotations, and remembers classes and aliases, which may refer to themselves.
 
     Args:
         names_classes: Whether each record is stored with the name of its class.
 
     Attributes:
-        has_defaultdict: Whether a compiled annotation contains a defaultdict.
-        has_records: Whether a compiled annotation contains a record or a TypedDict.
+        classes: The classes of the records and TypedDicts in the compiled annotations.
     """
 
     def __init__(self, *, names_classes: bool = False) -> None:
         self._names_classes = names_classes
-        self.has_defaultdict = False
-        self.has_records = False
+        self.classes: list[type] = []
         # These are lists, because not every annotation has a hash.
-        self._records: list[tuple[tuple[Any, bool], Schema]] = []
-        self._unfinished: list[tuple[tuple[Any, bool], Schema]] = []
+        self._records: list[tuple[tuple[Any, bool], Converter]] = []
+        self._unfinished: list[tuple[tuple[Any, bool], Converter]] = []
 
-    def schema(self, annotation: Any, where: str, is_key: bool = False) -> Schema:
-        """Return the schema of the value that errors call `where`. Raises InvalidType."""
+    def converter(self, annotation: Any, where: str, is_key: bool = False) -> Converter:
+        """Return the converter of the value that errors call `where`. Raises InvalidType."""
         options = list(options_of(annotation))
         if Any in options or object in options:
             return self._anything(options, where)
@@ -99,7 +97,7 @@ class Compiler:
         union.define(members, where)
         return members[0] if len(members) == 1 else union
 
-    def _anything(self, options: list[Any], where: str) -> Schema:
+    def _anything(self, options: list[Any], where: str) -> Converter:
         declared = [
             option for option in options if is_record(option) or isinstance(option, enum.EnumType)
         ]
@@ -107,7 +105,7 @@ class Compiler:
             return _ANYTHING
         return _define_anything(Anything(), list(self._members(declared, where, is_key=False)))
 
-    def _members(self, options: list[Any], where: str, is_key: bool) -> Iterator[Schema]:
+    def _members(self, options: list[Any], where: str, is_key: bool) -> Iterator[Converter]:
         literals: dict[type, list[Any]] = {}
         admitted: set[type] = set()
         for index, option in enumerate(options):
@@ -124,7 +122,7 @@ class Compiler:
             if kind not in admitted:
                 yield leaves.Choice(self._member(kind, kind, where, is_key=True), values)
 
-    def _member(self, kind: Any, annotation: Any, where: str, is_key: bool) -> Schema:
+    def _member(self, kind: Any, annotation: Any, where: str, is_key: bool) -> Converter:
         arguments = get_args(annotation)
         if kind is int and is_key:
             return leaves.EXACT_INT
@@ -132,14 +130,18 @@ class Compiler:
             return leaf
         is_fixed = class_of(annotation) is tuple and annotation not in (tuple, typing.Tuple)  # noqa: UP006
         if is_fixed and ... not in arguments:
-            return containers.FixedTuple([self.schema(item, where, is_key) for item in arguments])
+            return containers.FixedTuple(
+                [self.converter(item, where, is_key) for item in arguments]
+            )
         if kind in _ARRAYS:
-            return _ARRAYS[kind](kind, self.schema((*arguments, Any)[0], where, is_key))
-        if mapping := mapping_annotations(annotation):
-            keys, values = self.schema(mapping[0], where, True), self.schema(mapping[1], where)
+            return _ARRAYS[kind](kind, self.converter((*arguments, Any)[0], where, is_key))
+        if mapping := _mapping_annotations(annotation):
+            keys, values = (
+                self.converter(mapping[0], where, True),
+                self.converter(mapping[1], where),
+            )
             if kind is not defaultdict:
                 return containers.Mapping(kind, keys, values)
-            self.has_defaultdict = True
             return containers.DefaultMapping(keys, values, _factory(mapping[1], values, where))
         if is_record(kind) or is_typed_dict(kind):
             return _find(self._records, annotation, is_key) or self._fields(annotation, is_key)
@@ -150,32 +152,36 @@ class Compiler:
 
     def _fields(self, annotation: Any, is_key: bool) -> Fields:
         kind = class_of(annotation)
-        schema: Fields
+        converter: Fields
         if is_typed_dict(kind):
             hints = class_annotations(annotation)
-            schema = TypedDictionary(kind.__name__, _required_keys(kind))
+            converter = TypedDictionary(kind, _required_keys(kind))
         else:
             hints = field_annotations(annotation)
-            schema = RecordSchema(kind, is_named=self._names_classes)
-        self.has_records = True
-        self._records.append(((annotation, is_key), schema))
+            converter = RecordConverter(kind, is_named=self._names_classes)
+        self.classes.append(kind)
+        self._records.append(((annotation, is_key), converter))
+        # A schema describes each field separately, so a field shares no union with another place.
+        enclosing, self._unfinished = self._unfinished, []
         for name in sorted(hints):
-            schema.fields[name] = self.schema(hints[name], f"{kind.__name__}.{name}", is_key)
-        return schema
+            converter.fields[name] = self.converter(hints[name], f"{kind.__name__}.{name}", is_key)
+        self._unfinished = enclosing
+        return converter
 
 
 def _find(
-    known: list[tuple[tuple[Any, bool], Schema]], annotation: Any, is_key: bool
-) -> Schema | None:
-    return next((schema for key, schema in known if key == (annotation, is_key)), None)
+    known: list[tuple[tuple[Any, bool], Converter]], annotation: Any, is_key: bool
+) -> Converter | None:
+    return next((converter for key, converter in known if key == (annotation, is_key)), None)
 
 
-def _leaf(kind: type) -> Schema | None:
+def _leaf(kind: type) -> Converter | None:
     if issubclass(kind, enum.Enum):
-        return leaves.enum_schema(kind)
+        return leaves.Enumeration(kind)
     if kind.__module__.partition(".")[0] in ("pydantic", "pydantic_core"):
         if kind.__name__.endswith(("Url", "Dsn")):
-            return leaves.checked_text(kind)
+            # Before pydantic 2.10, classes such as HttpUrl were only aliases of Url.
+            return leaves.CheckedText(kind, "Url")
         kind = _PYDANTIC_MARKERS.get(kind.__name__, kind)
     return leaves.BUILT_IN.get(kind) or leaves.DECLARED.get(kind)
 
@@ -191,35 +197,36 @@ def _required_keys(kind: Any) -> frozenset[str]:
     )
 
 
-def _factory(annotation: Any, schema: Schema, where: str) -> Callable[[], Any]:
-    """Return the factory of a defaultdict whose values have this annotation and schema."""
+def _factory(annotation: Any, converter: Converter, where: str) -> Callable[[], Any]:
+    """Return the factory of a defaultdict whose values have this annotation and converter."""
     option, *others = options_of(annotation)
     kind: Any = _ABSTRACT.get(class_of(option), (class_of(option),))[0]
-    if isinstance(schema, containers.DefaultMapping):
-        return functools.partial(defaultdict, schema.factory)
-    if isinstance(schema, Fields):
-        if not schema.required:
+    if isinstance(converter, containers.DefaultMapping):
+        return functools.partial(defaultdict, converter.factory)
+    if isinstance(converter, Fields):
+        if not converter.required:
             return kind  # type: ignore[no-any-return]
-    elif not others and kind in _FACTORIES and not isinstance(schema, containers.FixedTuple):
+    elif not others and kind in _FACTORIES and not isinstance(converter, containers.FixedTuple):
         return kind  # type: ignore[no-any-return]
-    got = "Any" if isinstance(schema, Anything) else schema.expected
+    got = "Any" if isinstance(converter, Anything) else converter.expected
     raise InvalidType(
         f"{where} must be a defaultdict whose type of values can be called without arguments, as "
         f"in defaultdict[str, list[int]], got {got}; use a dict with get() or setdefault()"
     )
 
 
-def _define_anything(schema: Anything, declared: list[Schema]) -> Anything:
-    # `schema` is also the schema of the mappings' keys. A mapping reads the shapes of its keys when
+def _define_anything(converter: Anything, declared: list[Converter]) -> Anything:
+    # The keys of the mappings have this converter too. A mapping reads the shapes of its keys when
     # it is created, which is before `define` has collected them.
-    schema.shapes |= {NoneType, bool, int, float, str, list, dict}
+    converter.shapes |= {NoneType, bool, int, float, str, list, dict}
     members = [
         *leaves.BUILT_IN.values(),
-        *(array(kind, schema) for kind, array in _ARRAYS.items()),
-        *(containers.Mapping(kind, schema, schema) for kind in _MAPPINGS),
+        *(array(kind, converter) for kind, array in _ARRAYS.items()),
+        *(containers.Mapping(kind, converter, converter) for kind in _MAPPINGS),
     ]
-    schema.define([*members, *declared], "Any")
-    return schema
+    converter.declared = declared
+    converter.define([*members, *declared], "Any")
+    return converter
 
 
 _ANYTHING = _define_anything(Anything(), [])

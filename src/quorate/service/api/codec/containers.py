@@ -1,4 +1,4 @@
-"""The schemas of sequences, sets and mappings, and the strings that stand for keys."""
+"""The converters of sequences, sets and mappings, and the strings that stand for keys."""
 
 from __future__ import annotations
 
@@ -8,24 +8,24 @@ from typing import Any
 
 import msgspec
 
-from quorate.service.api.codec.leaves import Float
-from quorate.service.api.codec.schema import (
+from quorate.service.api.codec.converter import (
     Context,
+    Converter,
     Mismatch,
-    Schema,
     deeper,
     from_json,
     to_json,
 )
+from quorate.service.api.codec.leaves import Float
 
 Conversion = Callable[[Any, Context | None, int], Any]
-"""The `dump` or the `load` of a schema."""
+"""The `dump` or the `load` of a converter."""
 
 _MERGED = "has two {} that are equal in this release, and would lose one of them"
 
 
-def _are_plain(items: Collection[Any], schema: Schema) -> bool:
-    return set(map(type, items)) <= schema.plain
+def _are_plain(items: Collection[Any], converter: Converter) -> bool:
+    return set(map(type, items)) <= converter.plain
 
 
 def _convert_all(
@@ -40,16 +40,16 @@ def _convert_all(
     return results
 
 
-class Array(Schema):
+class Array(Converter):
     """A list, or a tuple of any length. Also the base of the other collections."""
 
     shapes: frozenset[type] = frozenset({list})
 
-    def __init__(self, kind: type, items: Schema) -> None:
+    def __init__(self, kind: type, items: Converter) -> None:
         self.expected = kind.__name__
         self.classes = frozenset({kind})
         self._kind: Any = kind
-        self._items = items
+        self.items = items
         self._is_mutable = kind not in (tuple, frozenset)
 
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
@@ -58,20 +58,20 @@ class Array(Schema):
         if context and self._is_mutable:
             context.require_unshared(value)
         depth = deeper(depth)
-        if _are_plain(value, self._items):
+        if _are_plain(value, self.items):
             return list(value)
-        return _convert_all(value, self._items.dump, context, depth)
+        return _convert_all(value, self.items.dump, context, depth)
 
     def load(self, data: Any, context: Context | None, depth: int) -> Any:
         if type(data) is not list:
             raise self.wrong_data(data)
         depth = deeper(depth)
-        if _are_plain(data, self._items):
+        if _are_plain(data, self.items):
             return self._kind(data)
-        return self._kind(_convert_all(data, self._items.load, context, depth))
+        return self._kind(_convert_all(data, self.items.load, context, depth))
 
     def is_canonical(self) -> bool:
-        return self._items.is_canonical()
+        return self.items.is_canonical()
 
 
 class SortedArray(Array):
@@ -80,8 +80,6 @@ class SortedArray(Array):
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
         data = super().dump(value, context, depth)
         data.sort(key=None if set(map(type, data)) in ({int}, {str}, {float}) else to_json)
-        if context and context.unknown:
-            context.sets[id(data)] = data
         return data
 
     def load(self, data: Any, context: Context | None, depth: int) -> Any:
@@ -107,15 +105,15 @@ class Deque(Array):
         return super().load(data, context, depth)
 
 
-class FixedTuple(Schema):
+class FixedTuple(Converter):
     """A tuple with one annotation for each item."""
 
     expected = "tuple"
     classes = frozenset({tuple})
     shapes = frozenset({list})
 
-    def __init__(self, items: Sequence[Schema]) -> None:
-        self._items = items
+    def __init__(self, items: Sequence[Converter]) -> None:
+        self.items = items
         self._dumps = [item.dump for item in items]
         self._loads = [item.load for item in items]
 
@@ -130,7 +128,7 @@ class FixedTuple(Schema):
         return tuple(self._convert(data, self._loads, context, deeper(depth)))
 
     def is_canonical(self) -> bool:
-        return all(item.is_canonical() for item in self._items)
+        return all(item.is_canonical() for item in self.items)
 
     @staticmethod
     def _convert(
@@ -154,24 +152,24 @@ class Keys:
     If both kinds are admitted, the JSON follows a `$`, and a string's own leading `$` is doubled.
 
     Args:
-        schema: The schema of the keys.
+        converter: The converter of the keys.
         is_beside_tags: Whether the object must be distinguishable from a tag such as `$tuple`.
     """
 
-    def __init__(self, schema: Schema, *, is_beside_tags: bool = False) -> None:
-        self.schema = schema
-        self._is_json = str not in schema.shapes or isinstance(schema, Float)
-        self._is_escaped = not self._is_json and (is_beside_tags or len(schema.shapes) > 1)
+    def __init__(self, converter: Converter, *, is_beside_tags: bool = False) -> None:
+        self.converter = converter
+        self._is_json = str not in converter.shapes or isinstance(converter, Float)
+        self._is_escaped = not self._is_json and (is_beside_tags or len(converter.shapes) > 1)
 
     def are_unchanged(self, keys: Collection[Any]) -> bool:
         """Return whether all keys are strings that stand for themselves."""
-        if str not in self.schema.plain or not set(map(type, keys)) <= {str}:
+        if str not in self.converter.plain or not set(map(type, keys)) <= {str}:
             return False
         return not self._is_escaped or "$" not in "".join(keys)
 
     def dump(self, key: Any, context: Context | None, depth: int) -> str:
         """Return the string of a key. Raises Mismatch."""
-        data = self.schema.dump(key, context, depth)
+        data = self.converter.dump(key, context, depth)
         if self._is_json:
             return to_json(data).decode()
         if type(data) is not str:
@@ -187,38 +185,38 @@ class Keys:
         try:
             data = from_json(text) if is_json else text
         except msgspec.DecodeError:
-            raise self.schema.wrong_data(text) from None
-        return self.schema.load(data, context, depth)
+            raise self.converter.wrong_data(text) from None
+        return self.converter.load(data, context, depth)
 
 
-class Mapping(Schema):
+class Mapping(Converter):
     """A dict, an OrderedDict or a Counter, in its own order."""
 
     shapes = frozenset({dict})
 
-    def __init__(self, kind: type, keys: Schema, values: Schema) -> None:
+    def __init__(self, kind: type, keys: Converter, values: Converter) -> None:
         self.expected = kind.__name__
         self.classes = frozenset({kind})
         self._kind: Any = kind
-        self._keys = Keys(keys)
-        self._values = values
+        self.keys = Keys(keys)
+        self.values = values
 
     def escape_keys(self) -> None:
         """Keep the keys distinguishable from the tags of a union that contains this mapping."""
-        self._keys = Keys(self._keys.schema, is_beside_tags=True)
+        self.keys = Keys(self.keys.converter, is_beside_tags=True)
 
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
         if type(value) is not self._kind:
             raise self.wrong_value(value)
         if context:
             context.require_unshared(value)
-        return self._convert(value, self._keys.dump, self._values.dump, context, deeper(depth))
+        return self._convert(value, self.keys.dump, self.values.dump, context, deeper(depth))
 
     def load(self, data: Any, context: Context | None, depth: int) -> Any:
         if type(data) is not dict:
             raise self.wrong_data(data)
         return self._build(
-            self._convert(data, self._keys.load, self._values.load, context, deeper(depth))
+            self._convert(data, self.keys.load, self.values.load, context, deeper(depth))
         )
 
     def _build(self, items: dict[Any, Any]) -> Any:
@@ -232,11 +230,11 @@ class Mapping(Schema):
         context: Context | None,
         depth: int,
     ) -> dict[Any, Any]:
-        keeps_keys = self._keys.are_unchanged(items)
-        if keeps_keys and _are_plain(items.values(), self._values):
+        keeps_keys = self.keys.are_unchanged(items)
+        if keeps_keys and _are_plain(items.values(), self.values):
             return dict(items)
         results = {}
-        plain = self._values.plain
+        plain = self.values.plain
         for key, item in items.items():
             try:
                 converted = key if keeps_keys else convert_key(key, context, depth)
@@ -258,7 +256,7 @@ class Mapping(Schema):
 class DefaultMapping(Mapping):
     """A defaultdict. A function cannot be stored, so `factory` is derived from the annotation."""
 
-    def __init__(self, keys: Schema, values: Schema, factory: Callable[[], Any]) -> None:
+    def __init__(self, keys: Converter, values: Converter, factory: Callable[[], Any]) -> None:
         super().__init__(defaultdict, keys, values)
         self.factory = factory
 
@@ -277,10 +275,10 @@ class DefaultMapping(Mapping):
         if factory is None:
             return False
         try:
-            product = self._values.dump(factory(), None, deeper(depth))
+            product = self.values.dump(factory(), None, deeper(depth))
         except Mismatch:
             return False
-        return to_json(product) == to_json(self._values.dump(self.factory(), None, depth))
+        return to_json(product) == to_json(self.values.dump(self.factory(), None, depth))
 
     def _build(self, items: dict[Any, Any]) -> Any:
         return defaultdict(self.factory, items)

@@ -1,7 +1,8 @@
-"""The schemas of values that have no parts: numbers, strings, times, enums and the like."""
+"""The converters of values that have no parts: numbers, strings, times, enums and the like."""
 
 from __future__ import annotations
 
+import contextlib
 import enum
 import functools
 import ipaddress
@@ -19,15 +20,15 @@ from zoneinfo import ZoneInfo
 
 import msgspec
 
-from quorate.service.api.codec.schema import Context, Mismatch, Schema, Unrepresentable
+from quorate.service.api.codec.converter import Context, Converter, Mismatch, Unrepresentable
 
 _NOT_FINITE = "inf", "-inf", "nan"
 _TIME = re.compile(r"([^\[]+)(?:\[([^\]=]+)\])?(\[fold=1\])?(?:\[name=(.*)\])?", re.DOTALL)
 _PARSE_ERRORS = ArithmeticError, LookupError, OSError, ValueError, msgspec.ValidationError
 
 
-class Scalar(Schema):
-    """None, a bool, an int or a str. The first of `classes` gives the schema its name."""
+class Scalar(Converter):
+    """None, a bool, an int or a str. The first of `classes` gives the converter its name."""
 
     def __init__(self, *classes: type) -> None:
         self.expected = "None" if classes[0] is NoneType else classes[0].__name__
@@ -47,7 +48,7 @@ class Scalar(Schema):
         return True  # A key is never both an int and a bool, because it uses EXACT_INT.
 
 
-class Float(Schema):
+class Float(Converter):
     """A float, or an int, which type checkers also accept. Infinity and NaN become strings."""
 
     expected = "float"
@@ -70,7 +71,7 @@ class Float(Schema):
         return float(data)
 
 
-class Text(Schema):
+class Text(Converter):
     """A value of one class that is stored as a string."""
 
     shapes = frozenset({str})
@@ -106,27 +107,30 @@ class Text(Schema):
         return self._is_canonical
 
 
-class Choice(Schema):
+class Choice(Converter):
     """The values of one class in a `Literal`."""
 
-    def __init__(self, schema: Schema, values: Iterable[Any]) -> None:
-        self._schema = schema
-        self._values = dict.fromkeys(values)
-        self.expected = " | ".join(map(repr, self._values))
-        self.classes = frozenset(map(type, self._values))
-        self.class_name = schema.expected
-        self.shapes = schema.shapes
+    def __init__(self, converter: Converter, values: Iterable[Any]) -> None:
+        self._converter = converter
+        self.values = dict.fromkeys(values)
+        self.expected = " | ".join(map(repr, self.values))
+        self.classes = frozenset(map(type, self.values))
+        self.shapes = converter.shapes
+
+    @property
+    def stored_name(self) -> str:
+        return self._converter.stored_name
 
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
-        if type(value) not in self.classes or value not in self._values:
+        if type(value) not in self.classes or value not in self.values:
             raise Mismatch(
                 f"must be {self.expected}, got {value!r:.40}; change the value or the annotation"
             )
-        return self._schema.dump(value, context, depth)
+        return self._converter.dump(value, context, depth)
 
     def load(self, data: Any, context: Context | None, depth: int) -> Any:
-        value = self._schema.load(data, context, depth)
-        if value not in self._values:
+        value = self._converter.load(data, context, depth)
+        if value not in self.values:
             raise self.wrong_data(data)
         return value
 
@@ -134,42 +138,59 @@ class Choice(Schema):
         return True
 
 
-def enum_schema(kind: Any) -> Text:
-    """Return the schema of an enum, which stores names. Flags are joined: `READ|WRITE`."""
-    members: dict[str, Any] = dict(kind.__members__)
-    is_flag = issubclass(kind, enum.Flag)
+class Enumeration(Text):
+    """An enum, which is stored by name. A flag is stored as its single members: `READ|WRITE`.
 
-    def parse(text: str) -> Any:
-        if not is_flag:
-            return members[text]
-        flags = [members[name] for name in text.split("|") if name]
-        return functools.reduce(operator.or_, flags, kind(0))
+    Attributes:
+        is_flag: Whether members can be combined.
+        members: The members whose names are stored.
+        aliases: The other names, including those of combinations.
+    """
 
-    def write(value: Any) -> str:
-        if value.name in members and members[value.name] is value:
+    def __init__(self, cls: Any) -> None:
+        self._cls = cls
+        self._by_name: dict[str, Any] = dict(cls.__members__)
+        self.is_flag = issubclass(cls, enum.Flag)
+        # Iteration leaves out combinations. If READ|WRITE were stored as its alias ALL, a release
+        # that added DELETE to ALL would grant that permission to everybody who had the other two.
+        self.members = {member.name: member for member in cls}
+        self.aliases = self._by_name.keys() - self.members.keys()
+        super().__init__(cls, self._name_of, self._member_of, is_canonical=True)
+
+    def _member_of(self, text: str) -> Any:
+        if not self.is_flag:
+            return self._by_name[text]
+        flags = [self._by_name[name] for name in text.split("|") if name]
+        return functools.reduce(operator.or_, flags, self._cls(0))
+
+    def _name_of(self, value: Any) -> str:
+        if value.name in self.members and self.members[value.name] is value:
             return str(value.name)
-        if is_flag:
-            text = "|".join(sorted(name for name, flag in members.items() if flag in value))
-            if parse(text) == value:
+        if self.is_flag:
+            text = "|".join(sorted(name for name, flag in self.members.items() if flag in value))
+            if self._member_of(text) == value:
                 return text
-        raise Unrepresentable(f"must have a name, got {value!r:.40}; add it to {kind.__name__}")
+        what = "a name for each of its bits" if self.is_flag else "a name"
+        raise Unrepresentable(f"must have {what}, got {value!r:.40}; add it to {self.expected}")
 
-    return Text(kind, write, parse, is_canonical=True)
 
+class CheckedText(Text):
+    """A class such as `Path`, whose constructor parses `str(value)`."""
 
-def checked_text(kind: type) -> Text:
-    """Return the schema of a class such as `Path`, whose constructor parses `str(value)`."""
+    def __init__(self, cls: type, stored_name: str) -> None:
+        super().__init__(cls, self._text_of, cls)
+        self._stored_name = stored_name
 
-    def write(value: Any) -> str:
+    @property
+    def stored_name(self) -> str:
+        return self._stored_name
+
+    def _text_of(self, value: Any) -> str:
         text = str(value)
-        try:
-            if kind(text) == value:
+        with contextlib.suppress(*_PARSE_ERRORS):
+            if self._parse(text) == value:
                 return text
-        except _PARSE_ERRORS:
-            pass
         raise Unrepresentable(f"would not come back the same from {text!r:.60}; store a str")
-
-    return Text(kind, write, kind)
 
 
 def _write_time(value: datetime | time) -> str:
@@ -213,7 +234,7 @@ def _as_msgspec_writes(kind: type, *, is_canonical: bool) -> Text:
     return Text(kind, msgspec.to_builtins, parse, is_canonical=is_canonical)
 
 
-BUILT_IN: dict[Any, Schema] = {
+BUILT_IN: dict[Any, Converter] = {
     NoneType: Scalar(NoneType),
     bool: Scalar(bool),
     int: Scalar(int, bool),
@@ -227,16 +248,15 @@ BUILT_IN: dict[Any, Schema] = {
     datetime: Text(datetime, _write_time, functools.partial(_parse_time, datetime)),
     time: Text(time, _write_time, functools.partial(_parse_time, time)),
 }
-"""The schemas of the leaves that `Any` admits."""
+"""The converters of the leaves that `Any` admits."""
 
-_PATH = checked_text(type(pathlib.Path()))
-_PATH.expected = "Path"  # A union stores this name, and Windows must read what Linux has written.
+_PATH = CheckedText(type(pathlib.Path()), "Path")  # Windows must read what Linux has written
 
-DECLARED: dict[Any, Schema] = {
+DECLARED: dict[Any, Converter] = {
     pathlib.Path: _PATH,
     type(pathlib.Path()): _PATH,
     **{
-        kind: checked_text(kind)
+        kind: CheckedText(kind, kind.__name__)
         for kind in (
             pathlib.PurePosixPath,
             pathlib.PureWindowsPath,
@@ -247,7 +267,7 @@ DECLARED: dict[Any, Schema] = {
         )
     },
 }
-"""The schemas of the standard library's leaves that an annotation must name."""
+"""The converters of the standard library's leaves that an annotation must name."""
 
 EXACT_INT = Scalar(int)
 """An int in a key. `True` is the same key as 1, but would be stored as another string."""

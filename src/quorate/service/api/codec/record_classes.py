@@ -11,15 +11,22 @@ import dataclasses
 import functools
 import inspect
 import sys
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import (
+    Callable,
+    Collection,
+    Iterator,
+    MutableMapping,
+    MutableSequence,
+    MutableSet,
+)
 from types import MemberDescriptorType
-from typing import Any, NamedTuple
+from typing import Any, ClassVar, Final, NamedTuple
 
 import msgspec
 
 from quorate.errors import InvalidType
-from quorate.service.api.codec.hints import class_annotations, class_of, substitute
-from quorate.service.api.codec.schema import Mismatch
+from quorate.service.api.codec.converter import Mismatch
+from quorate.service.api.codec.hints import annotations_of, class_annotations, class_of, substitute
 
 Values = dict[str, Any]
 """The values of a record's fields, by name."""
@@ -29,6 +36,7 @@ _BOOKKEEPING = frozenset({
     "__orig_class__", "__pydantic_extra__", "__pydantic_fields_set__", "__pydantic_private__",
     "__msgspec_cached_hash__", _ATTRS_HASH,
 })  # fmt: skip
+_LIBRARY_ATTRIBUTES = "_field_defaults", "model_computed_fields", "model_config", "model_fields"
 
 
 class Declaration(NamedTuple):
@@ -38,11 +46,13 @@ class Declaration(NamedTuple):
         name: The name of the attribute.
         make_default: Returns a fresh default, given the values of the other fields.
         has_factory: Whether the default comes from a function of the user.
+        depends_on_fields: Whether that function gets the values of the other fields.
     """
 
     name: str
     make_default: Callable[[Values], Any] | None
     has_factory: bool = False
+    depends_on_fields: bool = False
 
 
 def is_record(kind: object) -> bool:
@@ -82,7 +92,7 @@ def declarations(kind: Any) -> Iterator[Declaration]:
     if _is_model(kind):
         for name, info in kind.model_fields.items():
             make = None if info.is_required() else functools.partial(_model_default, info)
-            yield Declaration(name, make, info.default_factory is not None)
+            yield Declaration(name, make, info.default_factory is not None, _takes_values(info))
     elif dataclasses.is_dataclass(kind):
         for field in dataclasses.fields(kind):
             yield _declare(field.name, field.default, field.default_factory)
@@ -144,6 +154,36 @@ def record_builder(kind: Any) -> Callable[[Values], Any]:
         inspect.isdatadescriptor(inspect.getattr_static(cls, name, None)) for name in names
     )
     return set_each if has_descriptors or caches_hash or not names else set_all
+
+
+def check_class_attributes(cls: type) -> None:
+    """Raise InvalidType if a class of records has a mutable attribute that is not declared."""
+    # `owners = {}` without an annotation is not a field. A command would change the one dict of its
+    # own process, so two processes could both sell the same seat without any error.
+    fields = {field.name for field in declarations(cls)}
+    for base in cls.__mro__:
+        for name, value in list(vars(base).items()):
+            if name in fields or name in _LIBRARY_ATTRIBUTES or name.startswith("__"):
+                continue
+            if _is_mutable(value) and not _is_class_variable(cls, name):
+                raise InvalidType(
+                    f"{cls.__name__}.{name} must be a field or a ClassVar, got a "
+                    f"{type(value).__name__} that would not be stored; give it an annotation and "
+                    "a default factory, or annotate it as ClassVar if it is a constant"
+                )
+
+
+def _is_mutable(value: object) -> bool:
+    cls = type(value)
+    if is_record(cls):
+        return not is_frozen(cls)
+    return issubclass(cls, MutableMapping | MutableSequence | MutableSet | Iterator)
+
+
+def _is_class_variable(cls: type, name: str) -> bool:
+    if _is_model(cls):
+        return name in getattr(cls, "__class_vars__", ())
+    return class_of(annotations_of(cls).get(name)) in (ClassVar, Final)
 
 
 def check_attributes(instance: Any, fields: Collection[str], name: str) -> None:
@@ -218,7 +258,10 @@ def _declare_attrs(kind: type, name: str, default: Any) -> Declaration:
     if not default.takes_self:
         return _declare(name, None, default.factory)
     return Declaration(
-        name, lambda values: default.factory(record_builder(kind)(values)), has_factory=True
+        name,
+        lambda values: default.factory(record_builder(kind)(values)),
+        has_factory=True,
+        depends_on_fields=True,
     )
 
 
@@ -227,8 +270,12 @@ def _is_model(kind: type) -> bool:
     return hasattr(kind, "__pydantic_root_model__")
 
 
+def _takes_values(info: Any) -> bool:
+    return bool(getattr(info, "default_factory_takes_validated_data", False))
+
+
 def _model_default(info: Any, values: Values) -> Any:
-    if getattr(info, "default_factory_takes_validated_data", False):
+    if _takes_values(info):
         return info.default_factory(values)
     return info.get_default(call_default_factory=True)
 

@@ -1,216 +1,182 @@
-"""The schemas of objects with named fields, to which another release may have added fields."""
+"""The converters of objects with named fields, to which another release may have added fields."""
 
 from __future__ import annotations
 
-import abc
 from datetime import date, time
 from typing import Any
 
+from msgspec import UNSET
+
+from quorate.service.api.codec.converter import (
+    TYPE_KEY,
+    Context,
+    Converter,
+    Mismatch,
+    PartialRecord,
+    deeper,
+    from_json,
+    to_json,
+)
 from quorate.service.api.codec.record_classes import (
-    Declaration,
     Values,
     declarations,
     is_frozen,
     record_builder,
     require_only_fields,
 )
-from quorate.service.api.codec.schema import (
-    TAG_KEYS,
-    TYPE_KEY,
-    Context,
-    Mismatch,
-    Schema,
-    deeper,
-    to_json,
-)
+from quorate.service.api.schema_changes import changes_of
+
+FACTORY_SAMPLES = 20
+"""A default factory counts as constant if this many of its results are equal."""
+UNIX_TIME_MIN = 1e9
 
 _MISSING = "has neither a stored value nor a default"
 
 
-class Fields(Schema):
+class Fields(Converter):
     """A JSON object with one key for each field.
 
     Attributes:
-        fields: The schema of each field, sorted by name. The compiler fills it in later, because a
-            field may refer to its own class.
-        required: The fields that the JSON must contain.
+        fields: The converter of each field, sorted by name. The compiler fills it in later,
+            because a field may refer to its own class.
+        required: The fields without a default.
+        removed: The fields that the class declares as removed.
     """
 
     shapes = frozenset({dict})
     required: frozenset[str]
 
-    def __init__(self, name: str) -> None:
-        self.expected = name
-        self.fields: dict[str, Schema] = {}
+    def __init__(self, cls: type) -> None:
+        self.expected = cls.__name__
+        self.fields: dict[str, Converter] = {}
+        self.removed = changes_of(cls).removed_fields
 
-    @abc.abstractmethod
-    def dump(
-        self, value: Any, context: Context | None, depth: int, tag: Values | None = None
-    ) -> Any:
-        """Return the plain data of a value, which begins with the keys of its union's `tag`."""
+    def constant_default(self, name: str) -> Any:
+        """Return the plain data of a field's default, or UNSET unless all records get the same."""
+        return UNSET
 
-    @abc.abstractmethod
-    def load(
-        self, data: Any, context: Context | None, depth: int, tag: Values | None = None
-    ) -> Any:
-        """Return the value of plain data. `tag` is what `dump` will get for that value."""
+    def is_named(self, name: object, context: Context | None) -> bool:
+        """Check whether a stored `$type` stands for this class."""
+        if context is None:
+            return name == self.stored_name
+        return name in context.resolution.classes[self].names
 
-    def resembles(self, other: Fields) -> bool:
-        """Return whether the JSON of this class could fit some release of the class `other`."""
-        return not self.fields or not self.fields.keys().isdisjoint(other.fields)
-
-    def _names_other_class(self, data: Values) -> bool:
-        return TYPE_KEY not in self.fields and data.get(TYPE_KEY, self.expected) != self.expected
-
-    def _check_data(self, data: Any, tag: Values | None) -> None:
+    def _check_data(self, data: Any, context: Context | None) -> None:
         """Raise Mismatch unless plain data is an object that may stand for this class."""
         if type(data) is not dict:
             raise self.wrong_data(data)
         # Another release may have widened `Deposit` to `Deposit | Withdrawal`. Although both have
-        # the same fields, this release must not take a withdrawal for a deposit. If there is a tag,
-        # a union has already chosen this class.
-        if not tag and self._names_other_class(data):
+        # the same fields, this release must not take a withdrawal for a deposit.
+        has_tag = TYPE_KEY in data and TYPE_KEY not in self.fields
+        if has_tag and not self.is_named(data[TYPE_KEY], context):
             raise Mismatch(f"must be {self.expected}, got {data[TYPE_KEY]!s:.40}")
 
-    def _remember(self, data: Values, instance: Any, context: Context, tag: Values | None) -> None:
-        """Note a decoded instance, and the stored keys that `dump` would not write again."""
-        context.loaded.append((data, instance))
-        if data.keys() <= self.fields.keys():
+    def _keep_unknown(self, data: Values, instance: Any, context: Context) -> None:
+        """Remember the stored fields for which a decoded instance has no place."""
+        admitted = context.resolution.classes[self].unknown
+        if not admitted and data.keys() <= self.fields.keys():
             return
         unknown = {name: item for name, item in data.items() if name not in self.fields}
-        for key, item in (tag or {}).items():
-            if unknown.get(key) == item:
-                del unknown[key]
-        if unknown:
-            context.unknown[id(instance)] = unknown, data
-
-    def _restore_unknown(
-        self, data: Values, instance: Any, context: Context, tag: Values | None
-    ) -> None:
-        """Note an encoded instance, and add the unknown fields that it was decoded with."""
-        context.dumped.append((data, instance))
-        if found := context.unknown.get(id(instance)):
-            unknown, stored = found
-            # A record of a renamed class keeps its stored `$type`, which only a union can resolve.
-            # If a command moves that record to a place without a union, the old name would make
-            # `_check_data` reject it, and this release could not load what it has just stored.
-            if not tag and self._names_other_class(unknown):
-                unknown = {name: item for name, item in unknown.items() if name not in TAG_KEYS}
-            add_unknown(data, instance, unknown, stored)
+        unknown.pop(TYPE_KEY, None)
+        for name in unknown:
+            if name not in admitted:
+                raise Mismatch(f"is not a field of {self.expected}").within(f".{name:.40}")
+        if admitted:
+            context.partial[id(instance)] = PartialRecord(instance, self, unknown)
 
 
-def add_unknown(data: Values, instance: Any, unknown: Values, stored: Values) -> None:
-    """Add unknown fields, which come from the object `stored`, to the plain data of an instance."""
-    # An unchanged value must keep its bytes. A record's keys are always sorted. A TypedDict keeps
-    # the stored order, unless the command has added, removed or reordered its keys.
-    merged = data | unknown
-    if type(instance) is not dict:
-        order = sorted(merged)
-    elif [*data] == [name for name in stored if name in data] and merged.keys() == stored.keys():
-        order = [*stored]
-    else:
-        order = [*merged]
-    data.clear()
-    data.update((name, merged[name]) for name in order)
-
-
-class RecordSchema(Fields):
+class RecordConverter(Fields):
     """An instance of one of the user's classes. With `is_named`, its JSON always has `$type`."""
 
-    def __init__(self, kind: type, *, is_named: bool) -> None:
-        super().__init__(kind.__name__)
-        self._is_named = is_named
-        self.classes = frozenset({kind})
-        self._kind: Any = kind
-        self._declarations = list(declarations(kind))
+    def __init__(self, cls: type, *, is_named: bool) -> None:
+        super().__init__(cls)
+        self._has_tag = is_named
+        self.classes = frozenset({cls})
+        self._cls: Any = cls
+        self._declarations = {field.name: field for field in declarations(cls)}
         self.required = frozenset(
-            field.name for field in self._declarations if field.make_default is None
+            name for name, field in self._declarations.items() if field.make_default is None
         )
-        self._build = record_builder(kind)
-        self._is_mutable = not is_frozen(kind)
-        self._varies: dict[str, bool] = {}
+        self._build = record_builder(cls)
+        self._is_mutable = not is_frozen(cls)
 
-    def dump(
-        self, value: Any, context: Context | None, depth: int, tag: Values | None = None
-    ) -> Any:
-        if type(value) is not self._kind:
+    def dump(self, value: Any, context: Context | None, depth: int) -> Any:
+        if type(value) is not self._cls:
             raise self.wrong_value(value)
         if context and self._is_mutable:
             context.require_unshared(value)
         require_only_fields(value, self.fields)
         depth = deeper(depth)
-        data = {TYPE_KEY: self.expected} if self._is_named else dict(tag or ())
+        data = {TYPE_KEY: self.stored_name} if self._has_tag else {}
         try:
-            for name, schema in self.fields.items():
+            for name, converter in self.fields.items():
                 item = getattr(value, name)
-                data[name] = (
-                    item if type(item) in schema.plain else schema.dump(item, context, depth)
-                )
+                if type(item) not in converter.plain:
+                    item = converter.dump(item, context, depth)
+                data[name] = item
         except Mismatch as error:
             raise error.within(f".{name}") from None
         except AttributeError:
             raise Mismatch("has no value; assign one").within(f".{name}") from None
-        if context and context.unknown:
-            self._restore_unknown(data, value, context, tag)
+        if context and context.partial and (unknown := context.unknown_fields(value, self)):
+            return dict(sorted((data | unknown).items()))
         return data
 
-    def load(
-        self, data: Any, context: Context | None, depth: int, tag: Values | None = None
-    ) -> Any:
-        self._check_data(data, tag)
-        if self._is_named and data.get(TYPE_KEY) != self.expected:
-            raise Mismatch(f"must be {self.expected}, got {data.get(TYPE_KEY, 'an object')!s:.40}")
+    def load(self, data: Any, context: Context | None, depth: int) -> Any:
+        self._check_data(data, context)
+        if self._has_tag and TYPE_KEY not in data:
+            raise self.wrong_data(data)
         depth = deeper(depth)
         values = {}
         try:
-            for name, schema in self.fields.items():
+            for name, converter in self.fields.items():
                 if name in data:
                     item = data[name]
-                    values[name] = (
-                        item if type(item) in schema.plain else schema.load(item, context, depth)
-                    )
+                    if type(item) not in converter.plain:
+                        item = converter.load(item, context, depth)
+                    values[name] = item
+            if len(values) < len(self.fields):
+                for name in self._declarations:
+                    if name not in values:
+                        values[name] = self._missing_value(name, values, context, depth)
         except Mismatch as error:
             raise error.within(f".{name}") from None
-        if len(values) < len(self.fields):
-            self._add_defaults(values, data, context)
         instance = self._build(values)
         if context:
-            self._remember(data, instance, context, tag)
+            self._keep_unknown(data, instance, context)
         return instance
 
-    def _add_defaults(self, values: Values, data: Values, context: Context | None) -> None:
-        unknown = [name for name in data if name not in self.fields and name not in TAG_KEYS]
-        for field in self._declarations:
-            if field.name in values:
-                continue
-            if field.make_default is None:
-                raise Mismatch(_MISSING).within(f".{field.name}")
-            values[field.name] = field.make_default(values)
-            if context:
-                if field.has_factory and self._has_varying_default(field, values):
-                    context.has_varying_default = True
-                for name in unknown:
-                    if (
-                        rename := (self.expected, name, field.name)
-                    ) not in context.probable_renames:
-                        context.probable_renames.append(rename)
+    def _missing_value(self, name: str, values: Values, context: Context | None, depth: int) -> Any:
+        if context and not context.resolution.makes_defaults:
+            defaults = context.resolution.classes[self].defaults
+            if name in defaults:
+                return self.fields[name].load(defaults[name], context, depth)
+        elif make_default := self._declarations[name].make_default:
+            return make_default(values)
+        raise Mismatch(_MISSING)
 
-    def _has_varying_default(self, field: Declaration, values: Values) -> bool:
-        if field.name not in self._varies:
-            assert field.make_default is not None
-            first, second = values[field.name], field.make_default(values)
-            dump = self.fields[field.name].dump
-            # Two readings of a clock in a row are often equal, as with `date.today` or
-            # `int(time.time())`. A constant time or number would not need a factory.
-            may_be_clock = isinstance(first, date | time) or (
-                type(first) in (int, float) and first != 0
-            )
-            try:
-                differs = to_json(dump(first, None, 0)) != to_json(dump(second, None, 0))
-            except Mismatch:
-                differs = first != second
-            self._varies[field.name] = may_be_clock or differs
-        return self._varies[field.name]
+    def constant_default(self, name: str) -> Any:
+        field, dump = self._declarations[name], self.fields[name].dump
+        if field.make_default is None or field.depends_on_fields:
+            return UNSET
+        try:
+            first = field.make_default({})
+            json = to_json(dump(first, None, 0))
+            if field.has_factory:
+                samples = (field.make_default({}) for _ in range(FACTORY_SAMPLES - 1))
+                varies = any(to_json(dump(sample, None, 0)) != json for sample in samples)
+                if varies or _may_be_clock(first):
+                    return UNSET
+            return from_json(json)
+        except Exception:  # the default has another type, or its factory works only in a request
+            return UNSET
+
+
+def _may_be_clock(value: Any) -> bool:
+    """Check whether a factory's result is a time. Readings of a clock in a row are often equal."""
+    return isinstance(value, date | time) or (
+        type(value) in (int, float) and value >= UNIX_TIME_MIN
+    )
 
 
 class TypedDictionary(Fields):
@@ -218,16 +184,11 @@ class TypedDictionary(Fields):
 
     classes = frozenset({dict})
 
-    def __init__(self, name: str, required: frozenset[str]) -> None:
-        super().__init__(name)
+    def __init__(self, cls: type, required: frozenset[str]) -> None:
+        super().__init__(cls)
         self.required = required
 
-    def resembles(self, other: Fields) -> bool:
-        return not self.required or super().resembles(other)  # the JSON may have no fields
-
-    def dump(
-        self, value: Any, context: Context | None, depth: int, tag: Values | None = None
-    ) -> Any:
+    def dump(self, value: Any, context: Context | None, depth: int) -> Any:
         if type(value) is not dict:
             raise self.wrong_value(value)
         if context:
@@ -237,7 +198,7 @@ class TypedDictionary(Fields):
                 f"[{min(missing)!r}]"
             )
         depth = deeper(depth)
-        data = dict(tag or ())
+        data = {}
         for name, item in value.items():
             try:
                 if type(name) is not str or name not in self.fields:
@@ -245,14 +206,12 @@ class TypedDictionary(Fields):
                 data[name] = self.fields[name].dump(item, context, depth)
             except Mismatch as error:
                 raise error.within(f"[{name!r:.40}]") from None
-        if context and context.unknown:
-            self._restore_unknown(data, value, context, tag)
+        if context and context.partial:
+            data |= context.unknown_fields(value, self)
         return data
 
-    def load(
-        self, data: Any, context: Context | None, depth: int, tag: Values | None = None
-    ) -> Any:
-        self._check_data(data, tag)
+    def load(self, data: Any, context: Context | None, depth: int) -> Any:
+        self._check_data(data, context)
         if missing := self.required - data.keys():
             raise Mismatch(_MISSING).within(f"[{min(missing)!r}]")
         depth = deeper(depth)
@@ -264,5 +223,5 @@ class TypedDictionary(Fields):
             except Mismatch as error:
                 raise error.within(f"[{name!r}]") from None
         if context:
-            self._remember(data, value, context, tag)
+            self._keep_unknown(data, value, context)
         return value

@@ -1,131 +1,198 @@
-"""The interface of a schema, and the state that schemas share while they convert values."""
+"""The schema that is stored with data, and says what its JSON means (ADR 95).
+
+A *type* is the list of the members of a union, which has one entry if there is no union. A member
+without parts, such as `int`, `Decimal` or `Any`, is just its name.
+"""
 
 from __future__ import annotations
 
-import abc
-from collections import defaultdict
-from collections.abc import Set as AbstractSet
+import enum
+from collections.abc import Iterator
 from typing import Any
 
 import msgspec
 
-DEPTH_MAX = 100
-"""How deeply values may be nested. `copy.deepcopy` needs up to seven of Python's 1,000 frames for
-each level, so without a limit, a process could store a value that no process can use."""
-TYPE_KEY = "$type"
-"""The key that names the class of a record, where the annotation admits several."""
-EXCLUDED_KEY = "$not"
-"""The key that lists the other classes of a union for which a record could be mistaken."""
-TAG_KEYS = frozenset({TYPE_KEY, EXCLUDED_KEY})
+from quorate.errors import BadMessage
 
-to_json = msgspec.json.Encoder().encode
-from_json = msgspec.json.Decoder().decode
-
-_JSON_NAMES: dict[type, str] = {dict: "an object", list: "an array"}
+ANY = "Any"
+NONE = "None"
 
 
-class Mismatch(Exception):
-    """A value or its JSON does not fit the annotation. Each enclosing schema extends `path`."""
-
-    path = ""
-
-    def within(self, step: str) -> Mismatch:
-        """Put the step from the enclosing value in front of the path, and return the error."""
-        self.path = step + self.path
-        return self
+class _Node(msgspec.Struct, omit_defaults=True, forbid_unknown_fields=True, eq=False):
+    """A part of a schema. Parts are compared by identity, so each stands for one place."""
 
 
-class Unrepresentable(Mismatch):
-    """A value has the right type, but JSON cannot hold it."""
+class Elements(_Node, tag="items"):
+    """A list, a set, a deque, or a tuple of any length."""
+
+    name: str
+    items: Type
 
 
-class Context:
-    """What the schemas remember during one edit.
+class Tuple(_Node, tag="tuple"):
+    """A tuple with one type for each item."""
 
-    The tables keep their objects alive, so that no `id` in them can be reused.
-
-    Attributes:
-        loaded: The JSON object and the instance of each record that was decoded.
-        unknown: For the `id` of a decoded instance that has fields of another release, those
-            fields, and the JSON object that contained them.
-        dumped: The JSON object and the instance of each record that was encoded. It is filled only
-            if there are unknown fields, and so is `sets`.
-        sets: The JSON arrays that stand for sets, by their `id`.
-        has_varying_default: Whether a missing field got a default that differs between calls.
-        probable_renames: The class, an unknown field and a missing field of decoded records.
-    """
-
-    def __init__(self) -> None:
-        self.loaded: list[tuple[dict[str, Any], Any]] = []
-        self.unknown: dict[int, tuple[dict[str, Any], dict[str, Any]]] = {}
-        self.dumped: list[tuple[dict[str, Any], Any]] = []
-        self.sets: dict[int, list[Any]] = {}
-        self.has_varying_default = False
-        self.probable_renames: list[tuple[str, str, str]] = []
-        self._mutable: dict[int, object] = {}
-
-    def require_unshared(self, value: object) -> None:
-        """Raise Mismatch if this mutable object has already been encoded in this edit."""
-        # Suppose that a state has one order in two dictionaries, by id and by customer. Decoding
-        # would create two orders. A command that then cancelled the order by its id would change
-        # only one of them, although the same code changes both on an ordinary instance.
-        if id(value) in self._mutable:
-            raise Mismatch(
-                f"is a {type(value).__name__} that is also stored elsewhere, and would come back "
-                "as two; store a copy, or refer to it by a key"
-            )
-        self._mutable[id(value)] = value
+    items: list[Type]
 
 
-class Schema(abc.ABC):
-    """Converts the values of one annotation to and from the plain data that JSON can hold.
+class Pairs(_Node, tag="mapping"):
+    """A mapping. A `MutableMapping` has the name "dict"."""
+
+    name: str
+    keys: Type
+    values: Type
+
+
+class ChoiceKind(enum.StrEnum):
+    """What the values of `Choices` are."""
+
+    ENUM = enum.auto()
+    FLAG = enum.auto()
+    LITERAL = enum.auto()
+
+
+class Choices(_Node, tag="choices"):
+    """The names of an enum's members, or the JSON of a `Literal`'s values of one class."""
+
+    name: str
+    kind: ChoiceKind
+    values: list[str]
+
+
+class ClassRef(_Node, tag="class"):
+    """A record or a TypedDict.
 
     Attributes:
-        expected: What error messages call the annotation.
-        classes: The exact classes of the values. A subclass would come back as its base.
-        shapes: The classes of the plain data, such as `str` or `list`.
-        plain: The classes whose instances are their own plain data and need no further check.
-            Containers use this to skip the calls of `dump` and `load` for their items.
+        id: The key of the class in `Schema.classes`.
+        is_untagged: Whether a JSON object without `$type` in this place belongs to this class.
     """
 
-    expected: str
-    classes: AbstractSet[type]
-    shapes: AbstractSet[type]
-    plain: AbstractSet[type] = frozenset()
-
-    @abc.abstractmethod
-    def dump(self, value: Any, context: Context | None, depth: int) -> Any:
-        """Return the plain data of a value inside `depth` containers. Raises Mismatch."""
-
-    @abc.abstractmethod
-    def load(self, data: Any, context: Context | None, depth: int) -> Any:
-        """Return a fresh value for plain data. Raises Mismatch."""
-
-    def is_canonical(self) -> bool:
-        """Return whether equal keys of this schema always have the same JSON."""
-        return False
-
-    def wrong_value(self, value: object) -> Mismatch:
-        """Return the error for a value whose class is not admitted."""
-        kind = type(value)
-        remedy = "convert the value, or change the annotation"
-        if kind is defaultdict:
-            remedy = "annotate it as defaultdict[..., ...], or convert it with dict()"
-        elif base := next((base for base in kind.__mro__ if base in self.classes), None):
-            remedy = (
-                f"it would come back as {base.__name__}, so convert it, or name {kind.__name__} "
-                "in the annotation"
-            )
-        return Mismatch(f"must be {self.expected}, got {kind.__name__}; {remedy}")
-
-    def wrong_data(self, data: object) -> Mismatch:
-        """Return the error for plain data that does not stand for any admitted value."""
-        got = _JSON_NAMES.get(type(data)) or f"{data!r:.40}"
-        return Mismatch(f"must be {self.expected}, got {got}")
+    id: str
+    is_untagged: bool = False
 
 
-def deeper(depth: int) -> int:
-    """Return the depth of a container's items. Raises RecursionError beyond the limit."""
-    if depth >= DEPTH_MAX:
-        raise RecursionError
-    return depth + 1
+class Recursion(_Node, tag="recursion"):
+    """A type alias that contains itself. It stands for the type that is `levels` further out."""
+
+    levels: int
+
+
+Member = str | Elements | Tuple | Pairs | Choices | ClassRef | Recursion
+Type = list[Member]
+
+
+class ClassField(_Node):
+    """A field of a class.
+
+    Attributes:
+        type: Its type.
+        default: The plain data that a record without this field stands for. It never changes.
+        is_optional: Whether the field may simply be absent, as a key of a TypedDict may.
+    """
+
+    type: Type
+    default: Any = msgspec.UNSET
+    is_optional: bool = False
+
+    @property
+    def is_required(self) -> bool:
+        """Whether every release has to write this field."""
+        return self.default is msgspec.UNSET and not self.is_optional
+
+
+class Class(_Node):
+    """A class, with all names and all fields that any release has given it."""
+
+    names: list[str]
+    fields: dict[str, ClassField]
+    is_typed_dict: bool = False
+
+
+class Schema(_Node):
+    """The types of some named values, such as the fields of an object, and their classes."""
+
+    fields: dict[str, Type]
+    classes: dict[str, Class] = {}
+
+    def add_class(self, added: Class) -> str:
+        """Add a class, and return its id. Different classes may have the same name."""
+        class_id = added.names[0]
+        while class_id in self.classes:
+            class_id += "'"
+        self.classes[class_id] = added
+        return class_id
+
+    def check(self) -> None:
+        """Raise BadMessage if a decoded schema refers to something that it lacks."""
+        types = list(self.fields.values())
+        for class_id, described in self.classes.items():
+            if not described.names:
+                raise BadMessage(f"the class {class_id!r:.60} has no name")
+            types += [field.type for field in described.fields.values()]
+        for members in types:
+            self._check_type(members, depth=0)
+
+    def _check_type(self, members: Type, depth: int) -> None:
+        for member in members:
+            if isinstance(member, ClassRef) and member.id not in self.classes:
+                raise BadMessage(f"the class {member.id!r:.60} is not defined")
+            if isinstance(member, Recursion) and not 0 < member.levels <= depth:
+                raise BadMessage("a recursive type has no enclosing type")
+            for part in parts_of(member):
+                self._check_type(part, depth + 1)
+
+    def format(self, members: Type) -> str:
+        """Return a type as it would be written in Python, for messages."""
+        return " | ".join(map(self._format_member, members))
+
+    def _format_member(self, member: Member) -> str:
+        parts = ", ".join(map(self.format, parts_of(member)))
+        match member:
+            case str():
+                return member
+            case Elements(name="tuple"):
+                return f"tuple[{parts}, ...]"
+            case Elements() | Pairs():
+                return f"{member.name}[{parts}]"
+            case Tuple():
+                return f"tuple[{parts}]"
+            case Choices(kind=ChoiceKind.LITERAL):
+                return f"Literal[{', '.join(member.values)}]"
+            case Choices():
+                return f"{member.kind} {member.name}({', '.join(member.values)})"
+            case ClassRef():
+                described = self.classes[member.id]
+                prefix = "TypedDict " if described.is_typed_dict else ""
+                return prefix + described.names[-1]
+            case Recursion():
+                return "..."
+
+
+def parts_of(member: Member) -> list[Type]:
+    """Return the types in the brackets of a member."""
+    match member:
+        case Elements():
+            return [member.items]
+        case Tuple():
+            return member.items
+        case Pairs():
+            return [member.keys, member.values]
+    return []
+
+
+def is_union(members: Type) -> bool:
+    """Check whether a type admits several classes, not counting None."""
+    return ANY in members or len(members) - members.count(NONE) > 1
+
+
+def classes_in(members: Type) -> list[ClassRef]:
+    """Return those members of a union that are classes."""
+    return [member for member in members if isinstance(member, ClassRef)]
+
+
+def references_in(members: Type) -> Iterator[ClassRef]:
+    """Yield the classes that a type names, also in brackets."""
+    yield from classes_in(members)
+    for member in members:
+        for part in parts_of(member):
+            yield from references_in(part)

@@ -1,4 +1,4 @@
-"""The schema of a union, and of `Any`, which is the union of the built-in types.
+"""The converter of a union, and of `Any`, which is the union of the built-in types.
 
 A value has the same JSON as under its own annotation, unless another member's JSON has the same
 shape. Then a `str`, a `list` or a `dict` stays as it is, a record gets the key `$type`, and any
@@ -7,43 +7,43 @@ other value is wrapped in a tag, such as `{"$tuple": [1, 2]}`.
 
 from __future__ import annotations
 
-from contextlib import suppress
-from functools import cached_property
 from typing import Any
 
 from quorate.errors import InvalidType
 from quorate.service.api.codec.containers import Mapping
-from quorate.service.api.codec.leaves import Choice
-from quorate.service.api.codec.records import Fields
-from quorate.service.api.codec.schema import (
-    EXCLUDED_KEY,
-    TAG_KEYS,
+from quorate.service.api.codec.converter import (
     TYPE_KEY,
     Context,
+    Converter,
     Mismatch,
-    Schema,
 )
+from quorate.service.api.codec.records import Fields
 
 
-class Union(Schema):
-    """One of several schemas, which is chosen by the class of a value or the shape of its JSON."""
+class Union(Converter):
+    """One of several converters, chosen by the class of a value or the shape of its JSON."""
 
     def __init__(self) -> None:
         self.expected = ""
         self.classes: set[type] = set()
         self.shapes: set[type] = set()
         self.plain: set[type] = set()
-        self._members: list[Schema] = []
-        self._by_class: dict[type, Schema] = {}
-        self._by_shape: dict[type, list[Schema]] = {}
-        self._untagged: dict[type, Schema] = {}
-        self._tags: dict[Schema, str] = {}
-        self._by_tag: dict[str, Schema] = {}
+        self.members: list[Converter] = []
+        self._by_class: dict[type, Converter] = {}
+        self._by_shape: dict[type, list[Converter]] = {}
+        self._untagged: dict[type, Converter] = {}
+        self._tags: dict[Converter, str] = {}
+        self._by_tag: dict[str, Converter] = {}
         self._tagged_records: dict[str, Fields] = {}
 
-    def define(self, members: list[Schema], where: str) -> None:
+    @property
+    def tags_records(self) -> bool:
+        """Whether each record is written with `$type`."""
+        return bool(self._tagged_records)
+
+    def define(self, members: list[Converter], where: str) -> None:
         """Set the members. This is a separate step, because a member may contain the union."""
-        self._members = members
+        self.members = members
         self.expected = " | ".join(member.expected for member in members)
         for member in members:
             self.plain |= member.plain
@@ -76,7 +76,7 @@ class Union(Schema):
             mapping.escape_keys()
             self._untagged[dict] = mapping
         for member in dict.fromkeys(self._by_class.values()):
-            name = member.class_name if isinstance(member, Choice) else member.expected
+            name = member.stored_name
             if isinstance(member, Fields):
                 is_unique = self._tagged_records.setdefault(name, member) is member
             elif all(self._untagged.get(shape) is member for shape in member.shapes - member.plain):
@@ -94,7 +94,7 @@ class Union(Schema):
         if member is None:
             raise self.wrong_value(value)
         if self._tagged_records and isinstance(member, Fields):
-            return member.dump(value, context, depth, self._record_tags[member])
+            return {TYPE_KEY: member.stored_name, **member.dump(value, context, depth)}
         data = member.dump(value, context, depth)
         if self._untagged.get(type(data)) is not member:
             return {self._tags[member]: data}
@@ -108,70 +108,37 @@ class Union(Schema):
             if len(data) == 1 and (member := self._by_tag.get(tag := next(iter(data)))):
                 return member.load(data[tag], context, depth)
             if self._tagged_records and (TYPE_KEY in data or dict not in self._untagged):
-                record = self._record_for(data)
-                return record.load(data, context, depth, self._record_tags[record])
+                return self._record_for(data, context).load(data, context, depth)
         if member := self._untagged.get(shape):
             return member.load(data, context, depth)
-        if shape is str:  # The annotation was widened, for example from UUID to UUID | date.
-            values = []
-            for member in self._by_shape.get(str, ()):
-                with suppress(Mismatch):
-                    values.append(member.load(data, context, depth))
-            if len(values) == 1:
-                return values[0]
         raise self.wrong_data(data)
 
     def is_canonical(self) -> bool:
         # Values of different classes can be equal: 1 and True, or a str and a member of a StrEnum.
-        return all(member.is_canonical() for member in self._members) and all(
+        return all(member.is_canonical() for member in self.members) and all(
             sum(issubclass(kind, base) for kind in self.classes) <= 1 for base in (int, str, bytes)
         )
 
-    @cached_property
-    def _record_tags(self) -> dict[Fields, dict[str, Any]]:
-        """The keys that identify each record. Its fields are not yet known during `define`."""
-        # A release adds Withdraw(amount) to a union with Deposit(amount). An older release does not
-        # know the new name, and would take the withdrawal for a deposit whose class was renamed.
-        # Only the writer knows that both classes exist. It lists each class that has any of the
-        # record's fields, because that class may have had exactly those fields in the past.
-        tags: dict[Fields, dict[str, Any]] = {}
-        for name, record in self._tagged_records.items():
-            similar = sorted(
-                other.expected
-                for other in self._tagged_records.values()
-                if other is not record and record.resembles(other)
-            )
-            tags[record] = ({EXCLUDED_KEY: similar} if similar else {}) | {TYPE_KEY: name}
-        return tags
-
-    def _record_for(self, data: dict[str, Any]) -> Fields:
-        """Return the class that the data names, or else the only one whose fields fit."""
-        name = data.get(TYPE_KEY)
-        if name in self._tagged_records:
-            return self._tagged_records[name]
-        stored = data.keys() - TAG_KEYS
-        excluded = data.get(EXCLUDED_KEY, ())
-        # An unknown name may belong to a renamed class, or to one that a newer release has added.
-        # If unknown fields were allowed, a class without required fields would fit any new class.
-        distances = {
-            record: (len(stored - record.fields.keys()), len(record.fields.keys() - stored))
-            for record in self._tagged_records.values()
-            if record.expected not in excluded
-            and record.required <= stored
-            and (name is None or stored <= record.fields.keys())
-        }
-        best = [record for record in distances if distances[record] == min(distances.values())]
-        if len(best) != 1:
-            got = "an object" if name is None else f"{name!s:.40}"
-            why = f"whose fields fit {'several' if best else 'none'} of these classes"
-            if excluded and not best:
-                why = "which is another class"
-            raise Mismatch(f"must be {self.expected}, got {got}, {why}")
-        return best[0]
+    def _record_for(self, data: dict[str, Any], context: Context | None) -> Converter:
+        """Return the class that the data names, or that the schema gives to data without a name."""
+        if TYPE_KEY in data:
+            for record in self._tagged_records.values():
+                if record.is_named(data[TYPE_KEY], context):
+                    return record
+            raise Mismatch(f"must be {self.expected}, got {data[TYPE_KEY]!s:.40}")
+        if context and self in context.resolution.untagged:
+            return context.resolution.untagged[self]
+        raise Mismatch(f'must be {self.expected}, got an object without the key "{TYPE_KEY}"')
 
 
 class Anything(Union):
-    """The schema of `Any`. It admits no class of the user, because decoding could not find it."""
+    """The converter of `Any`. Decoding can find only those classes of the user that are declared.
+
+    Attributes:
+        declared: The classes and enums that the annotation names beside `Any`.
+    """
+
+    declared: list[Converter]
 
     def wrong_value(self, value: object) -> Mismatch:
         name = type(value).__name__

@@ -7,7 +7,7 @@ import contextlib
 import functools
 import inspect
 import os
-from collections.abc import AsyncIterator, Callable, Iterable, Sequence
+from collections.abc import AsyncIterator, Callable, Iterable
 from datetime import datetime
 from types import UnionType
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
@@ -47,7 +47,6 @@ from quorate.service.recipes.jobs.shutdown import GRACE_S
 from quorate.service.recipes.locks.lock_queue import LockSpec, QueueEntry
 from quorate.service.recipes.mirror import Mirror, open_mirror
 from quorate.service.recipes.multicast.events import M
-from quorate.service.recipes.replicated.commands import Migration
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -938,7 +937,6 @@ class Client:
         name: str,
         kind: type[T],
         *,
-        migrations: Sequence[Migration] = (),
         directory: str | os.PathLike[str] | None = None,
         timeout: Duration | None = None,
     ) -> Replicated[T]:
@@ -951,10 +949,8 @@ class Client:
         Args:
             name: The name of the object. Until its first call, it has the state `kind()`.
             kind: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
-                defaults. The methods that change it are marked with `quorate.command`.
-            migrations: Functions that convert the stored data after a field was renamed or given
-                another type, oldest first. Each gets a dict with the JSON data of all fields, and
-                changes it. Each is committed once. Only ever append to this list.
+                defaults. The methods that change it are marked with `quorate.command`. Migrations
+                are declared on the class, with `quorate.schema_changes`.
             directory: A local directory for this copy alone, which allows tentative calls. Once it
                 has been opened with the store, it can also be opened without.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
@@ -985,10 +981,7 @@ class Client:
             5
         """
         return Replicated(
-            self._loop,
-            self._async.replicated(
-                name, kind, migrations=migrations, directory=directory, timeout=timeout
-            ),
+            self._loop, self._async.replicated(name, kind, directory=directory, timeout=timeout)
         )
 
     def state_machine(

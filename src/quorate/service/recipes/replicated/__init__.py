@@ -17,6 +17,7 @@ Read `document` first.
 | `commands`, `definition` | the decorator, and the fields and commands of a class |
 | `instance`, `lazy_mapping` | a temporary instance of the class, and the changes made to it |
 | `runner` | runs the user's commands and read functions |
+| `stored_schema`, `schema_resolver` | the stored schema, and its comparison with the class |
 | `migrations` | runs the user's migrations |
 | `committer`, `turns` | batches calls into transactions, and retries them after a conflict |
 | `idempotency` | remembers results by their idempotency keys |

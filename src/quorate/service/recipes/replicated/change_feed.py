@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import deque
 from typing import Any, NamedTuple
 
-from quorate.errors import BadMessage
+from quorate.errors import BadMessage, QuorateError
+from quorate.service.api.codec import Context, Resolution
 from quorate.service.recipes.replicated.instance import does_not_fit
-from quorate.service.recipes.replicated.migrations import COUNT_FIELD
 from quorate.service.recipes.replicated.object_change import ObjectChange
 from quorate.service.recipes.replicated.object_copy import ObjectCopy
 from quorate.service.recipes.replicated.runner import WriteNeeded
@@ -26,6 +26,7 @@ class _StoredChange(NamedTuple):
     deleted: dict[str, list[str]]
     items: dict[str, Table]
     size: int
+    resolution: Resolution
 
 
 class ChangeFeed:
@@ -44,7 +45,6 @@ class ChangeFeed:
         self._needs_state = True
         self._has_gap = has_gap
         self._reloads = 0
-        self._had_data = False
         self._is_closed = False
 
     def close(self) -> None:
@@ -55,13 +55,16 @@ class ChangeFeed:
 
     def on_commit(self, transaction: ObjectTransaction) -> None:
         """Buffer what a transaction has just changed."""
-        is_migration = self._had_data and COUNT_FIELD in transaction.writes
-        self._had_data = COUNT_FIELD in self._document.fields
-        if is_migration:
-            self._skip_changes()
         if self._needs_state:
             return
-        change = self._capture(transaction)
+        try:
+            schema = self.copy.runner.resolve(self._document)
+        except QuorateError:  # reading the whole state raises this error to the reader
+            schema = None
+        if schema is None:
+            self._skip_changes()
+            return
+        change = self._capture(transaction, schema.resolution)
         if change.fields or change.deleted or change.items:
             self._buffer.append(change)
             self._buffer_bytes += change.size
@@ -77,7 +80,7 @@ class ChangeFeed:
         self._has_gap |= not self._needs_state
         self._needs_state = True
 
-    def _capture(self, transaction: ObjectTransaction) -> _StoredChange:
+    def _capture(self, transaction: ObjectTransaction, resolution: Resolution) -> _StoredChange:
         fields, deleted, items = dict[str, bytes](), dict[str, list[str]](), dict[str, Table]()
         size = OVERHEAD_BYTES
         for name, write in transaction.writes.items():
@@ -94,7 +97,7 @@ class ChangeFeed:
                 items[name] = {key: table[key] for key in write.items}
             size += sum(ITEM_OVERHEAD_BYTES + len(key) for key in (*write.deleted, *write.items))
             size += sum(len(table[key]) for key in write.items)
-        return _StoredChange(fields, deleted, items, size)
+        return _StoredChange(fields, deleted, items, size, resolution)
 
     async def next(self) -> ObjectChange[Any] | None:
         """Wait for the next change. Returns None after `close`. Cancelling this loses nothing."""
@@ -136,15 +139,15 @@ class ChangeFeed:
             change = ObjectChange(state, self._has_gap)
             self._needs_state = self._has_gap = False
             self._reloads = self._document.reloads
-            self._had_data = COUNT_FIELD in self._document.fields
             self._document.listeners.add(self)
             return change
 
     def _decode(self, stored: _StoredChange) -> ObjectChange[Any]:
         change = ObjectChange[Any]()
+        context = Context(stored.resolution)
         for name, field in self._definition.fields.items():
             if name in stored.fields:
-                change.fields[name] = field.codec.decode(stored.fields[name])
+                change.fields[name] = field.codec.decode(stored.fields[name], context)
             if field.items is not None:
                 keys, values = field.items
                 if name in stored.deleted:
@@ -152,7 +155,7 @@ class ChangeFeed:
                 if name in stored.items:
                     items = stored.items[name].items()
                     change.items[name] = {
-                        keys.decode(key): values.decode(json) for key, json in items
+                        keys.decode(key): values.decode(json, context) for key, json in items
                     }
         return change
 

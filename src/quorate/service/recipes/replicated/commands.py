@@ -10,9 +10,6 @@ from quorate.errors import InvalidType
 
 Method = TypeVar("Method", bound=Callable[..., Any])
 
-Migration = Callable[[dict[str, Any]], dict[str, Any] | None]
-"""A function that changes the plain data of all fields, or returns new data."""
-
 MARK = "__quorate_command__"
 """The attribute that makes a function a command."""
 

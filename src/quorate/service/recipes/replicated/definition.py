@@ -13,16 +13,20 @@ import msgspec
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import BadMessage, InvalidType, UsageError
 from quorate.service.api.codec import (
-    NO_KEY,
     Codec,
-    Edit,
+    Compiler,
+    Context,
     KeyCodec,
+    Resolution,
     annotations_of,
     check_attributes,
+    check_class_attributes,
     field_annotations,
     is_record,
     record_builder,
 )
+from quorate.service.api.codec.containers import Mapping
+from quorate.service.api.schema_changes import changes_of
 from quorate.service.recipes.replicated.commands import MARK
 
 Arguments = tuple[tuple[Any, ...], dict[str, Any]]
@@ -46,20 +50,21 @@ class FieldDefinition:
         is_lazy: Whether the field is a `MutableMapping`, whose items are loaded one by one.
     """
 
-    def __init__(self, owner: str, name: str, annotation: Any) -> None:
+    def __init__(self, owner: str, name: str, annotation: Any, compiler: Compiler) -> None:
         self.name = name
         self.label = f"{owner}.{name}"
-        self.codec = Codec(annotation, self.label)
+        converter = compiler.converter(annotation, self.label)
+        self.codec = Codec(converter, self.label)
         self.items: ItemCodecs | None = None
         self.is_lazy = _origin(annotation) is MutableMapping
-        if self.codec.mapping is not None:
-            keys, values = self.codec.mapping
+        if isinstance(converter, Mapping):
+            keys, values = converter.keys.converter, converter.values
             self.items = ItemCodecs(KeyCodec(keys, self.label), Codec(values, self.label))
             if self.is_lazy and not self.items.keys.is_canonical:
                 raise InvalidType(
                     f"the keys of the MutableMapping {self.label} must be str, int, bytes, UUID, "
-                    f"dates, enums or plain tuples of these, got {keys!r}; for other keys, use "
-                    "a dict"
+                    f"dates, enums or plain tuples of these, got {keys.expected}; for other "
+                    "keys, use a dict"
                 )
 
 
@@ -124,6 +129,7 @@ class ObjectDefinition:
     Attributes:
         kind: The class.
         name: The name of the class.
+        changes: What the class has declared with `schema_changes`.
         fields: Its fields, by name.
         commands: Its commands, by name.
         build: Creates an instance from the values of all fields, without calling `__init__`.
@@ -133,10 +139,14 @@ class ObjectDefinition:
     def __init__(self, kind: type) -> None:
         self.kind: type = typing.get_origin(kind) or kind
         self.name = self.kind.__name__
+        self.changes = changes_of(self.kind)
+        compiler = Compiler()
         self.fields = {
-            name: FieldDefinition(self.name, name, annotation)
+            name: FieldDefinition(self.name, name, annotation, compiler)
             for name, annotation in field_annotations(kind).items()
         }
+        for cls in (self.kind, *compiler.classes):
+            self._check_declarations(cls)
         self.commands = {
             name: CommandDefinition(self.name, name, member)
             for name, member in inspect.getmembers_static(self.kind, inspect.isfunction)
@@ -146,6 +156,22 @@ class ObjectDefinition:
         self._by_method = {command.method: command for command in self.commands.values()}
         self.first_defaults = self.defaults()
 
+    def _check_declarations(self, cls: type) -> None:
+        changes = changes_of(cls)
+        if cls is not self.kind and (changes.migrations or changes.former_names):
+            raise InvalidType(
+                f"only the class of the object can have migrations and former names, got them on "
+                f"the nested {cls.__name__}; add a migration to {self.name} instead"
+            )
+        if not is_record(cls):
+            return
+        check_class_attributes(cls)
+        if both := changes.removed_fields.intersection(field_annotations(cls)):
+            raise InvalidType(
+                f"{cls.__name__}.{min(both)} is a field, but is also in removed_fields; give the "
+                "new field another name"
+            )
+
     def defaults(self) -> dict[str, bytes]:
         """Create a new instance, and return the JSON of its fields. Raises UsageError."""
         try:
@@ -153,11 +179,11 @@ class ObjectDefinition:
         except (TypeError, ValueError) as error:
             raise InvalidType(f"each field of {self.name} needs a default: {error}") from error
         check_attributes(instance, self.fields, self.name)
-        values = [
-            (field.codec, getattr(instance, name), None, NO_KEY)
+        context = Context(Resolution({}, {}))
+        return {
+            name: field.codec.encode(getattr(instance, name), context)
             for name, field in self.fields.items()
-        ]
-        return dict(zip(self.fields, Edit().encode(values), strict=True))
+        }
 
     def command_for(self, method: Any) -> CommandDefinition:
         """Look up what a caller has passed. Raises UsageError unless it is a command."""

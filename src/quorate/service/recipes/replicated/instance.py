@@ -8,7 +8,7 @@ from copy import deepcopy
 from typing import Any
 
 from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
-from quorate.service.api.codec import NO_KEY, Codec, Edit, check_attributes
+from quorate.service.api.codec import NO_KEY, Codec, Context, Resolution, check_attributes
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.recipes.replicated.definition import FieldDefinition, ObjectDefinition
 from quorate.service.recipes.replicated.lazy_mapping import LazyMapping, Source
@@ -26,6 +26,7 @@ class TemporaryInstance:
 
     Args:
         definition: The class.
+        resolution: What the stored data means.
         source: The stored fields.
         default: Returns the JSON for a field that is not stored.
         decoded: The values of fields that need not be decoded again.
@@ -35,15 +36,14 @@ class TemporaryInstance:
         state: The instance.
         values: The values that the fields had at first.
         stored: The JSON of each field that was read whole; None for a field that is not stored.
-        edit: What the codecs have noticed while decoding.
     """
 
     __slots__ = (
+        "_context",
         "_definition",
         "_encodings",
         "_mappings",
-        "_originals",
-        "edit",
+        "_read_items",
         "state",
         "stored",
         "values",
@@ -52,19 +52,20 @@ class TemporaryInstance:
     def __init__(
         self,
         definition: ObjectDefinition,
+        resolution: Resolution,
         source: Source,
         default: Callable[[str], bytes],
         decoded: dict[str, Any] | None = None,
         detects_changes: bool = False,
     ) -> None:
-        self.edit = Edit()
+        self._context = Context(resolution)
         self.stored: dict[str, bytes | None] = {}
         self._definition = definition
         self._mappings: dict[str, LazyMapping] = {}
         self._encodings: dict[tuple[Codec, Any], tuple[Any, bytes | None]] | None = (
             {} if detects_changes else None
         )
-        self._originals: dict[tuple[Codec, Any], Any] = {}
+        self._read_items: set[tuple[Codec, Any]] = set()
         self.values: dict[str, Any] = {}
         values = self.values
         for name, field in definition.fields.items():
@@ -79,16 +80,10 @@ class TemporaryInstance:
 
     def _decode(self, codec: Codec, json: bytes, key: Any) -> Any:
         try:
-            value = self.edit.decode(codec, json, key)
+            value = codec.decode(json, self._context, key)
         except BadMessage as error:
             raise does_not_fit(self._definition, error) from None
-        if self._encodings is None:
-            return value
-        # A read is saved if it has to store a default. The keys that it has added to a defaultdict
-        # by looking them up would then be stored, too. So the function gets a copy.
-        if codec.has_defaultdict:
-            self._originals[codec, key] = value
-            value = deepcopy(value)
+        self._read_items.add((codec, key))
         return self._remember(codec, value, key)
 
     def _remember(self, codec: Codec, value: Any, key: Any) -> Any:
@@ -173,12 +168,12 @@ class TemporaryInstance:
                 key, item = mapping.used[text]
                 places.append((name, text))
                 values.append((field.items.values, item, mapping.stored(text), key))
-        if self._originals:
-            values = [
-                (codec, self._originals.get((codec, key), value), previous, key)
-                for codec, value, previous, key in values
-            ]
-        encoded = self.edit.encode(values)
+        context = self._context
+        if context.resolution.has_unknown_fields:
+            self._decode_overwritten(workspace)
+        encoded = [codec.encode(value, context, key) for codec, value, _, key in values]
+        if (loss := context.first_loss(context.partial.values())) is not None:
+            raise would_lose(*loss)
         for name, text in deleted:
             workspace.set_item(name, text, None)
         for (name, key), (_, _, previous, _), json in zip(places, values, encoded, strict=True):
@@ -188,6 +183,17 @@ class TemporaryInstance:
                 workspace.set_field(name, json)
             else:
                 workspace.set_item(name, key, json)
+
+    def _decode_overwritten(self, workspace: Workspace) -> None:
+        """Note the unknown fields of the items that the command has replaced without reading."""
+        for name, mapping in self._mappings.items():
+            codecs, value = self._definition.fields[name].items, getattr(self.state, name)
+            assert codecs is not None
+            keys = [key for key, _ in mapping.used.values()]
+            for key in value if isinstance(value, dict) else keys:
+                json = workspace.item(name, codecs.keys.encode(key))
+                if json is not None and (codecs.values, key) not in self._read_items:
+                    self._decode(codecs.values, json, key)
 
     def _whole_field(
         self, field: FieldDefinition, value: Any, workspace: Workspace
@@ -234,4 +240,14 @@ def does_not_fit(definition: ObjectDefinition, error: BadMessage) -> Incompatibl
         "if a newer release has written it, upgrade this process; if you have changed the "
         "field, add a migration; otherwise correct the value with `quorate objects export` and "
         "`quorate objects import`",
+    )
+
+
+def would_lose(class_name: str, field: str) -> IncompatibleVersion:
+    """Return the error for a call that replaces a record with a field of another release."""
+    return IncompatibleVersion(
+        f"the call replaces a {class_name} by a new instance, and would lose the stored value of "
+        f"{class_name}.{field}, which this process does not know",
+        "upgrade this process, or change the record in place; if you have removed the field, "
+        f"decorate {class_name} with @quorate.schema_changes(removed_fields=[{field!r}])",
     )

@@ -2,99 +2,97 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable
 from typing import Any
 
 import msgspec
 
 from quorate._util.comparison import first_difference
 from quorate._util.decoding import DECODE_ERRORS
-from quorate._util.sizes import format_count
 from quorate.errors import BadMessage, InvalidType, InvalidValue
-from quorate.service.api.errors import IncompatibleVersion
-from quorate.service.recipes.replicated.commands import Migration
+from quorate.service.api.codec import Context, Resolution
+from quorate.service.api.codec.plain_data import expanded, require_same_types
 from quorate.service.recipes.replicated.definition import ObjectDefinition
-from quorate.service.recipes.replicated.instance import name_of
-from quorate.service.recipes.replicated.lazy_mapping import Source
-from quorate.service.recipes.replicated.transactions import INTERNAL_PREFIX
+from quorate.service.recipes.replicated.schema_resolver import ResolvedSchema
+from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD, decode_schema
 from quorate.service.recipes.replicated.workspace import Workspace
 
-COUNT_FIELD = "$migrations"
-"""The number of migrations that the data has been through. Only a new object lacks this field."""
+
+def migrate(
+    name: str, definition: ObjectDefinition, target: ResolvedSchema, workspace: Workspace
+) -> None:
+    """Run the migrations that are due. If one raises, the workspace stays as it was.
+
+    Args:
+        name: The name of the object.
+        definition: The class.
+        target: The schema of a new object of that class, which replaces the stored one.
+        workspace: The data.
+    """
+    stored = decode_schema(workspace.json(SCHEMA_FIELD) or b"")
+    old_fields = {field: workspace.json(field) or b"" for field in workspace.names()}
+    try:
+        data = {field: expanded(stored.types, field, json) for field, json in old_fields.items()}
+    except DECODE_ERRORS as error:
+        raise BadMessage(f"object {name!r} has a field that is not JSON: {error}") from None
+    for migration in definition.changes.migrations[len(stored.migrations) :]:
+        _run(name, migration, data)
+    try:
+        new_fields = _canonical_fields(definition, target.resolution, data)
+        new_types = decode_schema(target.json).types
+        for field, json in old_fields.items():
+            require_same_types(field, stored.types, json, new_types, data.get(field))
+    except BadMessage as error:
+        raise InvalidValue(
+            f"the migrations of object {name!r} were not committed, because after them {error}; "
+            "convert or delete that value in a migration"
+        ) from None
+    for field in old_fields:
+        workspace.set_field(field, None)
+    for field, json in new_fields.items():
+        workspace.set_field(field, json)
+    workspace.set_field(SCHEMA_FIELD, target.json)
 
 
-class Migrations:
-    """The migrations of one release of a class, oldest first."""
+def _run(name: str, migration: Callable[..., object], data: dict[str, Any]) -> None:
+    try:
+        result = migration(data)
+    except Exception as error:
+        error.add_note(
+            f"The migration {migration.__name__} of object {name!r} was not committed. Note that "
+            "an object has only the fields of those releases that have called it."
+        )
+        raise
+    # A result may be the new state, or an accident, as in `return data.pop("sessions")`. Storing
+    # the second would erase the object, and ignoring the first would skip the migration.
+    if result is not None and result is not data:
+        raise InvalidType(
+            f"the migration {migration.__name__} must change its argument and return None, got "
+            f"{type(result).__name__}"
+        )
 
-    def __init__(self, name: str, definition: ObjectDefinition, steps: Sequence[Migration]) -> None:
-        self._name = name
-        self._definition = definition
-        self._steps = steps
-        self._count = b"%d" % len(steps)
 
-    def are_due(self, source: Source) -> bool:
-        """Check whether the data needs a migration. Raises IncompatibleVersion if it is newer."""
-        # Every transaction reads this field. A call that an old release has run before a migration
-        # therefore cannot commit after it, which would write data in the old shape.
-        count = source.json(COUNT_FIELD)
-        if count is None or count == self._count:
-            return False
-        if not count.isdigit() or len(count) > len(self._count) or int(count) > len(self._steps):
-            raise IncompatibleVersion(
-                f"object {self._name!r} has been through migration "
-                f"{count.decode(errors='replace'):.20}, and this process knows only "
-                f"{format_count(len(self._steps), 'migration')}",
-                "upgrade this process, or pass all migrations to replicated()",
-            )
-        return True
-
-    def has_data(self, source: Source) -> bool:
-        """Check whether any call has been committed, or has changed the workspace."""
-        return source.json(COUNT_FIELD) is not None
-
-    def mark_done(self, workspace: Workspace) -> None:
-        """Record that the data needs none of the migrations, as is also true of a new object."""
-        workspace.set_field(COUNT_FIELD, self._count)
-
-    def run(self, workspace: Workspace) -> None:
-        """Run the migrations that are due. If one raises, the workspace stays as it was."""
-        names = workspace.names()
-        try:
-            data = {name: msgspec.json.decode(workspace.json(name) or b"") for name in names}
-        except DECODE_ERRORS as error:
-            raise BadMessage(
-                f"object {self._name!r} has a field that is not JSON: {error}"
-            ) from None
-        for step in self._steps[int(workspace.json(COUNT_FIELD) or 0) :]:
-            result = step(data)
-            if not isinstance(result, dict | None):
-                raise InvalidType(
-                    f"the migration {name_of(step)} must change its argument or return a dict, "
-                    f"got {type(result).__name__}"
-                )
-            data = data if result is None else result
-        fields = {name: self._encode(name, value) for name, value in data.items()}
-        for name in names:
-            workspace.set_field(name, None)
-        for name, json in fields.items():
-            workspace.set_field(name, json)
-        self.mark_done(workspace)
-
-    def _encode(self, name: str, value: Any) -> bytes:
-        # A migration locks the old release out. If it could commit data that the new release cannot
-        # load, a mistake in it would leave the object unusable for both.
-        if not (isinstance(name, str) and name) or name.startswith(INTERNAL_PREFIX):
-            raise InvalidValue(f"a migration must use names of fields as keys, got {name!r:.60}")
-        json = _plain_json(name, value)
-        if name in self._definition.fields:
-            try:
-                self._definition.fields[name].codec.decode(json)
-            except BadMessage as error:
-                raise InvalidValue(
-                    f"the migrations of object {self._name!r} were not committed, because after "
-                    f"them {error}; correct the migration"
-                ) from None
-        return json
+def _canonical_fields(
+    definition: ObjectDefinition, resolution: Resolution, data: dict[str, Any]
+) -> dict[str, bytes]:
+    """Return the JSON that a command would store for the same values. Raises BadMessage."""
+    # A migration locks the old release out. If it could commit data that the new release cannot
+    # load, a mistake in it would leave the object unusable for both. Data that can be loaded is
+    # encoded again, because a lookup would miss a key in another spelling, such as a UUID in
+    # uppercase.
+    classes = {
+        converter: resolved._replace(unknown=resolved.removed)
+        for converter, resolved in resolution.classes.items()
+    }
+    context = Context(Resolution(classes, {}, makes_defaults=True))
+    fields = definition.defaults()
+    for name, value in data.items():
+        if name in definition.fields:
+            codec = definition.fields[name].codec
+            fields[name] = codec.encode(codec.decode(_plain_json(name, value), context))
+        elif name not in definition.changes.removed_fields:
+            raise BadMessage(f"{name!r:.60} is not a field of {definition.name}")
+    return fields
 
 
 def _plain_json(name: str, value: Any) -> bytes:

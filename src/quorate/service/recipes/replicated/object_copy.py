@@ -6,7 +6,7 @@ import contextlib
 import contextvars
 import functools
 import math
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +14,6 @@ from quorate.errors import QuorateError, StorageError, UsageError
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.values import qualified_name
 from quorate.service.recipes.replicated import idempotency
-from quorate.service.recipes.replicated.commands import Migration
 from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.definition import CommandDefinition, ObjectDefinition
 from quorate.service.recipes.replicated.document import Document
@@ -41,14 +40,13 @@ class ObjectCopy(LocalCopy):
         self,
         log: ObjectLog,
         definition: ObjectDefinition,
-        migrations: Sequence[Migration],
         directory: Path | None,
     ) -> None:
         log.core.when_closed()  # a closed client must fail before the directory is locked
         name = qualified_name(log.core.namespace, log.name)
         self._journal = journal = None if directory is None else CallJournal(directory, name)
         self.document = Document(definition.name)
-        self.runner = Runner(log.name, definition, migrations)
+        self.runner = Runner(log.name, definition)
         super().__init__(log, self.document, journal)
         self._is_checked = False
         self._committer = Committer(self, self.document, self._warn_about_contention)
@@ -70,8 +68,7 @@ class ObjectCopy(LocalCopy):
         if self._journal is not None:  # a directory needs an object
             await self.create(self.follower.waiters.clock() + self.log.timeout)
         try:
-            if self.follower.manifest is not None:
-                self.runner.compare_fields(self.document, self.follower.manifest.class_name)
+            self.runner.resolve(self.document)
         except IncompatibleVersion:
             if self._journal is None:  # a directory's calls must stay accessible
                 raise
@@ -135,7 +132,7 @@ class ObjectCopy(LocalCopy):
             if self._tentative is not None:
                 await self._tentative.note_committed_read()
         return await self._commit(
-            lambda workspace: self.runner.call(workspace, function, args, kwargs, is_read=True)
+            lambda workspace: self.runner.write_and_read(workspace, function, args, kwargs)
         )
 
     def read_in_any_thread(

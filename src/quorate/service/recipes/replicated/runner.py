@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import logging
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from typing import Any
 
-from quorate.errors import InvalidType, UsageError
-from quorate.service.recipes.replicated.commands import Migration
+from quorate.errors import UsageError
 from quorate.service.recipes.replicated.definition import CommandDefinition, ObjectDefinition
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.instance import TemporaryInstance, copied, name_of
 from quorate.service.recipes.replicated.lazy_mapping import Source
-from quorate.service.recipes.replicated.migrations import Migrations
-from quorate.service.recipes.replicated.transactions import INTERNAL_PREFIX
+from quorate.service.recipes.replicated.migrations import migrate
+from quorate.service.recipes.replicated.schema_resolver import ResolvedSchema, SchemaResolver
+from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD
 from quorate.service.recipes.replicated.workspace import Workspace
 
 logger = logging.getLogger("quorate")
@@ -38,26 +38,38 @@ class Runner:
 
     Attributes:
         definition: The class.
-        migrations: The migrations of the class.
     """
 
-    def __init__(
-        self, name: str, definition: ObjectDefinition, migrations: Sequence[Migration]
-    ) -> None:
+    def __init__(self, name: str, definition: ObjectDefinition) -> None:
         self.definition = definition
-        self.migrations = Migrations(name, definition, migrations)
+        self._resolver = SchemaResolver(name, definition, lambda text: self.warn_once(text, text))
         self._name = name
         self._defaults: dict[str, bytes] | None = None
         self._cache: dict[str, tuple[int, Any]] = {}  # large fields, with their stamps
         self._reads = Counter[object]()
         self._warnings: set[object] = set()
 
-    # Commands.
+    # The schema.
 
-    def migrate(self, workspace: Workspace) -> None:
-        """Add the due migrations to the workspace. Raises IncompatibleVersion for newer data."""
-        if self.migrations.are_due(workspace):
-            self.migrations.run(workspace)
+    def resolve(self, source: Source) -> ResolvedSchema | None:
+        """Compare the class with the stored schema. Returns None if migrations are due.
+
+        Raises IncompatibleVersion, and InvalidType if the object belongs to another class.
+        """
+        # Every transaction reads this field. A call that an old release has run before a migration
+        # therefore cannot commit after it, which would write data in the old shape.
+        return self._resolver.resolve(source.json(SCHEMA_FIELD))
+
+    def migrate(self, workspace: Workspace) -> ResolvedSchema:
+        """Add the due migrations to the workspace, and return its schema. Raises as `resolve`."""
+        schema = self.resolve(workspace)
+        if schema is None:
+            schema = self._resolver.resolve(None)
+            assert schema is not None, "a new object needs no migrations"
+            migrate(self._name, self.definition, schema, workspace)
+        return schema
+
+    # Commands.
 
     def call(
         self,
@@ -65,24 +77,17 @@ class Runner:
         function: Callable[..., Any],
         args: tuple[Any, ...],
         kwargs: dict[str, Any],
-        *,
-        is_read: bool = False,
     ) -> Any:
-        """Run a command, and add its changes to the workspace. If it raises, it changes nothing.
-
-        With `is_read`, the function must change nothing, and only the defaults are added.
-        """
-        self.migrate(workspace)
-        instance = TemporaryInstance(self.definition, workspace, self.default, None, is_read)
+        """Run a command, and add its changes to the workspace. If it raises, it changes nothing."""
+        schema = self.migrate(workspace)
+        instance = TemporaryInstance(self.definition, schema.resolution, workspace, self.default)
         try:
             result = instance.run(function, args, kwargs)
-            if is_read:
-                self._require_unchanged(instance, function)
             instance.save(workspace)
         finally:
             instance.close()
-            self._warn_about_nested_renames(instance)
-        self.migrations.mark_done(workspace)
+        if workspace.json(SCHEMA_FIELD) != schema.json:
+            workspace.set_field(SCHEMA_FIELD, schema.json)
         for name, json in instance.stored.items():
             if json is not None and len(json) >= LARGE_FIELD_BYTES:
                 self.warn_once(
@@ -130,7 +135,8 @@ class Runner:
 
         Raises UsageError if the function is found to change the state, and WriteNeeded.
         """
-        if self.migrations.are_due(source):
+        schema = self.resolve(source)
+        if schema is None:
             raise WriteNeeded
         document = source if isinstance(source, Document) else None
         sequence = -1 if document is None else document.sequence
@@ -139,7 +145,9 @@ class Runner:
         count = self._reads[key]
         self._reads[key] = count + 1
         is_checked = not count % (CHECKED_READ_INTERVAL + shared_bytes // CHECKED_BYTES_PER_READ)
-        instance = TemporaryInstance(self.definition, source, self.default, shared, is_checked)
+        instance = TemporaryInstance(
+            self.definition, schema.resolution, source, self.default, shared, is_checked
+        )
         try:
             if document is not None:
                 self._share_large_values(document, sequence, instance)
@@ -147,13 +155,23 @@ class Runner:
         finally:
             try:
                 if is_checked:
-                    self._warn_about_nested_renames(instance)
                     self._require_unchanged(instance, function)
                 if self._has_invented_values(source, instance):
                     self._cache = {}
                     raise WriteNeeded
             finally:
                 instance.close()
+
+    def write_and_read(
+        self,
+        workspace: Workspace,
+        function: Callable[..., Any],
+        args: tuple[Any, ...],
+        kwargs: dict[str, Any],
+    ) -> Any:
+        """Add to the workspace what a read has needed, and run that read there."""
+        self.call(workspace, lambda _state: None, (), {})
+        return self.read(workspace, function, args, kwargs)
 
     def _shared_values(self, document: Document) -> tuple[dict[str, Any], int]:
         """Return the cached values of the fields that have not changed, and their stored size."""
@@ -179,9 +197,7 @@ class Runner:
 
     def _has_invented_values(self, source: Source, instance: TemporaryInstance) -> bool:
         """Check whether the instance has a default that another read would not get again."""
-        if instance.edit.has_varying_default:
-            return True
-        if None not in instance.stored.values() or not self.migrations.has_data(source):
+        if None not in instance.stored.values() or source.json(SCHEMA_FIELD) is None:
             return False
         first = self.definition.first_defaults
         return any(
@@ -200,33 +216,6 @@ class Runner:
             )
 
     # Warnings.
-
-    def compare_fields(self, document: Document, class_name: str) -> None:
-        """Warn about a probable rename. Raises InvalidType if the data is of another class."""
-        if self.migrations.are_due(document):
-            return
-        stored = [name for name in document.fields if not name.startswith(INTERNAL_PREFIX)]
-        unknown = [name for name in stored if name not in self.definition.fields]
-        missing = [name for name in self.definition.fields if name not in stored]
-        if unknown and unknown == stored and class_name != self.definition.name:
-            raise InvalidType(
-                f"object {self._name!r} is a {class_name}, got {self.definition.name}, which has "
-                "none of its fields; choose another name, or add a migration"
-            )
-        if unknown and missing:
-            self._warn_about_rename(self.definition.name, ", ".join(unknown), ", ".join(missing))
-
-    def _warn_about_nested_renames(self, instance: TemporaryInstance) -> None:
-        for rename in instance.edit.probable_renames:
-            self._warn_about_rename(*rename)
-
-    def _warn_about_rename(self, class_name: str, unknown: str, missing: str) -> None:
-        self.warn_once(
-            (class_name, unknown, missing),
-            f"{class_name} has no field for the stored {unknown}, and {missing} starts with its "
-            "default. If you have renamed a field, its data is still under the old name; move it "
-            "with a migration",
-        )
 
     def warn_once(self, topic: object, message: str) -> None:
         """Log a warning about the object, unless this copy has logged one on that topic."""

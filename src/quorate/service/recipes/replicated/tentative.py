@@ -121,7 +121,7 @@ class TentativeLog:
                 state = await self._tentative_state()
                 with contextlib.suppress(WriteNeeded):
                     return self._runner.read(state, function, args, kwargs)
-                return self._runner.call(state, function, args, kwargs, is_read=True)
+                return self._runner.write_and_read(state, function, args, kwargs)
         finally:
             await self._journal.flush()
 
