@@ -71,7 +71,7 @@ async def test_a_call_that_commits_during_the_import_is_not_overwritten(site: Si
         await bank.call(Bank.deposit, "b", 2)
         return await send()
 
-    site.intercept_once(Committer, "_send", call_first)
+    site.intercept_once(Committer, "_send_transaction", call_first)
     with pytest.raises(UsageError, match="changed since the export"):
         await import_object(site.log, export, force=False)
     assert await site.state() == {"balances": {"a": 1, "b": 2}}

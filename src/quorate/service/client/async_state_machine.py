@@ -32,14 +32,14 @@ class AsyncReplicatedMachine(Generic[S]):
     def __init__(self, core: ClientCore, name: str, machine: S, timeout: float | None) -> None:
         # A program that only takes a lock should not pay for these imports.
         from quorate.service.recipes.state_machine.handle import CopyHandle
-        from quorate.service.recipes.state_machine.local_copy import LocalCopy
         from quorate.service.recipes.state_machine.log import ObjectLog
         from quorate.service.recipes.state_machine.machine import UserMachine
+        from quorate.service.recipes.state_machine.machine_copy import MachineCopy
 
         log = ObjectLog(core, name, timeout)
         adapter = UserMachine(name, machine)
         self._machine = machine
-        self._handle = CopyHandle(log, lambda: LocalCopy(log, adapter))
+        self._handle = CopyHandle(log, lambda: MachineCopy(log, adapter))
 
     def __repr__(self) -> str:
         return (

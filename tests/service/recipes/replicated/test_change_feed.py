@@ -7,7 +7,6 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
-from msgspec import msgpack
 
 import quorate
 from quorate import ObjectChange
@@ -31,7 +30,7 @@ from support.service.recipes.object_faults import (
     raising,
     without_watch,
 )
-from support.service.recipes.objects import Site, copy_of, on_site
+from support.service.recipes.objects import Site, append_request, copy_of, on_site
 from support.service.recipes.releases import change_nothing, migrated
 
 
@@ -219,7 +218,7 @@ async def test_a_deletion_is_raised_after_the_changes_before_it(site: Site) -> N
 async def write(handle: Any, name: str, change: Write) -> None:
     """Commit a change as another release, or an import, would."""
     transaction = ObjectTransaction(new_stamp(), {}, {name: change})
-    await copy_of(handle).execute(msgpack.encode(Request(1, transaction)))
+    await append_request(handle, Request(1, transaction))
 
 
 @on_site

@@ -6,6 +6,7 @@ import contextvars
 import time
 from collections.abc import Callable
 from typing import Any
+from unittest import mock
 
 import msgspec
 import pytest
@@ -39,7 +40,7 @@ from support.service.recipes.object_faults import (
     store_snapshot,
     without_watch,
 )
-from support.service.recipes.objects import Site, copy_of, on_site
+from support.service.recipes.objects import Site, append_request, copy_of, on_site
 
 
 def increment(state: Script) -> int:
@@ -68,6 +69,43 @@ async def test_concurrent_calls_share_an_entry_and_keep_their_order(site: Site) 
     bank = await site.open()
     assert await asyncio.gather(*(deposit(bank) for _ in range(50))) == list(range(1, 51))
     assert await site.count("log/entries/") == 2
+
+
+@on_site
+async def test_callers_that_call_again_at_once_keep_sharing_their_entries(site: Site) -> None:
+    async def keep_calling() -> None:
+        for _ in range(5):
+            await script.call(Script.run, increment)
+
+    async def call_late(append: Any) -> bool:
+        late.append(start(script))
+        return await append()
+
+    script, late = await site.open(Script), []
+    site.intercept_once(ObjectLog, "append", call_late)
+    await asyncio.gather(*(keep_calling() for _ in range(3)))
+    assert await late[0] == 4
+    assert await site.count("log/entries/") == 5
+
+
+@on_site
+async def test_a_call_on_an_idle_copy_never_yields_to_the_event_loop_in_vain(site: Site) -> None:
+    bank = await site.open()
+    await asyncio.sleep(2 * SLICE_S)
+    with mock.patch.object(asyncio, "sleep", wraps=asyncio.sleep) as sleep:
+        assert await deposit(bank) == 1
+    assert mock.call(0) not in sleep.call_args_list
+
+
+@on_site
+async def test_a_call_in_the_log_returns_although_the_response_is_lost(site: Site) -> None:
+    async def lose_response(append: Any) -> None:
+        await asyncio.gather(append(), asyncio.sleep(site.log.timeout))
+        raise OutcomeUnknown("no response")
+
+    bank = await site.open()
+    site.intercept_once(ObjectLog, "append", lose_response)
+    assert [await deposit(bank), await deposit(bank)] == [1, 2]
 
 
 @on_site
@@ -435,7 +473,7 @@ async def test_a_call_that_was_rejected_or_sent_only_in_part_had_no_effect(site:
 @on_site
 async def test_a_large_call_removes_a_dead_writer_from_the_queue(site: Site) -> None:
     script = await site.open(Script)
-    await copy_of(script).execute(msgspec.msgpack.encode(Request(1, None, {"items": None}, 100)))
+    await append_request(script, Request(1, None, {"items": None}, 100))
     site.patch(log, "VALUE_BYTES", 300)
     await start(script, fill)
     assert not copy_of(script).document.queue

@@ -1,7 +1,6 @@
 """What operators see of objects that are missing or damaged."""
 
 import pytest
-from msgspec import msgpack
 
 from quorate import IncompatibleVersion, UsageError
 from quorate.service.recipes.replicated import control
@@ -9,7 +8,7 @@ from quorate.service.recipes.replicated.transactions import ObjectTransaction, R
 from quorate.service.recipes.state_machine.log import VALUE_BYTES
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import store_snapshot
-from support.service.recipes.objects import Site, copy_of, on_site
+from support.service.recipes.objects import Site, append_request, on_site
 
 
 @on_site
@@ -31,7 +30,7 @@ async def test_damaged_and_stray_keys_hide_no_object(site: Site) -> None:
 @on_site
 async def test_a_field_that_is_not_json_is_reported_as_damage(site: Site) -> None:
     transaction = ObjectTransaction(1, {}, {"balances": SetValue(b"[" * 5000)})
-    await copy_of(await site.open()).execute(msgpack.encode(Request(1, transaction)))
+    await append_request(await site.open(), Request(1, transaction))
     with pytest.raises(IncompatibleVersion, match="backup"):
         await control.current_state(site.log)
 

@@ -25,7 +25,6 @@ from quorate.service.recipes.replicated import outcomes
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.tentative import TentativeLog
-from quorate.service.recipes.state_machine.appender import Appender
 from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import ObjectLog
@@ -291,12 +290,12 @@ def test_a_call_is_committed_as_soon_as_the_log_has_it(
     asks: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def work(site: Site) -> None:
-        def submit_without_result(*args: Any, **kwargs: Any) -> Any:
-            submit(*args, **kwargs)
-            return asyncio.get_running_loop().create_future()
+        async def submit_without_result(submit: Any) -> None:
+            await submit()
+            await asyncio.Future()
 
-        room, submit = await open_room(site, online=True, kind=Bank), Appender.submit
-        site.patch(Appender, "submit", submit_without_result)
+        room = await open_room(site, online=True, kind=Bank)
+        site.intercept_once(LocalCopy, "submit", submit_without_result)
         await room.call_tentative(Bank.deposit, "ada", 9)
         if asks == "wait_committed":
             await asyncio.wait_for(asyncio.gather(*map(room.wait_committed, (1, 1))), 0.3)

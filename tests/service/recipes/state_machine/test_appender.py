@@ -7,7 +7,7 @@ import pytest
 
 import quorate
 from quorate import OutcomeUnknown, Unavailable, WritesLost
-from quorate.service.recipes.state_machine import appender, log
+from quorate.service.recipes.state_machine import appender, log, machine_copy
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import (
@@ -36,7 +36,7 @@ def total(counter: Counter) -> int:
 async def test_entries_and_segments_are_filled_up_to_their_limits(site: Site) -> None:
     counter = await site.open_machine(Counter())
     site.patch(appender, "SEGMENT_ENTRIES_MAX", 2)
-    site.patch(appender, "ENTRY_COMMANDS_MAX", 3)
+    site.patch(machine_copy, "ENTRY_COMMANDS_MAX", 3)
     assert await asyncio.gather(*(add(counter) for _ in range(4))) == [b"1", b"2", b"3", b"4"]
     assert await site.count("log/entries/") == 2
     site.patch(log, "VALUE_BYTES", 2)

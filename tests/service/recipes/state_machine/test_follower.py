@@ -3,7 +3,6 @@
 import asyncio
 import contextlib
 import time
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -36,16 +35,6 @@ from support.service.recipes.object_faults import (
     without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
-
-
-def before_each(site: Site, method: str, step: Callable[[], object]) -> None:
-    real = getattr(Document, method)
-
-    def patched(*args: Any, **kwargs: Any) -> Any:
-        step()
-        return real(*args, **kwargs)
-
-    site.patch(Document, method, patched)
 
 
 async def listing(site: Site) -> Change:
@@ -344,9 +333,9 @@ async def test_a_command_that_hangs_is_a_problem_of_health(site: Site) -> None:
         problems.extend(site.client.health().problems)  # as another thread would
 
     problems: list[quorate.HealthProblem] = []
-    await deposit(await site.open())
-    before_each(site, "apply", hang)
-    await site.open(Bank, site.client)
+    await (await site.open_machine(Counter())).submit(b"1")
+    site.patch(Counter, "apply", lambda *_: hang())
+    await site.open_machine(Counter(), site.client)
     assert [problem.reason for problem in problems] == ["stalled"]
     assert site.client.health().ok
 

@@ -221,11 +221,15 @@ async def test_a_client_that_is_reset_gets_a_new_copy_at_once(site: Site) -> Non
 async def test_a_closed_copy_has_no_tasks_and_takes_no_calls(site: Site) -> None:
     await site.client.put("connected", "")
     tasks = asyncio.all_tasks()
-    async with site.client.replicated("bank", Bank) as bank:
-        copy = copy_of(bank)
-    assert asyncio.all_tasks() == tasks
-    with pytest.raises(Unavailable, match="closed"):
-        await copy.execute(b"")
+    client = site.client
+    for handle in (client.replicated("bank", Bank), client.state_machine("sum", Counter())):
+        async with handle:
+            copy = copy_of(handle)
+            await copy.create(math.inf)
+        assert asyncio.all_tasks() == tasks
+        outcome = await asyncio.wait_for(copy.submit(Command(b"1", math.inf)), 1)
+        with pytest.raises(Unavailable, match="closed"):
+            outcome.unwrap()
 
 
 @on_site

@@ -12,6 +12,8 @@ import pytest
 from quorate import AsyncClient, AsyncReplicated
 from quorate.service.client.async_client import core_of
 from quorate.service.recipes.replicated import control
+from quorate.service.recipes.replicated.transactions import Request
+from quorate.service.recipes.state_machine.appender import Command
 from quorate.service.recipes.state_machine.log import Manifest, ObjectLog
 from quorate.testing import World, simulate, start_service
 from support.service.recipes.bank import Bank
@@ -73,6 +75,14 @@ class Site:
 def copy_of(handle: Any) -> Any:
     """Return the `LocalCopy` of an open object or state machine."""
     return handle._handle.copies.get()
+
+
+async def append_request(handle: Any, request: Request) -> None:
+    """Append a request of another writer to the log of an open object."""
+    command = Command(
+        msgspec.msgpack.encode(request), deadline=copy_of(handle).follower.waiters.clock() + 5
+    )
+    (await copy_of(handle).submit(command)).unwrap()
 
 
 def on_site(work: Callable[[Site], Awaitable[None]]) -> Callable[[pytest.MonkeyPatch], None]:

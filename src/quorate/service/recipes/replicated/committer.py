@@ -20,7 +20,6 @@ from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.transactions import (
     WHOLE_OBJECT,
     ObjectTransaction,
-    Request,
     TransactionPart,
     new_stamp,
     write_footprint,
@@ -61,6 +60,23 @@ class _Call:
     def finish(self, outcome: CommandOutcome) -> None:
         if not self.outcome.done():
             self.outcome.set_result(outcome)
+
+
+@dataclass(slots=True)
+class _CallBatch:
+    """One run of some calls.
+
+    Attributes:
+        outcomes: What each call has returned or raised in this run.
+        transaction: What the calls have read and changed.
+        frees_space: Whether the changes shrink the state.
+        step_began_at: When the run began, or when the latest of its requests got a response.
+    """
+
+    outcomes: dict[_Call, CommandOutcome]
+    transaction: ObjectTransaction
+    frees_space: bool
+    step_began_at: float
 
 
 class Committer:
@@ -163,7 +179,9 @@ class Committer:
         while True:
             while self._queue and self._queue[0].outcome.done():
                 self._queue.popleft()
-            if not self._queue:
+            if self._queue:
+                await asyncio.sleep(0)  # lets the callers of the last batch join the next one
+            else:
                 await self._wait_for_calls()
             try:
                 await self._turns.wait()
@@ -171,10 +189,9 @@ class Committer:
                 await self._attempt()
             except Exception as error:  # a bug, too, must reach the callers
                 self._fail_all(error)
-            await asyncio.sleep(0)  # lets the callers make their next calls, for the next batch
 
     async def _wait_for_calls(self) -> None:
-        self._has_calls.clear()
+        self._has_calls.clear()  # `submit` then measures how soon the next call follows
         if self._turns.has_place:
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(self._next_call_s()):
@@ -203,38 +220,31 @@ class Committer:
             # During an outage, calls that were never sent can be told that they had no effect.
             await self._catch_up()
             return
+        batch = self._run_batch()
+        try:
+            if batch.transaction.writes:
+                is_final = await self._commit(batch)
+            else:
+                is_final = await self._confirm_reads(batch)
+        except QuorateError as error:
+            self._fail_or_split(batch, error)
+            return
+        if is_final:
+            self._finish(batch)
+
+    def _run_batch(self) -> _CallBatch:
+        """Run the next calls on the committed state, and collect their changes."""
         began_at = self._waiters.clock()
         workspace = Workspace(self._document)
-        outcomes = self._run_batch(workspace)
+        outcomes = self._run_calls(workspace)
         writes, growth = workspace.writes()
         running_s = self._waiters.clock() - began_at
         for call in outcomes:
             call.deadline += running_s
-        if not writes:
-            # These calls may have seen an old state. For example, a booking would fail because the
-            # seat is taken, although a cancellation has returned in another process. They need no
-            # entry, but they count only if they read what the store has now.
-            if all(call.stage is _Stage.FRESH for call in outcomes) or (
-                await self._catch_up() and self._document.first_conflict(workspace.reads) is None
-            ):
-                self._finish(outcomes)
-            return
         transaction = ObjectTransaction(new_stamp(), workspace.reads, writes)
-        try:
-            is_committed = await self._commit(transaction, list(outcomes), growth < 0, began_at)
-        except QuorateError as error:
-            # A full store accepts a call that shrinks the state, unless it shares a transaction.
-            should_split = isinstance(error, StoreFull) and len(outcomes) > 1
-            for call in outcomes:
-                if should_split:
-                    call.runs_alone, call.stage = True, _Stage.NEW
-                else:
-                    call.finish(CommandOutcome(error=error))
-        else:
-            if is_committed:
-                self._finish(outcomes)
+        return _CallBatch(outcomes, transaction, growth < 0, began_at)
 
-    def _run_batch(self, workspace: Workspace) -> dict[_Call, CommandOutcome]:
+    def _run_calls(self, workspace: Workspace) -> dict[_Call, CommandOutcome]:
         """Run calls from the start of the queue, until the event loop must renew leases."""
         outcomes: dict[_Call, CommandOutcome] = {}
         ends_at = self._loop.time() + SLICE_S
@@ -248,6 +258,17 @@ class Committer:
             if call.runs_alone or self._loop.time() > ends_at:
                 break
         return outcomes
+
+    async def _confirm_reads(self, batch: _CallBatch) -> bool:
+        """Check whether a batch that has changed nothing has read the latest state."""
+        # These calls may have seen an old state. For example, a booking would fail because the
+        # seat is taken, although a cancellation has returned in another process. They need no
+        # entry, but they count only if they read what the store has now.
+        if all(call.stage is _Stage.FRESH for call in batch.outcomes):
+            return True
+        if not await self._catch_up():
+            return False
+        return self._document.first_conflict(batch.transaction.reads) is None
 
     async def _catch_up(self) -> bool:
         """Wait for all transactions that have committed so far. Returns whether they arrived."""
@@ -263,78 +284,95 @@ class Committer:
             call.stage = _Stage.FRESH
         return True
 
-    def _finish(self, outcomes: dict[_Call, CommandOutcome]) -> None:
-        for call, outcome in outcomes.items():
+    def _finish(self, batch: _CallBatch) -> None:
+        for call, outcome in batch.outcomes.items():
             call.finish(outcome)
         self._finished_at = self._waiters.clock()
-        if all(call.outcome.done() for call in self._queue):
-            self._has_calls.clear()  # `submit` then measures how soon the next call follows
 
-    async def _commit(
-        self, transaction: ObjectTransaction, calls: list[_Call], frees_space: bool, began_at: float
-    ) -> bool:
+    def _fail_or_split(self, batch: _CallBatch, error: QuorateError) -> None:
+        # A full store accepts a call that shrinks the state, unless it shares a transaction.
+        should_split = isinstance(error, StoreFull) and len(batch.outcomes) > 1
+        for call in batch.outcomes:
+            if should_split:
+                call.runs_alone, call.stage = True, _Stage.NEW
+            else:
+                call.finish(CommandOutcome(error=error))
+
+    async def _commit(self, batch: _CallBatch) -> bool:
         """Send a transaction, or take a place in the queue. Returns whether it has committed."""
-        turns, reads = self._turns, transaction.reads
+        turns, transaction = self._turns, batch.transaction
         has_waited = turns.has_place
-
-        async def send(request: Request | bytes, *, may_commit: bool) -> bool:
-            nonlocal began_at
-            data = request if isinstance(request, bytes) else msgpack.encode(request)
-            is_accepted = await self._send(data, calls, frees_space, may_commit)
-            turns.note_response(self._waiters.clock() - began_at)
-            began_at = self._waiters.clock()
-            return is_accepted
-
         if (field := turns.contested_field(write_footprint(transaction.writes))) is not None:
             self._contention.note_conflict(field)
-            return await send(turns.request(None, reads), may_commit=False)
-        for call in calls:
+            await self._take_place(batch)
+            return False
+        for call in batch.outcomes:
             if call.before_send is not None:
                 await call.before_send()
-        expects_more = self._is_caller_busy or len(self._queue) > len(calls)
-        request = turns.request(transaction, reads, expects_more and turns.should_queue_again())
-        encoded = msgpack.encode(request)
-        if len(encoded) <= log_format.VALUE_BYTES:
-            is_committed = await send(encoded, may_commit=True)
-        else:
-            is_committed = True
-            for part in _parts_of(transaction):
-                part_request = turns.request(part, reads)
-                part_request.expired = request.expired if part.index == 0 else []
-                if not (is_committed := await send(part_request, may_commit=part.is_last)):
-                    break
-                for call in calls:  # the timeout applies to each part
-                    call.deadline = max(call.deadline, began_at + self._copy.log.timeout)
+        is_committed = await self._send_transaction(batch)
         turns.note_outcome(is_committed=is_committed)
         if is_committed:
             self._contention.note_commit(has_waited)
-        elif (field := self._document.first_conflict(reads)) is not None:
+        elif (field := self._document.first_conflict(transaction.reads)) is not None:
             self._contention.note_conflict(field)
         return is_committed
 
-    async def _send(
-        self, request: bytes, calls: list[_Call], frees_space: bool, may_commit: bool
-    ) -> bool:
+    async def _take_place(self, batch: _CallBatch) -> None:
+        """Join the queue of writers, with a claim on what the batch has read."""
+        request = self._turns.request(None, batch.transaction.reads)
+        await self._send(batch, msgpack.encode(request), may_commit=False)
+
+    async def _send_transaction(self, batch: _CallBatch) -> bool:
+        """Send a transaction in one entry, if it fits. Returns whether it has committed."""
+        expects_more = self._is_caller_busy or len(self._queue) > len(batch.outcomes)
+        queues_again = expects_more and self._turns.should_queue_again()
+        request = self._turns.request(batch.transaction, batch.transaction.reads, queues_again)
+        encoded = msgpack.encode(request)
+        if len(encoded) <= log_format.VALUE_BYTES:
+            return await self._send(batch, encoded, may_commit=True)
+        return await self._send_parts(batch, request.expired)
+
+    async def _send_parts(self, batch: _CallBatch, expired_writers: list[int]) -> bool:
+        """Send a transaction in several entries. Returns whether it has committed."""
+        for part in _parts_of(batch.transaction):
+            request = self._turns.request(part, batch.transaction.reads)
+            if part.index == 0:
+                request.expired = expired_writers
+            if not await self._send(batch, msgpack.encode(request), may_commit=part.is_last):
+                return False
+            for call in batch.outcomes:  # the timeout applies to each part
+                call.deadline = max(call.deadline, batch.step_began_at + self._copy.log.timeout)
+        return True
+
+    async def _send(self, batch: _CallBatch, request: bytes, *, may_commit: bool) -> bool:
         """Append a request, and return the document's response. Raises errors of the store."""
         # A call that was told that it had no effect must never commit. Such a call can be in the
         # transaction only if it has timed out or was cancelled since it ran.
-        if may_commit and any(call.outcome.done() for call in calls):
+        if may_commit and any(call.outcome.done() for call in batch.outcomes):
             return False
-        for call in calls if may_commit else ():
-            call.stage = _Stage.SENT
-        self._entry_deadline = max(call.deadline for call in calls)
-        has_caller = any(call.has_caller for call in calls)
-        outcome = await self._copy.submit(
-            Command(request, self._entry_deadline, has_caller, frees_space)
-        )
+        deadline, has_caller = -math.inf, False
+        for call in batch.outcomes:
+            deadline = max(deadline, call.deadline)
+            has_caller |= call.has_caller
+            if may_commit:
+                call.stage = _Stage.SENT
+        self._entry_deadline = deadline
+        outcome = await self._copy.submit(Command(request, deadline, has_caller, batch.frees_space))
         if isinstance(outcome.error, OutcomeUnknown) and not may_commit:
+            self._note_latency(batch)
             return False
         # A command runs again only after the log has shown that its transaction was rejected.
         # After OutcomeUnknown, the transaction may still commit, and the call would count twice.
         is_accepted: bool = outcome.unwrap()
-        for call in calls:
+        self._note_latency(batch)
+        for call in batch.outcomes:
             call.stage = _Stage.FRESH  # the copy has applied an entry that followed the call
         return is_accepted
+
+    def _note_latency(self, batch: _CallBatch) -> None:
+        now = self._waiters.clock()
+        self._turns.note_response(now - batch.step_began_at)
+        batch.step_began_at = now
 
 
 class _ContentionMeter:

@@ -13,9 +13,10 @@ both kinds *objects*. Read `log` first.
 | `waiters` | the tasks that wait for the follower, and the clock of their deadlines |
 | `submissions` | what the log has shown about the entries that this process is appending |
 | `lag` | notices a copy that cannot keep up with the log |
-| `appender` | batches commands into entries, and retries them |
+| `appender` | appends a batch of commands as one entry, and retries it |
 | `snapshotter` | stores snapshots, and deletes the entries that they cover |
 | `local_copy` | combines the modules above into the copy of one process |
+| `machine_copy` | the copy of a user's machine, which batches concurrent commands |
 | `listing`, `inspection` | finds the names of objects; measures and verifies their stored keys |
 | `handle` | opens a copy on first use, and again after a fork |
 

@@ -1,12 +1,9 @@
-"""Sends the commands of one process to the log. Those that wait at the same time share an entry."""
+"""Appends a batch of commands to the log exactly once, however often it must be retried."""
 
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import time
-from collections import deque
-from collections.abc import Iterable
 from typing import NamedTuple
 
 from quorate._util.backoff import Backoff
@@ -19,13 +16,11 @@ from quorate.service.api.errors import (
     unresolvable,
 )
 from quorate.service.api.messages import RESERVE_ENTRY_MARK
-from quorate.service.recipes.state_machine import log as log_format
 from quorate.service.recipes.state_machine.follower import ObjectFollower
 from quorate.service.recipes.state_machine.log import ObjectEntry, ObjectLog, new_id
 from quorate.service.recipes.state_machine.machine import CommandOutcome
 from quorate.service.recipes.state_machine.submissions import Submission
 
-ENTRY_COMMANDS_MAX = 1000
 SEGMENT_ENTRIES = 1000
 """The length at which a segment is closed, once it is SEGMENT_S old."""
 SEGMENT_ENTRIES_MAX = 8000
@@ -51,9 +46,16 @@ class Command(NamedTuple):
     frees_space: bool = False
 
 
-class _Waiting(NamedTuple):
+class PendingCommand(NamedTuple):
+    """A command, and the future of its outcome. A cancelled future withdraws the command."""
+
     command: Command
     outcome: asyncio.Future[CommandOutcome]
+
+    def finish(self, outcome: CommandOutcome) -> None:
+        """Deliver the outcome, unless the command has one or was withdrawn."""
+        if not self.outcome.done():
+            self.outcome.set_result(outcome)
 
 
 def is_segment_old(follower: ObjectFollower) -> bool:
@@ -83,83 +85,73 @@ def outcome_unknown(log: ObjectLog, why: str) -> OutcomeUnknown:
 
 
 class Appender:
-    """The queue of commands. One entry is in flight at a time, so they are applied in order."""
+    """Appends one batch of commands, which share an entry. It runs in the task of its caller."""
 
-    def __init__(self, log: ObjectLog, follower: ObjectFollower) -> None:
+    def __init__(
+        self, log: ObjectLog, follower: ObjectFollower, batch: list[PendingCommand]
+    ) -> None:
         self._log = log
         self._follower = follower
-        self._loop = asyncio.get_running_loop()
-        self._queue = deque[_Waiting]()
-        self._has_commands = asyncio.Event()
-        self._batch: list[_Waiting] = []
+        self._batch = batch
         self._may_be_logged = False
 
-    def submit(self, command: Command) -> asyncio.Future[CommandOutcome]:
-        """Queue a command. The outcome carries the error if the command fails in the store."""
-        outcome = self._loop.create_future()
-        self._queue.append(_Waiting(command, outcome))
-        self._has_commands.set()
-        return outcome
-
-    def stop(self, error: QuorateError) -> None:
-        """Fail all commands, because the copy is being closed."""
-        self._fail_batch(error)
-        _fail(self._queue, error)
-
     async def run(self) -> None:
-        """Send entries until the task is cancelled."""
-        follower = self._follower
-        while True:
-            await self._has_commands.wait()
-            self._take_batch()
-            if not self._batch:
-                self._has_commands.clear()
-                continue
-            commands = [waiting.command for waiting in self._batch]
-            frees_space = all(command.frees_space for command in commands)
-            entry_id = new_id() + RESERVE_ENTRY_MARK * frees_space
-            try:
-                follower.waiters.raise_error()
-                if any(command.has_caller for command in commands):
-                    follower.check()
-                submission = Submission(entry_id, follower.position.segment, self._deliver)
-                with follower.submissions.tracking(submission):
-                    entry = next_entry(follower, [command.data for command in commands])
-                    await self._send(submission, entry)
-            except QuorateError as error:
-                self._fail_batch(error)
-            # The commands that are still waiting are known not to be in the log.
-            self._queue.extendleft(
-                waiting for waiting in self._batch[::-1] if not waiting.outcome.done()
-            )
+        """Send entries until each command has its outcome, which may be an error of the store."""
+        try:
+            while self._keep_waiting_commands():
+                await self._append_entry()
+        except QuorateError as error:
+            self.fail(error)
 
-    def _take_batch(self) -> None:
-        self._batch, self._may_be_logged = [], False
-        room = log_format.VALUE_BYTES
-        now = self._follower.waiters.clock()
-        while self._queue and len(self._batch) < ENTRY_COMMANDS_MAX:
-            if self._batch and len(self._queue[0].command.data) > room:
-                break
-            waiting = self._queue.popleft()
-            if waiting.command.deadline <= now:
-                _fail([waiting], Unavailable(self._log.core.timeout_message))
-            elif not waiting.outcome.done():  # otherwise its caller was cancelled
-                self._batch.append(waiting)
-                room -= len(waiting.command.data)
+    def fail(self, error: QuorateError) -> None:
+        """Fail the waiting commands. If they may be in the log, their outcome is unknown."""
+        if self._may_be_logged:
+            error = outcome_unknown(self._log, str(error))
+        for pending in self._batch:
+            pending.finish(CommandOutcome(error=error))
+
+    def _keep_waiting_commands(self) -> bool:
+        """Drop the commands that have an outcome or have expired. Returns whether any are left."""
+        waiting = []
+        for pending in self._batch:
+            if pending.outcome.done():
+                continue
+            if pending.command.deadline > self._follower.waiters.clock():
+                waiting.append(pending)
+            else:
+                pending.finish(CommandOutcome(error=Unavailable(self._log.core.timeout_message)))
+        self._batch = waiting
+        return bool(waiting)
+
+    async def _append_entry(self) -> None:
+        """Send the batch in a new entry. Its commands must be known not to be in the log."""
+        follower = self._follower
+        self._may_be_logged = False
+        commands, has_caller, frees_space = [], False, True
+        for command, _ in self._batch:
+            commands.append(command.data)
+            has_caller |= command.has_caller
+            frees_space &= command.frees_space
+        follower.waiters.raise_error()
+        if has_caller:
+            follower.check()
+        entry_id = new_id() + RESERVE_ENTRY_MARK * frees_space
+        submission = Submission(entry_id, follower.position.segment, self._deliver)
+        with follower.submissions.tracking(submission):
+            await self._send(submission, next_entry(follower, commands))
 
     def _deliver(self, results: list[object]) -> None:
-        for waiting, result in zip(self._batch, results, strict=True):
-            if not waiting.outcome.done():
-                waiting.outcome.set_result(CommandOutcome(result))
+        for pending, result in zip(self._batch, results, strict=True):
+            pending.finish(CommandOutcome(result))
 
     async def _send(self, submission: Submission, entry: ObjectEntry) -> None:
         """Return when each command has its outcome, or is known not to be in the log."""
         waiters = self._follower.waiters
         backoff = Backoff(0.1, 0.5)
         has_response = False
-        for waiting in self._batch:  # in the order of their deadlines
-            deadline = waiting.command.deadline
-            while not waiting.outcome.done() and waiters.clock() < deadline:
+        for pending in self._batch:  # in the order of their deadlines
+            deadline = pending.command.deadline
+            while not pending.outcome.done() and waiters.clock() < deadline:
                 has_response = has_response or await self._write(submission, entry, deadline)
                 retry_at = deadline if has_response else waiters.clock() + backoff.next_delay_s()
                 await waiters.wait(submission.has_ended, min(retry_at, deadline))
@@ -170,34 +162,26 @@ class Appender:
                     return
                 if submission.is_untraceable:
                     raise Unavailable("this copy had to load a snapshot")
-            _fail([waiting], outcome_unknown(self._log, self._log.core.timeout_message))
+            error = outcome_unknown(self._log, self._log.core.timeout_message)
+            pending.finish(CommandOutcome(error=error))
 
     async def _write(self, submission: Submission, entry: ObjectEntry, deadline: float) -> bool:
         """Try to append the entry once. Returns whether the store has responded."""
         follower = self._follower
         was_in_doubt, self._may_be_logged = self._may_be_logged, True
         timeout = deadline - follower.waiters.clock()
-        with contextlib.suppress(OutcomeUnknown):
-            try:
-                is_added = await self._log.append(
-                    submission.segment, submission.id, entry, follower.origin, timeout
-                )
-            except RequestFailed as error:
-                self._may_be_logged = was_in_doubt
-                if isinstance(error, WrongStore):
-                    follower.resynchronize()
-                elif not error.retryable:
-                    raise
-            else:
-                self._may_be_logged = was_in_doubt or is_added
-                return True
-        return False
-
-    def _fail_batch(self, error: QuorateError) -> None:
-        _fail(self._batch, outcome_unknown(self._log, str(error)) if self._may_be_logged else error)
-
-
-def _fail(commands: Iterable[_Waiting], error: QuorateError) -> None:
-    for waiting in commands:
-        if not waiting.outcome.done():
-            waiting.outcome.set_result(CommandOutcome(error=error))
+        try:
+            is_added = await self._log.append(
+                submission.segment, submission.id, entry, follower.origin, timeout
+            )
+        except OutcomeUnknown:
+            return False
+        except RequestFailed as error:
+            self._may_be_logged = was_in_doubt
+            if isinstance(error, WrongStore):
+                follower.resynchronize()
+            elif not error.retryable:
+                raise
+            return False
+        self._may_be_logged = was_in_doubt or is_added
+        return True

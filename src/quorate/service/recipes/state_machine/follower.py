@@ -145,6 +145,7 @@ class ObjectFollower:
         self._created_at = 0
         self._large_entries: dict[str, int] = {}  # their positions, by their ids
         self._unreported_loss: WritesLost | None = None
+        self._now = asyncio.get_running_loop().time
         self._slice_ends_at = 0.0
 
     # For callers.
@@ -278,7 +279,10 @@ class ObjectFollower:
                 if lag_s > max(lag.LAG_S, self._log.timeout if self.submissions else 0):
                     self._lag.restart()
                     return
+                is_idle = not watch.changes
                 change = await watch.next()
+                if is_idle:  # the event loop has just run
+                    self._slice_ends_at = self._now() + SLICE_S
 
     async def _advance(self, change: Change) -> None:
         contents = self._parse(change)
@@ -421,23 +425,29 @@ class ObjectFollower:
                 own.on_applied(results)
 
     async def _apply_commands(self, commands: list[bytes]) -> list[object]:
-        apply, now = self.machine.apply, asyncio.get_running_loop().time
+        apply, now = self.machine.apply, self._now
         results: list[object] = []
         while len(results) < len(commands):
             if now() > self._slice_ends_at:
                 await asyncio.sleep(0)
                 self._slice_ends_at = now() + SLICE_S
-            self._progress.expect_progress(
-                HealthReason.STALLED,
-                "apply() has not returned",
-                "correct the state machine, and restart this process",
-            )
-            with contextlib.closing(self._progress):
+            with self._stall_report():
                 for command in commands[len(results) :]:
                     results.append(apply(command))
                     if now() > self._slice_ends_at:
                         break
         return results
+
+    def _stall_report(self) -> contextlib.AbstractContextManager[object]:
+        """Report a problem if the user's `apply` keeps a `with` block from ending in time."""
+        if self.machine.kind is ObjectKind.OBJECT:  # its machine runs no code of the user
+            return contextlib.nullcontext()
+        self._progress.expect_progress(
+            HealthReason.STALLED,
+            "apply() has not returned",
+            "correct the state machine, and restart this process",
+        )
+        return contextlib.closing(self._progress)
 
     async def _begin_checkpoint(
         self, entry_id: str, entry: ObjectEntry, own: Submission | None

@@ -2,23 +2,18 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 from collections.abc import Callable, Coroutine
 from typing import Any
 
 from quorate._util.tasks import TaskSet
-from quorate.errors import InvalidValue, QuorateError
+from quorate.errors import QuorateError
 from quorate.service.api.errors import OutcomeUnknown, StoreFull, Unavailable
 from quorate.service.health.problems import HealthReason
-from quorate.service.recipes.state_machine.appender import Appender, Command
+from quorate.service.recipes.state_machine.appender import Appender, Command, PendingCommand
 from quorate.service.recipes.state_machine.follower import LocalLog, ObjectFollower
-from quorate.service.recipes.state_machine.log import (
-    VALUE_BYTES,
-    LogPosition,
-    Manifest,
-    ObjectLog,
-    new_id,
-)
+from quorate.service.recipes.state_machine.log import LogPosition, Manifest, ObjectLog, new_id
 from quorate.service.recipes.state_machine.machine import CommandOutcome, DrivenMachine
 from quorate.service.recipes.state_machine.snapshotter import Snapshotter
 
@@ -27,7 +22,7 @@ COMPACTIONS_MAX = 3
 
 
 class LocalCopy:
-    """Owns the tasks that follow the log, append to it and compact it.
+    """Owns the tasks that follow the log and compact it, and appends commands to it.
 
     Attributes:
         log: The keys of the object.
@@ -42,13 +37,11 @@ class LocalCopy:
         self.follower = ObjectFollower(log, machine, local_log)
         self.is_writer = False
         self._transport_closed = log.core.when_closed()
-        self._appender = Appender(log, self.follower)
         self._snapshotter = Snapshotter(log, self.follower)
         self._is_stopped = False
         self._on_stop: list[Callable[[QuorateError], None]] = []
         self._tasks = TaskSet()
         self.spawn(self.follower.run(), self.follower.stop)
-        self.spawn(self._appender.run(), self._appender.stop)
         self._transport_closed.add_done_callback(self._stop)
 
     @property
@@ -111,15 +104,6 @@ class LocalCopy:
             if self.log.core.is_connected:
                 await self._snapshotter.store_if_due()
 
-    async def execute(self, data: bytes) -> Any:
-        """Append a command of the program, and return its result. Raises errors of the store."""
-        if len(data) > VALUE_BYTES:
-            raise InvalidValue(f"command must be at most {VALUE_BYTES} bytes long, got {len(data)}")
-        self.follower.check()
-        await self.prepare_to_write()
-        deadline = self.follower.waiters.clock() + self.log.timeout
-        return (await self.submit(Command(data, deadline))).unwrap()
-
     async def submit(self, command: Command) -> CommandOutcome:
         """Append a command to the log, and return its outcome once this copy has applied it."""
         if self.follower.manifest is None:
@@ -142,9 +126,10 @@ class LocalCopy:
         return outcome
 
     async def _append(self, command: Command) -> CommandOutcome:
-        if self._is_stopped:  # nothing would send the command
-            return CommandOutcome(error=self.follower.waiters.error)
-        return await self._appender.submit(command)
+        """Send a command in an entry of its own."""
+        pending = PendingCommand(command, asyncio.Future())
+        await Appender(self.log, self.follower, [pending]).run()
+        return pending.outcome.result()
 
     async def create(self, deadline: float) -> None:
         """Create the object with the initial state, unless it exists, and wait for its log."""
