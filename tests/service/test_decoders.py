@@ -580,8 +580,8 @@ def snapshot_of_an_object(data: bytes, _: Path) -> None:
 
 
 @fuzzed(
-    "service/recipes/replicated/definition.py",
-    lambda _: [b'{"account":"ada","amount":5}'],
+    "_util/decoding.py",
+    lambda _: [b'{"account":"ada","amount":5,"$schemas":{"amount":{"fields":{"amount":["int"]}}}}'],
     InvalidType,
 )
 def arguments_of_a_tentative_call(data: bytes, _: Path) -> None:

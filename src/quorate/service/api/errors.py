@@ -208,11 +208,15 @@ class InvalidArgument(RequestFailed, InvalidValue):
 
 
 class IncompatibleVersion(RequestFailed):
-    """The call needs a newer format of the store, or two versions of Quorate are incompatible.
+    """Stored data or another process does not fit this version of Quorate, or of your class.
+
+    The call may need a newer format of the store, or two versions of Quorate may be incompatible.
+    A replicated object raises this error if its class would misread or lose stored data, or lacks
+    a migration that the object has been through. Tentative calls then stay pending.
 
     Args:
-        problem: Which versions have met.
-        advice: What to upgrade.
+        problem: What does not fit.
+        advice: What to upgrade or to declare.
     """
 
     code = Code.INCOMPATIBLE_VERSION

@@ -6,9 +6,11 @@ import functools
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, Self, TypeVar
+from uuid import UUID
 
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration, as_int, as_str, optional_seconds, require_callable
+from quorate.service.client.assignment_guard import AssignmentGuard
 from quorate.service.client.async_object_changes import AsyncObjectChanges
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.replicated.commands import MARK
@@ -22,7 +24,7 @@ R = TypeVar("R")
 T = TypeVar("T")
 
 
-class AsyncReplicated(Generic[T]):
+class AsyncReplicated(AssignmentGuard, Generic[T]):
     """This process's copy of a replicated object. This API is provisional.
 
     Created by `AsyncClient.replicated`.
@@ -35,6 +37,9 @@ class AsyncReplicated(Generic[T]):
         ...     print(await bank.call(Bank.deposit, "ada", 5))
         5
     """
+
+    __slots__ = "_definition", "_handle"
+    _HOW_TO_CHANGE = "change the state in a command, and pass that command to call()"
 
     def __init__(
         self,
@@ -110,7 +115,7 @@ class AsyncReplicated(Generic[T]):
 
     async def call_idempotent(
         self,
-        idempotency_key: str,
+        idempotency_key: str | UUID,
         command: Callable[Concatenate[T, P], R],
         /,
         *args: P.args,
@@ -123,8 +128,8 @@ class AsyncReplicated(Generic[T]):
         hour, and at most two, by the callers' clocks. A call that raises does not use up its key.
 
         Args:
-            idempotency_key: Identifies the request, such as a UUID that its sender has chosen. At
-                most 255 characters.
+            idempotency_key: Identifies the request, such as a UUID that its sender has chosen. A
+                string has at most 255 characters. A `UUID` is the same key as its string.
             command: A method that is marked with `quorate.command`. Its result must fit its
                 annotation, because the result is stored with the key.
             *args: Its arguments.
@@ -145,7 +150,9 @@ class AsyncReplicated(Generic[T]):
             >>> await bank.call_idempotent("payment-17", Bank.deposit, "ada", 5)
             5
         """
-        key = as_str(idempotency_key, "idempotency_key")
+        if isinstance(idempotency_key, UUID):
+            idempotency_key = str(idempotency_key)
+        key = as_str(idempotency_key, "an idempotency_key that is not a UUID")
         definition = self._definition.command_for(command)
         copy = await self._handle.loaded()
         result: R = await copy.call_idempotent(key, definition, args, kwargs)
@@ -342,7 +349,7 @@ class AsyncReplicated(Generic[T]):
             TimeoutError: If the call was still tentative after `wait`. It stays in the directory.
             UsageError: If there is no such call, or the directory is a copy.
             RequestFailed: If this copy has stopped, or the store rejects the call, as with
-                `StoreFull`. The call stays in the directory.
+                `StoreFull` or `IncompatibleVersion`. The call stays in the directory.
         """
         number, wait_s = as_int(number, "number"), optional_seconds(wait, "wait")
         return await (await self._handle.loaded()).tentative.wait_committed(number, wait_s)

@@ -7,6 +7,7 @@ from typing import Concatenate, Generic, ParamSpec, Self, TypeVar
 
 from quorate.errors import InvalidType
 from quorate.service.api.values import require_callable
+from quorate.service.client.assignment_guard import AssignmentGuard
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.state_machine.interface import StateMachine
 
@@ -15,7 +16,7 @@ R = TypeVar("R")
 S = TypeVar("S", bound=StateMachine)
 
 
-class AsyncReplicatedMachine(Generic[S]):
+class AsyncReplicatedMachine(AssignmentGuard, Generic[S]):
     """This process's copy of a replicated state machine. This API is provisional.
 
     Created by `AsyncClient.state_machine`.
@@ -28,6 +29,9 @@ class AsyncReplicatedMachine(Generic[S]):
         ...     print(await visits.submit(b"5"))
         b'5'
     """
+
+    __slots__ = "_handle", "_machine"
+    _HOW_TO_CHANGE = "change the state with submit()"
 
     def __init__(self, core: ClientCore, name: str, machine: S, timeout: float | None) -> None:
         # A program that only takes a lock should not pay for these imports.

@@ -5,12 +5,13 @@ import os
 import re
 import sys
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
 import quorate
 from support.servers.process import Process
-from support.service.recipes.bank import Bank
+from support.service.recipes.bank import Bank, Counter
 from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
@@ -100,3 +101,33 @@ def test_a_clock_the_order_of_a_set_and_an_edit_are_no_mistakes(author: Author) 
     )
     assert told.count(",") == 8
     assert author.last_line(body=show) == told
+
+
+def test_assigning_to_a_handle(endpoints: str) -> None:
+    with quorate.Client(endpoints) as client:
+        bank, visits = client.replicated("bank", Bank), client.state_machine("visits", Counter())
+        for handle in bank, bank._async, visits, visits._async:
+            for name in "balances", "_count", "read":
+                with pytest.raises(AttributeError, match=name):
+                    setattr(handle, name, 0)
+            with pytest.raises(AttributeError, match=r"balances.*(call|submit)\(\)"):
+                del handle.balances
+            with mock.patch.object(handle, "read") as read:
+                assert handle.read is read
+            assert handle.read.__self__ is handle
+
+
+def test_a_command_of_a_class_that_was_defined_again(endpoints: str) -> None:
+    def run_cell() -> type[Bank]:
+        class Branch(Bank):
+            @quorate.command
+            def deposit(self) -> None: ...
+
+        return Branch
+
+    with quorate.Client(endpoints) as client:
+        bank = client.replicated("bank", run_cell())
+        with pytest.raises(quorate.InvalidType, match=r"client\.replicated"):
+            bank.call(run_cell().deposit)
+        with pytest.raises(quorate.InvalidType, match=r"Branch\.\w+, got"):
+            bank.call(Bank.deposit, "ada", 5)

@@ -8,7 +8,9 @@ import subprocess
 import sys
 import threading
 import time
-from dataclasses import dataclass, field
+from collections.abc import MutableMapping
+from dataclasses import dataclass, field, make_dataclass
+from enum import Enum
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -639,3 +641,57 @@ async def test_a_commit_without_a_response_is_reported_as_an_outage(site: Site) 
     with spy(HealthIndicator, "report_error") as report:
         await room.wait_committed((await room.call_tentative(Room.draw)).number)
     assert [type(call.args[1]) for call in report.call_args_list] == [quorate.Unavailable]
+
+
+def survey_release(entry: Any, new_entry: Any) -> Any:
+    @dataclass
+    class Survey:
+        entries: MutableMapping[int, entry] = field(default_factory=dict)
+        visits: list[int] = field(default_factory=list)
+
+        @quorate.command
+        def visit(self, house: int) -> bool:
+            is_first = self.entries.get(house) is None
+            self.entries[house] = new_entry()
+            self.visits.append(house)
+            return is_first
+
+    return Survey
+
+
+async def check_calls_wait_for_an_upgrade(site: Site, old: Any, new: Any) -> None:
+    """The old release can run its first call, but not the second one in the same batch."""
+    await (await open_room(site, online=True, kind=old)).close()
+    laptop = await open_room(site, online=False, kind=old)
+    for house in 1, 2, 3:
+        await laptop.call_tentative(old.visit, house)
+    await laptop.close()
+    await (await site.open(new)).call(new.visit, 2)
+
+    laptop = await open_room(site, online=True, kind=old)
+    with pytest.raises(quorate.IncompatibleVersion):
+        await laptop.wait_committed(3)
+    with pytest.raises(quorate.IncompatibleVersion):
+        await laptop.call_tentative(old.visit, 4)
+    assert [call.is_committed for call in await laptop.tentative_calls()] == [True, False, False]
+    assert reasons_of(laptop) == [HealthReason.INCOMPATIBLE_VERSION]
+    await laptop.close()
+
+    laptop = await open_room(site, online=True, kind=new)
+    assert await laptop.read(lambda state: state.visits) == [2, 1, 2, 3]
+
+
+@on_site
+async def test_calls_stay_pending_while_their_release_cannot_read_a_value(site: Site) -> None:
+    old, new = Enum("Season", "SUMMER"), Enum("Season", "SUMMER WINTER")
+    await check_calls_wait_for_an_upgrade(
+        site, survey_release(old, lambda: old.SUMMER), survey_release(new, lambda: new.WINTER)
+    )
+
+
+@on_site
+async def test_calls_stay_pending_while_they_would_lose_an_unknown_field(site: Site) -> None:
+    old, new = make_dataclass("Entry", []), make_dataclass("Entry", [("note", str, "")])
+    await check_calls_wait_for_an_upgrade(
+        site, survey_release(old, old), survey_release(new, lambda: new("dog"))
+    )

@@ -22,8 +22,13 @@ from quorate.service.api.codec.hints import (
     is_typed_dict,
     options_of,
 )
-from quorate.service.api.codec.record_classes import field_annotations, is_record
-from quorate.service.api.codec.records import Fields, RecordConverter, TypedDictionary
+from quorate.service.api.codec.record_classes import field_annotations, is_pydantic_model, is_record
+from quorate.service.api.codec.records import (
+    Fields,
+    FieldsSetConverter,
+    RecordConverter,
+    TypedDictionary,
+)
 from quorate.service.api.codec.unions import Anything, Union
 
 _ARRAYS: dict[Any, type[containers.Array]] = {
@@ -70,12 +75,14 @@ class Compiler:
 
     Args:
         names_classes: Whether each record is stored with the name of its class.
+        keeps_fields_set: Whether a pydantic model keeps its `model_fields_set`.
 
     Attributes:
         classes: The classes of the records and TypedDicts in the compiled annotations.
     """
 
-    def __init__(self, *, names_classes: bool = False) -> None:
+    def __init__(self, *, names_classes: bool = False, keeps_fields_set: bool = False) -> None:
+        self._keeps_fields_set = keeps_fields_set
         self._names_classes = names_classes
         self.classes: list[type] = []
         # These are lists, because not every annotation has a hash.
@@ -156,6 +163,9 @@ class Compiler:
         if is_typed_dict(kind):
             hints = class_annotations(annotation)
             converter = TypedDictionary(kind, _required_keys(kind))
+        elif self._keeps_fields_set and is_pydantic_model(kind):
+            hints = field_annotations(annotation)
+            converter = FieldsSetConverter(kind, is_named=self._names_classes)
         else:
             hints = field_annotations(annotation)
             converter = RecordConverter(kind, is_named=self._names_classes)

@@ -120,9 +120,15 @@ class Context:
         # bid may be a changed copy, which should keep the card, or another customer's bid, which
         # must not get it. Nothing tells these cases apart, so the call has to be rejected. A call
         # that creates no bid has deleted the old one on purpose.
-        for instance, converter, unknown in replaced:
-            if id(instance) in self._preserved or converter not in self._created:
-                continue
+        return self.first_unknown_value(
+            record
+            for record in replaced
+            if id(record.instance) not in self._preserved and record.converter in self._created
+        )
+
+    def first_unknown_value(self, records: Iterable[PartialRecord]) -> tuple[str, str] | None:
+        """Return the class and the name of an unknown field whose value must not be dropped."""
+        for _, converter, unknown in records:
             resolved = self.resolution.classes[converter]
             defaults = resolved.defaults
             for name, value in unknown.items():

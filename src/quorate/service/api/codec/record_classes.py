@@ -63,13 +63,13 @@ def is_record(kind: object) -> bool:
         or hasattr(kind, "__attrs_attrs__")
         or issubclass(kind, msgspec.Struct)
         or (issubclass(kind, tuple) and hasattr(kind, "_fields"))
-        or _is_model(kind)
+        or is_pydantic_model(kind)
     )
 
 
 def is_frozen(kind: Any) -> bool:
     """Return whether the fields of a record cannot be assigned."""
-    if _is_model(kind):
+    if is_pydantic_model(kind):
         return bool(kind.model_config.get("frozen"))
     if options := getattr(kind, "__dataclass_params__", getattr(kind, "__struct_config__", None)):
         return bool(options.frozen)
@@ -79,7 +79,7 @@ def is_frozen(kind: Any) -> bool:
 def field_annotations(kind: Any) -> dict[str, Any]:
     """Return the annotation of each field of a class such as `Box[int]`. Raises InvalidType."""
     cls = class_of(kind)
-    if _is_model(cls):
+    if is_pydantic_model(cls):
         cls.model_rebuild(raise_errors=False)  # resolves references to classes defined later
         return {name: substitute(info.annotation, {}) for name, info in cls.model_fields.items()}
     hints = {field.name: field.type or Any for field in getattr(cls, "__attrs_attrs__", ())}
@@ -89,7 +89,7 @@ def field_annotations(kind: Any) -> dict[str, Any]:
 
 def declarations(kind: Any) -> Iterator[Declaration]:
     """Yield the fields of a class of records, in the order of their declaration."""
-    if _is_model(kind):
+    if is_pydantic_model(kind):
         for name, info in kind.model_fields.items():
             make = None if info.is_required() else functools.partial(_model_default, info)
             yield Declaration(name, make, info.default_factory is not None, _takes_values(info))
@@ -117,7 +117,7 @@ def record_builder(kind: Any) -> Callable[[Values], Any]:
     """
     cls = class_of(kind)
     names = [field.name for field in declarations(cls)]
-    if _is_model(cls):
+    if is_pydantic_model(cls):
         return functools.partial(_build_model, cls, names)
     if issubclass(cls, tuple):
         return lambda values: tuple.__new__(cls, [values[name] for name in names])
@@ -181,7 +181,7 @@ def _is_mutable(value: object) -> bool:
 
 
 def _is_class_variable(cls: type, name: str) -> bool:
-    if _is_model(cls):
+    if is_pydantic_model(cls):
         return name in getattr(cls, "__class_vars__", ())
     return class_of(annotations_of(cls).get(name)) in (ClassVar, Final)
 
@@ -239,7 +239,7 @@ def _layout(kind: Any) -> tuple[list[str], bool]:
         for name, member in vars(base).items()
         if isinstance(member, MemberDescriptorType) and name not in known
     ]
-    return slots, _is_model(kind)
+    return slots, is_pydantic_model(kind)
 
 
 def _declare(name: str, default: Any, factory: Any) -> Declaration:
@@ -265,7 +265,8 @@ def _declare_attrs(kind: type, name: str, default: Any) -> Declaration:
     )
 
 
-def _is_model(kind: type) -> bool:
+def is_pydantic_model(kind: type) -> bool:
+    """Return whether a class is a model of pydantic 2."""
     # Neither pydantic's dataclasses nor the unsupported models of version 1 have this attribute.
     return hasattr(kind, "__pydantic_root_model__")
 

@@ -29,6 +29,7 @@ from quorate.service.api.schema_changes import changes_of
 FACTORY_SAMPLES = 20
 """A default factory counts as constant if this many of its results are equal."""
 UNIX_TIME_MIN = 1e9
+UNSET_KEY = "$unset"
 
 _MISSING = "has neither a stored value nor a default"
 
@@ -170,6 +171,26 @@ class RecordConverter(Fields):
             return from_json(json)
         except Exception:  # the default has another type, or its factory works only in a request
             return UNSET
+
+
+class FieldsSetConverter(RecordConverter):
+    """A pydantic model that keeps `model_fields_set`. The JSON lists the other fields."""
+
+    def dump(self, value: Any, context: Context | None, depth: int) -> Any:
+        # A command applies a patch with `exclude_unset`. If all fields came back as set, their
+        # defaults would overwrite the values that the patch was meant to leave alone.
+        data = super().dump(value, context, depth)
+        if unset := self.fields.keys() - value.model_fields_set:
+            data[UNSET_KEY] = sorted(unset)
+        return data
+
+    def load(self, data: Any, context: Context | None, depth: int) -> Any:
+        self._check_data(data, context)
+        stored = dict(data)
+        unset = stored.pop(UNSET_KEY, ())
+        instance = super().load(stored, context, depth)
+        instance.model_fields_set.intersection_update(stored.keys() - unset)
+        return instance
 
 
 def _may_be_clock(value: Any) -> bool:

@@ -5,16 +5,18 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Concatenate, Generic, Self
+from uuid import UUID
 
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.values import Duration
+from quorate.service.client.assignment_guard import AssignmentGuard
 from quorate.service.client.async_replicated import AsyncReplicated, P, R, T, try_read_local
 from quorate.service.client.blocking.loop_thread import LoopThread
 from quorate.service.client.blocking.object_changes import ObjectChanges
 from quorate.service.recipes.replicated.tentative_call import TentativeCall
 
 
-class Replicated(Generic[T]):
+class Replicated(AssignmentGuard, Generic[T]):
     """This process's copy of a replicated object, which threads may share. This API is provisional.
 
     Created by `Client.replicated`.
@@ -27,6 +29,9 @@ class Replicated(Generic[T]):
         ...     print(bank.call(Bank.deposit, "ada", 5))
         5
     """
+
+    __slots__ = "_async", "_loop"
+    _HOW_TO_CHANGE = AsyncReplicated._HOW_TO_CHANGE
 
     def __init__(self, loop: LoopThread, replicated: AsyncReplicated[T]) -> None:
         self._loop = loop
@@ -87,7 +92,7 @@ class Replicated(Generic[T]):
 
     def call_idempotent(
         self,
-        idempotency_key: str,
+        idempotency_key: str | UUID,
         command: Callable[Concatenate[T, P], R],
         /,
         *args: P.args,
@@ -100,8 +105,8 @@ class Replicated(Generic[T]):
         hour, and at most two, by the callers' clocks. A call that raises does not use up its key.
 
         Args:
-            idempotency_key: Identifies the request, such as a UUID that its sender has chosen. At
-                most 255 characters.
+            idempotency_key: Identifies the request, such as a UUID that its sender has chosen. A
+                string has at most 255 characters. A `UUID` is the same key as its string.
             command: A method that is marked with `quorate.command`. Its result must fit its
                 annotation, because the result is stored with the key.
             *args: Its arguments.
@@ -301,7 +306,7 @@ class Replicated(Generic[T]):
             TimeoutError: If the call was still tentative after `wait`. It stays in the directory.
             UsageError: If there is no such call, or the directory is a copy.
             RequestFailed: If this copy has stopped, or the store rejects the call, as with
-                `StoreFull`. The call stays in the directory.
+                `StoreFull` or `IncompatibleVersion`. The call stays in the directory.
         """
         return self._loop.call(self._async.wait_committed(number, wait=wait))
 

@@ -7,11 +7,12 @@ from collections.abc import Callable
 from typing import Concatenate, Generic, Self
 
 from quorate.service.api.errors import Unavailable
+from quorate.service.client.assignment_guard import AssignmentGuard
 from quorate.service.client.async_state_machine import AsyncReplicatedMachine, P, R, S
 from quorate.service.client.blocking.loop_thread import LoopThread
 
 
-class ReplicatedMachine(Generic[S]):
+class ReplicatedMachine(AssignmentGuard, Generic[S]):
     """This process's copy of a replicated state machine. This API is provisional.
 
     Created by `Client.state_machine`.
@@ -25,6 +26,9 @@ class ReplicatedMachine(Generic[S]):
         ...     print(visits.submit(b"5"))
         b'5'
     """
+
+    __slots__ = "_async", "_loop"
+    _HOW_TO_CHANGE = AsyncReplicatedMachine._HOW_TO_CHANGE
 
     def __init__(self, loop: LoopThread, machine: AsyncReplicatedMachine[S]) -> None:
         self._loop = loop

@@ -8,9 +8,6 @@ import typing
 from collections.abc import Callable, MutableMapping
 from typing import Any, NamedTuple
 
-import msgspec
-
-from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import BadMessage, InvalidType, UsageError
 from quorate.service.api.codec import (
     Codec,
@@ -27,7 +24,9 @@ from quorate.service.api.codec import (
 )
 from quorate.service.api.codec.containers import Mapping
 from quorate.service.api.schema_changes import changes_of
+from quorate.service.recipes.replicated import saved_arguments
 from quorate.service.recipes.replicated.commands import MARK
+from quorate.service.recipes.replicated.saved_arguments import ArgumentCodec
 
 Arguments = tuple[tuple[Any, ...], dict[str, Any]]
 
@@ -91,7 +90,7 @@ class CommandDefinition:
         return Codec(annotations_of(self.method).get("return", Any), f"{self._label} result")
 
     @functools.cached_property
-    def _argument_codecs(self) -> dict[str, Codec]:
+    def _argument_codecs(self) -> dict[str, ArgumentCodec]:
         hints, codecs = annotations_of(self.method), {}
         for name, parameter in self._signature.parameters.items():
             hint = hints.get(name, Any)
@@ -99,26 +98,19 @@ class CommandDefinition:
                 hint = tuple.__class_getitem__((hint, ...))
             elif parameter.kind is parameter.VAR_KEYWORD:
                 hint = dict.__class_getitem__((str, hint))
-            codecs[name] = Codec(hint, f"{self._label} argument {name}")
+            codecs[name] = ArgumentCodec(self._label, name, hint)
         return codecs
 
     def encode_arguments(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bytes:
         """Return a JSON object with the arguments by their names. Raises UsageError."""
-        codecs = self._argument_codecs
-        bound = self.bind(args, kwargs).arguments
-        return msgspec.json.encode(
-            {name: msgspec.Raw(codecs[name].encode(value)) for name, value in bound.items()}
-        )
+        return saved_arguments.encode(self._argument_codecs, self.bind(args, kwargs).arguments)
 
     def decode_arguments(self, encoded: bytes) -> Arguments:
         """Read arguments that any release has encoded. Raises InvalidType if they no longer fit."""
         bound = self._signature.bind_partial()
         try:
-            for name, value in msgspec.json.decode(encoded, type=dict[str, msgspec.Raw]).items():
-                if name not in self._argument_codecs:
-                    raise InvalidType(f"{self._label} no longer has the parameter {name!r}")
-                bound.arguments[name] = self._argument_codecs[name].decode(bytes(value))
-        except (BadMessage, *DECODE_ERRORS) as error:
+            bound.arguments.update(saved_arguments.decode(self._argument_codecs, encoded))
+        except (BadMessage, RecursionError) as error:
             raise InvalidType(f"the saved call no longer fits its command: {error}") from None
         return bound.args, bound.kwargs
 
@@ -195,8 +187,25 @@ class ObjectDefinition:
                 f"{self.name}.{name} is not a command; decorate it with @quorate.command if it "
                 "changes the state, and otherwise pass it to read()"
             )
+        if self._is_defined_again(method):
+            raise InvalidType(
+                f"{method.__qualname__} belongs to another definition of {self.name} than the one "
+                "with which the object was opened; if you have defined the class again, as in a "
+                "notebook, open the object again with client.replicated()"
+            )
         example = next(iter(self.commands), "method")
         raise InvalidType(f"expected a command such as {self.name}.{example}, got {method!r:.80}")
+
+    def _is_defined_again(self, method: Any) -> bool:
+        """Check whether a function belongs to a namesake of the class, or of one of its bases."""
+        if not (inspect.isfunction(method) and hasattr(method, MARK)):
+            return False
+        owner = method.__module__, method.__qualname__.rpartition(".")[0]
+        return any(
+            (base.__module__, base.__qualname__) == owner
+            and inspect.getattr_static(base, method.__name__, None) is not method
+            for base in self.kind.__mro__
+        )
 
     def advice_on(self, name: str) -> str:
         """Return the end of an error message that says how to reach a member, or ""."""

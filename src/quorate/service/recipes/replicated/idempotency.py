@@ -15,13 +15,23 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import BadMessage, InvalidValue
 from quorate.service.recipes.replicated.definition import CommandDefinition
 from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.outcomes import StoredOutcome, outcome_of_result
 from quorate.service.recipes.replicated.runner import Runner
+from quorate.service.recipes.replicated.type_checksums import TypeChecksums
 from quorate.service.recipes.replicated.workspace import Workspace
 
 TABLE_PREFIX = "$keys/"
 PERIOD_S = 3600
 """A key is remembered until the end of the next period, so for one to two hours."""
 KEY_CHARACTERS_MAX = 255
+
+
+class _KeyRecord(msgspec.Struct, array_like=True):
+    """What an object remembers about the first call with a key."""
+
+    command: str
+    result: msgspec.Raw
+    types: TypeChecksums = {}
 
 
 def check_key(key: str) -> None:
@@ -38,8 +48,8 @@ def call_once(
     command: CommandDefinition,
     args: tuple[Any, ...],
     kwargs: dict[str, Any],
-) -> bytes:
-    """Run a command, unless a call with this key has committed. Returns the result's JSON."""
+) -> StoredOutcome:
+    """Run a command, unless a call with this key has committed. Returns the first result."""
     period = int(time.time() // PERIOD_S)
     # The next period counts too. At the turn of the hour, the first attempt may come from a host
     # whose clock is a little ahead, and the retry would otherwise miss its key.
@@ -47,27 +57,27 @@ def call_once(
         if (record := workspace.item(table, key)) is not None:
             return _first_result(key, command, record)
     result = runner.call_for_json(workspace, command, args, kwargs)
-    workspace.set_item(
-        _table(period), key, msgspec.json.encode([command.name, msgspec.Raw(result)])
-    )
+    outcome = outcome_of_result(command.result_codec, result)
+    record = msgspec.json.encode(_KeyRecord(command.name, msgspec.Raw(result), outcome.types))
+    workspace.set_item(_table(period), key, record)
     for name in document.fields:
         if name.startswith(TABLE_PREFIX) and name < _table(period - 1):
             workspace.set_field(name, None)
-    return result
+    return outcome
 
 
 def _table(period: int) -> str:
     return f"{TABLE_PREFIX}{period:08d}"
 
 
-def _first_result(key: str, command: CommandDefinition, record: bytes) -> bytes:
+def _first_result(key: str, command: CommandDefinition, record: bytes) -> StoredOutcome:
     try:
-        name, result = msgspec.json.decode(record, type=tuple[str, msgspec.Raw])
+        first = msgspec.json.decode(record, type=_KeyRecord)
     except DECODE_ERRORS as error:
         raise BadMessage(f"the record of the key {key!r} is damaged: {error}") from None
-    if name != command.name:
+    if first.command != command.name:
         raise InvalidValue(
-            f"the key {key!r} belongs to a call of {name}, got a call of {command.name}; give each "
-            "request its own key"
+            f"the key {key!r} belongs to a call of {first.command}, got a call of "
+            f"{command.name}; give each request its own key"
         )
-    return bytes(result)
+    return StoredOutcome(bytes(first.result), types=first.types)

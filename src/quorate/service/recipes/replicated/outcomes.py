@@ -12,6 +12,11 @@ import msgspec
 from quorate._util.escaping import escaped
 from quorate.errors import BadMessage, InvalidType, UsageError
 from quorate.service.api.codec import Codec
+from quorate.service.recipes.replicated.type_checksums import (
+    TypeChecksums,
+    checksums_of,
+    has_same_types,
+)
 
 _DETAILS = Codec(tuple[tuple[Any, ...], dict[str, Any]], "an exception")
 
@@ -21,6 +26,12 @@ class StoredOutcome(msgspec.Struct, array_like=True, gc=False):
 
     encoded: bytes
     error_class: tuple[str, str] | None = None
+    types: TypeChecksums = {}
+
+
+def outcome_of_result(codec: Codec, encoded: bytes) -> StoredOutcome:
+    """Add the checksums of its types to a result that this release has encoded."""
+    return StoredOutcome(encoded, types=checksums_of(codec.decode(encoded)))
 
 
 def outcome_of_error(error: BaseException) -> StoredOutcome:
@@ -32,21 +43,25 @@ def outcome_of_error(error: BaseException) -> StoredOutcome:
     return StoredOutcome(details, (type(error).__module__, type(error).__qualname__))
 
 
-def decode_result(codec: Codec, encoded: bytes) -> Any:
+def decode_result(codec: Codec, outcome: StoredOutcome) -> Any:
     """Decode the result of a call that any release has made. Raises InvalidType."""
     try:
-        return codec.decode(encoded)
+        result = codec.decode(outcome.encoded)
+        if not has_same_types(result, outcome.types):
+            raise BadMessage(f"it was stored with other types than those of {result!r:.80}")
     except BadMessage as error:
+        json = outcome.encoded.decode(errors="replace")
         raise InvalidType(
-            f"the call has taken effect, but its result {encoded.decode(errors='replace'):.200} no "
-            f"longer fits the command's annotation: {error}"
+            f"the call has taken effect, but its result {json:.200} no longer fits the command's "
+            f"annotation: {error}"
         ) from None
+    return result
 
 
 def unwrap(codec: Callable[[], Codec], outcome: StoredOutcome) -> Any:
     """Return a stored value, or raise a stored exception."""
     if outcome.error_class is None:
-        return decode_result(codec(), outcome.encoded)
+        return decode_result(codec(), outcome)
     args, attributes = _DETAILS.decode(outcome.encoded)
     # The name comes from a file. Importing its module, or calling whatever has that name, would let
     # anybody who can write to the directory run code here.

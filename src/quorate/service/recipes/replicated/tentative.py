@@ -34,14 +34,20 @@ import msgspec
 from msgspec import msgpack
 
 from quorate._util.backoff import Backoff
-from quorate._util.decoding import DECODE_ERRORS, decode_json
+from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.sizes import format_count
 from quorate._util.tasks import first_of
 from quorate.errors import BadMessage, InvalidValue, QuorateError, StorageError, UsageError
 from quorate.service.api.codec import Codec
-from quorate.service.api.errors import OutcomeUnknown, Overloaded, RequestFailed, Unavailable
+from quorate.service.api.errors import (
+    IncompatibleVersion,
+    OutcomeUnknown,
+    Overloaded,
+    RequestFailed,
+    Unavailable,
+)
 from quorate.service.health.problems import HealthReason
-from quorate.service.recipes.replicated import outcomes
+from quorate.service.recipes.replicated import outcomes, saved_arguments
 from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.definition import CommandDefinition
 from quorate.service.recipes.replicated.document import Document
@@ -193,19 +199,26 @@ class TentativeLog:
             return command.result_codec if command else Codec(Any, "the result")
 
         result = functools.partial(outcomes.unwrap, codec, decode(call.outcome, StoredOutcome))
-        arguments = decode_json(call.arguments, dict[str, Any])
+        arguments = saved_arguments.for_display(call.arguments)
         return TentativeCall(call.number, call.command, arguments, is_committed, result)
 
     def _run(self, workspace: Workspace, name: str, arguments: bytes) -> StoredOutcome:
-        """Run a saved call with this release's code. A call that cannot run ends with an error."""
+        """Run a saved call with this release's code. A call that cannot run ends with an error.
+
+        Raises IncompatibleVersion if this release cannot use the state.
+        """
         definition = self._runner.definition
         try:
             if name not in definition.commands:
                 raise UsageError(f"{definition.name} no longer has the command {name!r}")
             command = definition.commands[name]
             args, kwargs = command.decode_arguments(arguments)
-            return StoredOutcome(self._runner.call_for_json(workspace, command, args, kwargs))
-        except MemoryError:
+            result = self._runner.call_for_json(workspace, command, args, kwargs)
+            return outcomes.outcome_of_result(command.result_codec, result)
+        except (MemoryError, IncompatibleVersion):
+            # These errors are about this process, and not about the call. Suppose that a server
+            # has stored a new member of an enum. If the error were the final result, an old laptop
+            # would discard all of its offline work, which it can commit after an upgrade.
             raise
         except Exception as error:
             return outcomes.outcome_of_error(error)
