@@ -40,13 +40,22 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "objects": Command(
             f"{SERVICE}.objects:objects_command",
-            "List, export, import and delete replicated objects.",
+            "List, check, export, import and delete replicated objects.",
             ["quorate objects", "quorate objects show bank"],
         ),
         "objects show": Command(
             f"{SERVICE}.objects:show_command",
             "Show an object's size and its current state.",
             ["quorate objects show bank", "quorate objects show bank --state"],
+        ),
+        "objects check": Command(
+            f"{SERVICE}.object_check:check_command",
+            "Check before a deployment that objects fit your class.",
+            [
+                "quorate objects check bank:Bank",
+                "quorate objects check bank:Bank savings checking",
+                "quorate objects check game.rooms:Room --prefix rooms/ --json",
+            ],
         ),
         "objects export": Command(
             f"{SERVICE}.objects:export_command",

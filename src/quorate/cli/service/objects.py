@@ -55,10 +55,12 @@ def objects_command(
     """List replicated objects and state machines, with the space that they take in the store.
 
     The total size includes the snapshot, the log, and any snapshot that is still being written. The
-    subcommands show, export, import and delete act on a single object.
+    subcommands show, export, import and delete act on a single object. The subcommand check
+    compares objects with a new release of your class.
     """
     with connect(endpoints, timeout, namespace) as client:
-        objects = loop_of(client).call(control.list_objects(core_of(async_client_of(client))))
+        core = core_of(async_client_of(client))
+        objects = loop_of(client).call(control.list_with_current_classes(core))
     if json:
         terminal.print_json([asdict(summary) for summary in objects])
     elif objects:

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 import asyncio
-import importlib
 import logging
 import os
 import sys
-import traceback
 from typing import Annotated, Literal
 
 from quorate._util.escaping import stderr_handler
 from quorate._util.parameters import Argument, Option
 from quorate.cli.service.failures import UNAVAILABLE, fail
+from quorate.cli.service.user_modules import import_target
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
@@ -22,7 +21,6 @@ from quorate.service.recipes.jobs.shutdown import GRACE_S
 from quorate.service.transports.namespaces import NAMESPACE_VARIABLE, checked_namespace
 
 LOG_FORMAT = "%(asctime)s %(levelname)s %(name)s: %(message)s"
-DJANGO_NOT_SET_UP = "AppRegistryNotReady", "ImproperlyConfigured"
 IN_DJANGO = "in a Django project, run `python manage.py quorate_worker`, which sets Django up"
 EXAMPLE = "for `client = quorate.Client()` in app.py, use app:client"
 
@@ -84,24 +82,9 @@ async def _run(client: AsyncClient, grace_s: float) -> None:
 
 def _import_client(target: str) -> Client | AsyncClient:
     """Import and return the client that MODULE:NAME refers to. Raises UsageError."""
-    module_name, _, name = target.partition(":")
-    words = [*module_name.split("."), name]
-    if module_name.endswith(".py") or not all(word.isidentifier() for word in words):
-        raise UsageError(f"expected MODULE:CLIENT, got {target!r}; {EXAMPLE}")
-    sys.path.insert(0, os.getcwd())
-    try:
-        module = importlib.import_module(module_name)
-    except Exception as error:
-        missing = error.name if isinstance(error, ModuleNotFoundError) else None
-        if f"{module_name}.".startswith(f"{missing}."):
-            raise UsageError(
-                f"no module named {module_name!r} in {os.getcwd()} or among the installed "
-                "packages: start the worker in the directory of your project"
-            ) from None
-        if type(error).__name__ in DJANGO_NOT_SET_UP:
-            raise UsageError(IN_DJANGO) from None
-        traceback.print_exception(error)  # the mistake is in the user's code
-        raise UsageError(f"cannot import {module_name!r}: {error}") from None
+    module, name = import_target(
+        target, metavar="MODULE:CLIENT", example=EXAMPLE, django_advice=IN_DJANGO
+    )
     clients = {
         attribute: value
         for attribute, value in vars(module).items()
@@ -110,7 +93,7 @@ def _import_client(target: str) -> Client | AsyncClient:
     if not clients and "quorate.contrib.django" in sys.modules:
         raise UsageError(IN_DJANGO)
     if name not in clients:
-        found = " or ".join(f"{module_name}:{client}" for client in clients)
+        found = " or ".join(f"{module.__name__}:{client}" for client in clients)
         advice = f"try {found}" if found else "create one at the top level of the module"
         raise UsageError(f"{target} must be a quorate.Client or AsyncClient; {advice}")
     client: Client | AsyncClient = clients[name]

@@ -22,10 +22,8 @@ from quorate.service.recipes.replicated.control import contents_of
 from quorate.service.recipes.replicated.stored_schema import (
     SCHEMA_FIELD,
     StoredSchema,
-    decode_schema,
 )
 from quorate.service.recipes.replicated.transactions import INTERNAL_PREFIX
-from quorate.service.recipes.state_machine.follower import damaged
 from quorate.service.recipes.state_machine.inspection import StoredObject
 from quorate.service.recipes.state_machine.log import ObjectKeys, ObjectKind, ObjectLog
 from quorate.service.store.backup_file import read_backup
@@ -155,14 +153,10 @@ def _export(keys: ObjectKeys, items: Sequence[Item], name: str, store_id: int) -
         return MachineExport(FORMAT, name, manifest.class_name, values)
     state = contents.state
     internal = {field: value for field, value in contents.fields.items() if field not in state}
-    schema = None
-    if SCHEMA_FIELD in internal:
-        try:
-            schema = decode_schema(bytes(internal.pop(SCHEMA_FIELD)))
-        except BadMessage as error:
-            raise damaged(keys.name, error) from None
+    internal.pop(SCHEMA_FIELD, None)
+    class_name = contents.class_names[-1]
     identity = str(store_id), manifest.object_id, version_of(contents.stamp)
-    return ObjectExport(FORMAT, name, manifest.class_name, *identity, state, schema, internal)
+    return ObjectExport(FORMAT, name, class_name, *identity, state, contents.schema, internal)
 
 
 def encode_export(export: Export) -> bytes:

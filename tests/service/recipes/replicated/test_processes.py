@@ -108,6 +108,8 @@ def test_a_user_needs_permission_for_the_name(
         assert run(["objects", "delete", "audited", "--yes", "--endpoints", where]) != 0
         assert run(["objects", "--endpoints", where]) == 0
         assert re.findall(r"(\S+) +Bank", capsys.readouterr().out) == ["audited", "shop/till"]
+        assert run(["objects", "check", f"{Bank.__module__}:Bank", "--endpoints", where]) == 0
+        assert re.findall(r"(\S+): fits", capsys.readouterr().out) == ["audited", "shop/till"]
 
 
 def test_a_lock_is_renewed_while_a_snapshot_is_encoded(

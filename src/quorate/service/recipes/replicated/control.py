@@ -16,6 +16,11 @@ from quorate.errors import BadMessage, UsageError
 from quorate.service.api.items import Item
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.stored_schema import (
+    SCHEMA_FIELD,
+    StoredSchema,
+    decode_schema,
+)
 from quorate.service.recipes.replicated.transactions import INTERNAL_PREFIX, as_json
 from quorate.service.recipes.state_machine.follower import damaged
 from quorate.service.recipes.state_machine.inspection import (
@@ -27,19 +32,24 @@ from quorate.service.recipes.state_machine.inspection import (
 from quorate.service.recipes.state_machine.listing import names_with_keys
 from quorate.service.recipes.state_machine.log import ObjectKeys, ObjectKind, ObjectLog
 
+REPLAYED_BYTES_MAX = 1 << 20
+"""The size of the largest object that a listing downloads."""
+
 
 class ObjectContents(NamedTuple):
     """An object or a state machine whose keys have all been verified.
 
     Attributes:
         stored: The snapshot and the later commands.
-        stamp: The stamp of an object's latest transaction; 0 for a state machine.
+        document: The current state of an object; empty for a state machine.
         fields: The JSON of an object's current fields, including Quorate's own.
+        schema: What the fields mean; None for a state machine, and before the first call.
     """
 
     stored: StoredObject
-    stamp: int
+    document: Document
     fields: dict[str, Raw]
+    schema: StoredSchema | None = None
 
     @classmethod
     def from_items(cls, keys: ObjectKeys, items: Sequence[Item]) -> ObjectContents | None:
@@ -47,7 +57,7 @@ class ObjectContents(NamedTuple):
         if (stored := StoredObject.from_items(keys, items)) is None:
             return None
         if stored.manifest.kind is not ObjectKind.OBJECT:
-            return cls(stored, 0, {})
+            return cls(stored, Document(), {})
         document = Document()
         document.restore(stored.snapshot)
         for command in stored.commands:
@@ -55,7 +65,21 @@ class ObjectContents(NamedTuple):
         fields = {
             name: _checked(name, as_json(field.value)) for name, field in document.fields.items()
         }
-        return cls(stored, document.stamp, fields)
+        if SCHEMA_FIELD not in fields:
+            return cls(stored, document, fields)
+        return cls(stored, document, fields, decode_schema(bytes(fields[SCHEMA_FIELD])))
+
+    @property
+    def stamp(self) -> int:
+        """The stamp of an object's latest transaction; 0 for a state machine."""
+        return self.document.stamp
+
+    @property
+    def class_names(self) -> list[str]:
+        """The names that the user's class has had, of which the last was stored most recently."""
+        if self.schema is not None and self.schema.class_names:
+            return self.schema.class_names
+        return [self.stored.manifest.class_name]
 
     @property
     def state(self) -> dict[str, Raw]:
@@ -98,6 +122,18 @@ async def list_objects(core: ClientCore, *, verifies: bool = False) -> list[Obje
     return [summary for log in logs if (summary := await describe(log))]
 
 
+async def list_with_current_classes(core: ClientCore) -> list[ObjectSummary]:
+    """Run `list_objects`, and replay the small objects to find the current names of their classes.
+
+    A manifest learns of a renamed class only with the next snapshot.
+    """
+    summaries = await list_objects(core)
+    for index, summary in enumerate(summaries):
+        if summary.size_bytes <= REPLAYED_BYTES_MAX:
+            summaries[index] = await _verify(ObjectLog(core, summary.name, None)) or summary
+    return summaries
+
+
 def _logs(core: ClientCore, names: list[str]) -> Iterator[ObjectLog]:
     for name in names:
         with contextlib.suppress(UsageError):  # a stray key, whose name no object can have
@@ -109,9 +145,11 @@ async def _verify(log: ObjectLog) -> ObjectSummary | None:
     summary = summary_of(log, items)
     if summary is not None:
         try:
-            ObjectContents.from_items(log, items)
+            contents = ObjectContents.from_items(log, items)
         except BadMessage as error:
             return msgspec.structs.replace(summary, damage=str(error))
+        if contents is not None:
+            return msgspec.structs.replace(summary, class_name=contents.class_names[-1])
     return summary
 
 

@@ -124,6 +124,8 @@ class SchemaResolver:
             ) from None
         for warning in merge.warnings:
             self._warn(warning)
-        class_names = list(dict.fromkeys([*stored.class_names, *self._class_names]))
+        # Operators are shown the last name, so a former name must not be appended.
+        former = [name for name in self._class_names[:-1] if name not in stored.class_names]
+        class_names = list(dict.fromkeys([*former, *stored.class_names, self._definition.name]))
         merged = StoredSchema(class_names, stored.migrations, merge.schema)
         return ResolvedSchema(merged.encode(), merge.resolution)

@@ -1,0 +1,136 @@
+"""`quorate objects check`: tells before a deployment whether stored objects fit a class."""
+
+from __future__ import annotations
+
+import contextlib
+import sys
+from typing import Annotated
+
+from msgspec.structs import asdict
+
+from quorate._util import terminal
+from quorate._util.escaping import escaped
+from quorate._util.parameters import Argument, Option
+from quorate._util.sizes import format_count
+from quorate.cli.service.connection import connect
+from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.cli.service.user_modules import import_target
+from quorate.errors import UsageError
+from quorate.service.admin.object_check import CheckStatus, ObjectCheck, check_object
+from quorate.service.api.codec import is_record
+from quorate.service.client.async_client import core_of
+from quorate.service.client.blocking.client import Client, async_client_of, loop_of
+from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.recipes.replicated.definition import ObjectDefinition, definition_of
+from quorate.service.recipes.state_machine.log import ObjectLog
+
+CHECK_FAILED = 1
+
+
+def check_command(
+    target: Annotated[
+        str, Argument(metavar="MODULE:CLASS", help="The class in the release to be deployed.")
+    ],
+    names: Annotated[
+        list[str] | None, Argument(metavar="NAME…", help="The objects that must fit the class.")
+    ] = None,
+    prefix: Annotated[
+        str | None, Option(help="Check all objects whose names begin with this text.")
+    ] = None,
+    allow_empty: Annotated[
+        bool, Option(help="Succeed if no object is found, as before the first deployment.")
+    ] = False,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
+    timeout: Timeout = 5.0,
+    json: terminal.Json = False,
+) -> int:
+    """Check whether stored objects fit a class, and whether their due migrations succeed.
+
+    The command imports your module, runs the migrations in memory, and decodes every value. It
+    writes nothing, and needs only the read permission.
+
+    Without names and --prefix, it checks the objects that have been stored under the name of the
+    class, or under one of its former_names.
+
+    The exit code is 0 if all objects fit, 1 if one does not or if none was found, and 3 if the
+    store cannot be read.
+    """
+    if names and prefix is not None:
+        raise UsageError("pass either the names of objects or --prefix, got both")
+    with contextlib.redirect_stdout(sys.stderr):  # the module and its migrations may print
+        definition = _import_class(target)
+        with connect(endpoints, timeout, namespace, writes=False) as client:
+            checks = _check_objects(client, definition, names, prefix)
+    if json:
+        terminal.print_json([asdict(check) for check in checks])
+    else:
+        _print_checks(checks)
+    statuses = {check.status for check in checks}
+    if CheckStatus.FAILS in statuses:
+        return CHECK_FAILED
+    if CheckStatus.FITS in statuses or allow_empty:
+        return 0
+    wanted = f"the class {definition.name}" if prefix is None else f"the prefix {prefix!r}"
+    terminal.warn(
+        f"Nothing was checked, because no object that you may read has {wanted}. Check the store "
+        "and the namespace, name the objects, or pass --allow-empty."
+    )
+    return CHECK_FAILED
+
+
+def _import_class(target: str) -> ObjectDefinition:
+    module, name = import_target(
+        target,
+        metavar="MODULE:CLASS",
+        example="for `class Bank` in bank.py, use bank:Bank",
+        django_advice="the module needs Django; name a module that calls django.setup(), and then "
+        "imports the class",
+    )
+    if not hasattr(module, name):
+        raise UsageError(f"the module {module.__name__!r} has no class named {name!r}")
+    kind = getattr(module, name)
+    if not is_record(kind):
+        raise UsageError(
+            f"{target} must be a class that client.replicated() accepts, such as a dataclass, got "
+            f"{kind!r:.80}"
+        )
+    return definition_of(kind)
+
+
+def _check_objects(
+    client: Client, definition: ObjectDefinition, names: list[str] | None, prefix: str | None
+) -> list[ObjectCheck]:
+    core = core_of(async_client_of(client))
+    selects_by_class = not names and prefix is None
+
+    def check(name: str) -> ObjectCheck:
+        log = ObjectLog(core, name, None)
+        work = check_object(log, definition, skips_other_classes=selects_by_class)
+        return loop_of(client).call(work)
+
+    checks = map(check, names or client.list_objects(prefix or ""))
+    return list(terminal.progress(checks, lambda latest: escaped(latest.name)))
+
+
+def _print_checks(checks: list[ObjectCheck]) -> None:
+    checked = [check for check in checks if check.status is not CheckStatus.SKIPPED]
+    for check in checked:
+        print(f"{escaped(check.name)}: {check.status}")
+        details = {
+            "due migration": check.due_migrations,
+            "warning": check.warnings,
+            "error": check.errors,
+        }
+        for label, texts in details.items():
+            for text in texts:
+                terminal.entry(f"{label}:", escaped(text), 0)
+    failures = sum(check.status is CheckStatus.FAILS for check in checked)
+    if checked:
+        terminal.say(f"Checked {format_count(len(checked), 'object')}, of which {failures} failed.")
+    if skipped := [check.class_name for check in checks if check.status is CheckStatus.SKIPPED]:
+        classes = escaped(", ".join(sorted(set(skipped))))
+        terminal.say(
+            f"Skipped {format_count(len(skipped), 'object')} of other classes: {classes}. If you "
+            "have renamed the class, add its old name to former_names."
+        )

@@ -1,0 +1,124 @@
+"""Checks whether stored objects fit a class, for `quorate objects check`. Nothing is written."""
+
+from __future__ import annotations
+
+import enum
+import traceback
+
+import msgspec
+
+from quorate.errors import BadMessage, QuorateError
+from quorate.service.api.codec import Context
+from quorate.service.recipes.replicated.control import ObjectContents, not_found
+from quorate.service.recipes.replicated.definition import ObjectDefinition
+from quorate.service.recipes.replicated.runner import Runner
+from quorate.service.recipes.replicated.workspace import Workspace
+from quorate.service.recipes.state_machine.follower import damaged
+from quorate.service.recipes.state_machine.log import ObjectKind, ObjectLog
+
+
+class CheckStatus(enum.StrEnum):
+    """The result of checking one object."""
+
+    FITS = enum.auto()
+    FAILS = enum.auto()
+    SKIPPED = enum.auto()
+
+
+class ObjectCheck(msgspec.Struct):
+    """What a release would find if it opened an object now.
+
+    Attributes:
+        name: The name of the object.
+        status: The result.
+        class_name: The stored name of its class, or "" if the object cannot be loaded.
+        due_migrations: The migrations that the release would run.
+        warnings: Compatible changes that may be mistakes.
+        errors: Why the release could not use the object.
+    """
+
+    name: str
+    status: CheckStatus
+    class_name: str = ""
+    due_migrations: list[str] = []
+    warnings: list[str] = []
+    errors: list[str] = []
+
+
+async def check_object(
+    log: ObjectLog, definition: ObjectDefinition, *, skips_other_classes: bool
+) -> ObjectCheck:
+    """Download an object, run the due migrations in memory, and decode all of its values."""
+    items = await log.read_items(log.prefix)
+    try:
+        contents = ObjectContents.from_items(log, items)
+    except BadMessage as error:  # the object may belong to this class, so it is never skipped
+        return ObjectCheck(log.name, CheckStatus.FAILS, errors=[str(damaged(log.name, error))])
+    if contents is None:
+        status = CheckStatus.SKIPPED if skips_other_classes else CheckStatus.FAILS
+        return ObjectCheck(log.name, status, errors=[str(not_found(log))])
+    check = ObjectCheck(log.name, CheckStatus.SKIPPED, contents.class_names[-1])
+    is_object = contents.stored.manifest.kind is ObjectKind.OBJECT
+    own_names = {definition.name, *definition.changes.former_names}
+    if skips_other_classes and not (is_object and own_names.intersection(contents.class_names)):
+        return check
+    if is_object:
+        _DryRun(check, definition).load(contents)
+    else:
+        check.errors.append(f"{log.name!r} is a state machine, and not a replicated object")
+    check.status = CheckStatus.FAILS if check.errors else CheckStatus.FITS
+    return check
+
+
+class _DryRun(Runner):
+    """A runner whose workspace is never committed, and which adds its findings to a check."""
+
+    def __init__(self, check: ObjectCheck, definition: ObjectDefinition) -> None:
+        super().__init__(check.name, definition)
+        self._check = check
+
+    def warn_once(self, topic: object, message: str) -> None:
+        if message not in self._check.warnings:
+            self._check.warnings.append(message)
+
+    def load(self, contents: ObjectContents) -> None:
+        workspace = Workspace(contents.document)
+        try:
+            if contents.schema is not None and self.resolve(workspace) is None:
+                due = self.definition.changes.migrations[len(contents.schema.migrations) :]
+                self._check.due_migrations = [migration.__name__ for migration in due]
+            schema = self.migrate(workspace)
+        except (Exception, SystemExit) as error:
+            self._check.errors.append(_describe(error, self._check.due_migrations))
+            return
+        # A release that has removed a member of an enum or a union has a compatible schema, because
+        # it looks like an older release. Only the values show whether that member is in use.
+        for name in self.definition.fields:
+            if (json := workspace.json(name)) is not None:
+                self._decode_field(name, json, Context(schema.resolution))
+
+    def _decode_field(self, name: str, json: bytes, context: Context) -> None:
+        try:
+            self.definition.fields[name].codec.decode(json, context)
+        except BadMessage as error:
+            self._check.errors.append(
+                f"{error}; let the class admit that value, or convert it in a migration"
+            )
+        if (unknown := context.first_unknown_value(context.partial.values())) is not None:
+            class_name, field = unknown
+            self.warn_once(
+                unknown,
+                f"{class_name}.{field} has stored values, but is not declared, so a call that "
+                f"replaces such a record is rejected. If you have removed the field, decorate "
+                f"{class_name} with @quorate.schema_changes(removed_fields=[{field!r}])",
+            )
+
+
+def _describe(error: BaseException, migrations: list[str]) -> str:
+    """Return the message of an error, with its place if the user's code has raised it."""
+    if isinstance(error, QuorateError):
+        return str(error)
+    frames = traceback.extract_tb(error.__traceback__)
+    frame = next((frame for frame in reversed(frames) if frame.name in migrations), frames[-1])
+    notes = getattr(error, "__notes__", [])
+    return ". ".join([f"{error!r} in {frame.filename}, line {frame.lineno}", *notes])

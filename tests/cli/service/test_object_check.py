@@ -1,0 +1,140 @@
+"""`quorate objects check`."""
+
+import json
+import sys
+from collections.abc import Iterator, MutableMapping
+from dataclasses import field, make_dataclass
+from enum import Enum
+from pathlib import Path
+from types import ModuleType
+from typing import Any
+
+import pytest
+
+from quorate import Client, command, schema_changes
+from quorate.cli import BAD_ARGUMENTS
+from quorate.testing import temporary_store
+from support.cli.runner import Quorate
+from support.service.recipes.bank import Counter
+from support.waiting import HANG_S
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(autouse=True)
+def client(monkeypatch: pytest.MonkeyPatch) -> Iterator[Client]:
+    monkeypatch.setattr(sys, "path", sys.path.copy())
+    monkeypatch.setitem(sys.modules, "release", ModuleType("release"))
+    with temporary_store(), Client(timeout=HANG_S) as client:
+        store(client, "other", release(int, "Other"), 1)
+        yield client
+
+
+@command
+def put(self: Any, value: Any) -> None:
+    self.items["a"] = value
+
+
+def release(item: Any, name: str = "Shop", **changes: Any) -> type:
+    fields = [("items", MutableMapping[str, item], field(default_factory=dict))]
+    return schema_changes(**changes)(make_dataclass(name, fields, namespace={"put": put}))
+
+
+def store(client: Client, name: str, kind: type, value: Any) -> None:
+    with client.replicated(name, kind) as shop:
+        shop.call(put, value)
+
+
+def check(quorate: Quorate, kind: type, *words: str) -> tuple[int, dict[str, Any]]:
+    """Return the exit code, and the results of the objects that were not skipped."""
+    vars(sys.modules["release"])["Class"] = kind
+    code, out, _ = quorate("objects", "check", "release:Class", *words, "--json")
+    rows = {row["name"]: row for row in json.loads(out) if row["status"] != "skipped"}
+    text_code, text, _ = quorate("objects", "check", "release:Class", *words)
+    assert text_code == code
+    for name, row in rows.items():
+        for part in name, row["status"], *row["due_migrations"], *row["warnings"], *row["errors"]:
+            assert part in " ".join(text.split())
+    return code, rows
+
+
+def test_migrations_run_without_writing(quorate: Quorate, client: Client) -> None:
+    def first(data: Any) -> None:
+        raise AssertionError("this migration is not due")
+
+    def to_text(data: Any) -> None:
+        print("this must not end up in the JSON")
+        data["items"]["a"] = str(1 / data["items"]["a"])
+
+    for name, value in ("empty", 0), ("full", 5):
+        store(client, name, release(int, migrations=[first]), value)
+    before = quorate("objects", "export", "full")
+    code, rows = check(quorate, release(str, migrations=[first]))
+    assert (code, "Shop.items[*]" in rows["full"]["errors"][0]) == (1, True)
+    code, rows = check(quorate, release(str, migrations=[first, to_text]))
+    assert (code, rows["full"]["status"], rows["full"]["due_migrations"]) == (
+        1,
+        "fits",
+        ["to_text"],
+    )
+    assert "ZeroDivisionError" in rows["empty"]["errors"][0]
+    assert quorate("objects", "export", "full") == before
+
+
+def test_a_removed_member_fails_only_where_it_is_stored(quorate: Quorate, client: Client) -> None:
+    seasons = Enum("Season", "SUMMER WINTER")
+    for season in seasons:
+        store(client, season.name, release(seasons), season)
+    code, rows = check(quorate, release(Enum("Season", "SUMMER")))
+    assert (code, rows["SUMMER"]["status"]) == (1, "fits")
+    assert "Shop.items['a']" in rows["WINTER"]["errors"][0]
+
+
+def test_a_renamed_field_causes_warnings(quorate: Quorate, client: Client) -> None:
+    old, new = (make_dataclass("Item", [(name, int, 0)]) for name in ("count", "quantity"))
+    store(client, "shop", release(old), old(5))
+    code, rows = check(quorate, release(new))
+    renamed, undeclared = rows["shop"]["warnings"]
+    assert (code, "quantity" in renamed, "removed_fields" in undeclared) == (0, True, True)
+
+
+def test_which_objects_are_checked(quorate: Quorate, client: Client) -> None:
+    def checked(kind: type, *words: str) -> tuple[Any, ...]:
+        code, rows = check(quorate, kind, *words)
+        return code, *rows
+
+    store(client, "shops/1", release(int), 5)
+    with client.state_machine("visits", Counter()) as visits:
+        visits.submit(b"5")
+    renamed = release(int, "Counter")
+    assert checked(release(int)) == (0, "shops/1")
+    assert checked(release(int, "Counter", former_names=["Shop"])) == (0, "shops/1")
+    assert checked(renamed) == checked(renamed, "--prefix", "typo/") == (1,)
+    assert checked(renamed, "--allow-empty") == (0,)
+    assert checked(renamed, "--prefix", "shops/") == (0, "shops/1")
+    assert checked(renamed, "shops/1", "typo") == (1, "shops/1", "typo")
+    assert checked(renamed, "visits") == (1, "visits")
+    client.put("quorate/objects/other/log/manifest", "damaged")
+    assert checked(release(int)) == (1, "other", "shops/1")
+
+
+def test_a_renamed_class_is_shown_with_its_new_name(quorate: Quorate, client: Client) -> None:
+    store(client, "other", release(int, "Renamed"), 2)
+    store(client, "other", release(int, "Renamed", former_names=["Ancient"]), 3)
+    for words in ["--json"], ["show", "other", "--json"], ["export", "other"]:
+        assert '"class_name": "Renamed"' in quorate("objects", *words)[1]
+
+
+def test_wrong_arguments(quorate: Quorate, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("script.py").write_text("raise SystemExit(0)")
+    mistakes = {
+        "shop.py": "MODULE:CLASS",
+        "release:Typo": "Typo",
+        "json:loads": "json:loads",
+        "script:Shop": "__main__",
+        "release:Shop a --prefix b": "--prefix",
+    }
+    for words, part in mistakes.items():
+        code, _, error = quorate("objects", "check", *words.split())
+        assert (code, part in error) == (BAD_ARGUMENTS, True)
