@@ -489,6 +489,30 @@ def bench_objects(session: Session) -> None:
     record(session, "objects", "-m", "benchmarks.objects", *session.posargs)
 
 
+def same_job(session: Session, name: str) -> None:
+    """Record one part of the comparison of a replicated object with SQL, Django and ZODB."""
+    install_peer(session, "zodb", "ZEO")
+    record(session, f"objects-{name}", "-m", "benchmarks.same_job", name, *session.posargs)
+
+
+@part
+def bench_lookups(session: Session) -> None:
+    """After changing the path of a call or a read of a replicated object."""
+    same_job(session, "lookups")
+
+
+@part
+def bench_searches(session: Session) -> None:
+    """After changing how a replicated object iterates over its items."""
+    same_job(session, "searches")
+
+
+@part
+def bench_methods(session: Session) -> None:
+    """After changing how a replicated object decodes, caches or encodes its fields."""
+    record(session, "objects-methods", "-m", "benchmarks.methods", *session.posargs)
+
+
 @part
 def bench_floods(session: Session) -> None:
     """After changing a listener or its limits."""

@@ -57,11 +57,11 @@ Barrier = Callable[[], object]
 
 
 class System(NamedTuple):
-    """A way to keep counters. `store` is empty unless the system is a layer of Quorate."""
+    """A way to keep shared data. `store` is empty unless the system is a layer of Quorate."""
 
     name: str
     store: str
-    connect: Callable[[Place], AbstractContextManager[Counters]]
+    connect: Callable[[Place], AbstractContextManager[Any]]
     address: str
 
 
@@ -87,7 +87,7 @@ class Report(NamedTuple):
 
 
 def in_processes(system: System, load: Load, work: Callable[..., Any]) -> list[Any]:
-    """Call `work(counters, place, barrier)` in each process, once all have loaded the counters."""
+    """Call `work(connection, place, barrier)` in each process, once the data has been filled in."""
     context = multiprocessing.get_context("fork")
     barrier = context.Barrier(load.processes, timeout=2 * TIMEOUT_S).wait
 
