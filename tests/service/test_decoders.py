@@ -109,6 +109,7 @@ NOT_FUZZED = {
     "service/admin/object_export.py": "`campaigns.decoders` fuzzes the files",
     "service/recipes/replicated/stored_schema.py": "`campaigns.decoders` fuzzes schemas",
     "service/recipes/replicated/control.py": "`test_control` shows a field that is not JSON",
+    "_util/type_preparation.py": "it decodes nothing",
     "runtime/round_trip.py": "it decodes what it has just encoded",
     "service/replication/pbft/state_tree.py": "decodes only pieces that match a certified digest",
     "service/replication/pbft/archive.py": "decodes only records whose checksums hold",

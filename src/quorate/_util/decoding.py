@@ -6,6 +6,7 @@ from typing import Annotated, Any
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 
 log = logging.getLogger("quorate")
@@ -23,7 +24,7 @@ Timestamp = Annotated[float, msgspec.Meta(ge=0, le=TIMESTAMP_MAX)]
 def decode_json(raw: bytes, kind: Any) -> Any:
     """Decode a record that another program has written. Raises BadMessage if it is invalid."""
     try:
-        return msgspec.json.decode(raw, type=kind)
+        return msgspec.json.decode(raw, type=prepared(kind))
     except DECODE_ERRORS as error:
         name = getattr(kind, "__name__", "record")
         raise BadMessage(f"{raw[:50]!r} is not a valid {name}: {error}") from error

@@ -11,6 +11,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 
 WORDS = {"yes": "true", "on": "true", "no": "false", "off": "false", "none": "null"}
@@ -23,7 +24,7 @@ def typed(name: str, value: object, hint: Any) -> Any:
     """
     for reading in _readings(value):
         try:
-            return msgspec.convert(reading, hint, strict=False)
+            return msgspec.convert(reading, prepared(hint), strict=False)
         except msgspec.ValidationError:
             continue
     advice = "; give each setting its own --set" if "=" in str(value) else ""

@@ -13,6 +13,7 @@ from typing import Annotated, Any, TypeVar
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
 from quorate.kernel.records import fields_of, is_frozen_record
@@ -89,7 +90,7 @@ def decode_hook(kind: type, value: object) -> object:
     """
     if typing.get_origin(kind) is Map or kind is Map:
         key, item = typing.get_args(kind) or (Any, Any)
-        return Map(msgspec.convert(value, list[tuple[key, item]], dec_hook=decode_hook))  # type: ignore[valid-type]
+        return Map(msgspec.convert(value, prepared(list[tuple[key, item]]), dec_hook=decode_hook))  # type: ignore[valid-type]
     raise NotImplementedError(f"cannot decode {kind}")
 
 

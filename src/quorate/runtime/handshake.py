@@ -32,6 +32,7 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.redaction import Redacted
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.keys import Keys, key_in
@@ -224,11 +225,11 @@ class AuthenticatedLink:
     def _on_handshake_frame(self, frame: bytes) -> None:
         try:
             if self._stage is _Stage.HELLO:
-                self._on_hello(frame, msgspec.msgpack.decode(frame, type=_Hello))
+                self._on_hello(frame, msgspec.msgpack.decode(frame, type=prepared(_Hello)))
             elif self._stage is _Stage.WELCOME:
-                self._on_welcome(msgspec.msgpack.decode(frame, type=_Welcome))
+                self._on_welcome(msgspec.msgpack.decode(frame, type=prepared(_Welcome)))
             else:
-                self._on_confirm(msgspec.msgpack.decode(frame, type=_Confirm))
+                self._on_confirm(msgspec.msgpack.decode(frame, type=prepared(_Confirm)))
         except DECODE_ERRORS as error:
             raise BadMessage(Rejection.MALFORMED_HANDSHAKE) from error
 

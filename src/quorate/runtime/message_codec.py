@@ -11,6 +11,7 @@ from typing import Any
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import Message, NodeId, decode_hook, encode_hook
 from quorate.runtime.rejections import Rejection
@@ -112,6 +113,8 @@ def _decoder(messages: tuple[type, ...]) -> msgspec.msgpack.Decoder[list[Envelop
     kinds: Any = reduce(or_, messages) if messages else Message
     try:
         envelope: Any = tuple.__class_getitem__((NodeId, NodeId, kinds))
-        return msgspec.msgpack.Decoder(list.__class_getitem__(envelope), dec_hook=decode_hook)
+        return msgspec.msgpack.Decoder(
+            prepared(list.__class_getitem__(envelope)), dec_hook=decode_hook
+        )
     except TypeError as error:
         raise UsageError(f"cannot build a decoder for these message types: {error}") from error

@@ -19,6 +19,7 @@ from typing import Any
 import msgspec
 
 from quorate._util.comparison import first_difference
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
@@ -91,7 +92,7 @@ def _handled(role: type[Actor]) -> dict[type, Any]:
 
 @cache
 def _transmitter(hint: Any) -> Callable[[Any], Any]:
-    decoder = msgspec.msgpack.Decoder(hint, dec_hook=decode_hook)
+    decoder = msgspec.msgpack.Decoder(prepared(hint), dec_hook=decode_hook)
     return lambda value: decoder.decode(_ENCODER.encode(value))
 
 

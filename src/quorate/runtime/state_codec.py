@@ -15,6 +15,7 @@ from typing import Annotated, Any
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
@@ -45,7 +46,7 @@ class _Entry(msgspec.Struct, frozen=True, array_like=True, gc=False):
     removed: msgspec.Raw = msgspec.Raw(b"")
 
 
-_BODY = msgspec.msgpack.Decoder(list[list[_Entry]])
+_BODY = msgspec.msgpack.Decoder(prepared(list[list[_Entry]]))
 
 
 def encode_step(me: NodeId, effects: tuple[Effect, ...], buffer: bytearray) -> bool:
@@ -129,7 +130,7 @@ def _list_of(kind: Any) -> Any:
 
 
 def _decoder(kind: Any) -> msgspec.msgpack.Decoder[Any]:
-    return msgspec.msgpack.Decoder(kind, dec_hook=decode_hook)
+    return msgspec.msgpack.Decoder(prepared(kind), dec_hook=decode_hook)
 
 
 def _other_version(why: str) -> UsageError:

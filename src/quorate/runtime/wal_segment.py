@@ -33,6 +33,7 @@ import msgspec
 
 from quorate._platform.files import UnmappedFile, read_at
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import StorageError, UsageError
 from quorate.kernel import NodeId
 
@@ -86,7 +87,7 @@ def read_header(data: Data) -> tuple[SegmentHeader, int]:
     if len(text) < length or _digest(b"", 0, text) != digest:
         raise StorageError("offset 0: the header is corrupt")
     try:
-        header = msgspec.msgpack.decode(text, type=SegmentHeader)
+        header = msgspec.msgpack.decode(text, type=prepared(SegmentHeader))
     except DECODE_ERRORS as error:
         raise UsageError(
             f"the log was written by another version of Quorate ({error}); run that version"

@@ -10,6 +10,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.kernel import Header, Trace, World, decode_hook, messages_of
 from quorate.protocols import allowed_file
 from quorate.workbench.adversary import with_adversaries
@@ -24,7 +25,10 @@ def world_of(header: Header) -> World:
     if header.lies:
         kinds: Any = reduce(or_, messages_of(world.processes))
         lies = {
-            name: tuple((to, msgspec.convert(raw, kinds, dec_hook=decode_hook)) for to, raw in lies)
+            name: tuple(
+                (to, msgspec.convert(raw, prepared(kinds), dec_hook=decode_hook))
+                for to, raw in lies
+            )
             for name, lies in header.lies.items()
         }
         world = msgspec.structs.replace(world, byzantine=lies, symmetry=())

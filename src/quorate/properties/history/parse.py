@@ -17,6 +17,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
 from quorate.properties.history.entries import Entry, operations_of, pair_entries
@@ -163,7 +164,7 @@ def _entries(path: Path | str, text: str) -> Iterator[Entry]:
         raise UsageError(f"{path}, line {number}: invalid history entry ({error})") from error
 
 
-_entry_of = msgspec.json.Decoder(Entry).decode
+_entry_of = msgspec.json.Decoder(prepared(Entry)).decode
 _any_json = json.JSONDecoder().raw_decode
 
 
@@ -177,7 +178,7 @@ def _json(text: str, at: int, end: int) -> tuple[Sequence[Entry], int]:
     except msgspec.DecodeError:
         value, end = _any_json(text, end - len(text[at:end].lstrip()))
     return msgspec.convert(
-        to_json_value(value if isinstance(value, list) else [value]), list[Entry]
+        to_json_value(value if isinstance(value, list) else [value]), prepared(list[Entry])
     ), end
 
 
@@ -224,7 +225,7 @@ def _entry(fields: dict[str, Any]) -> Entry:
     process = names["process"]
     known = {"process": int(process) if process.isdecimal() else process}
     rest = {name: fields.get(name) for name in ("value", "key", "time")}
-    return msgspec.convert(names | known | rest, Entry)
+    return msgspec.convert(names | known | rest, prepared(Entry))
 
 
 def _looks_independent(entries: Sequence[Entry]) -> bool:

@@ -17,6 +17,7 @@ from __future__ import annotations
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import StateLost
 from quorate.kernel import (
     Actor,
@@ -78,7 +79,7 @@ def encode_batch(entries: frozenset[Entry]) -> str:
 
 def decode_batch(batch: str) -> list[Entry]:
     """The messages of a batch, in the order of delivery."""
-    return msgspec.json.decode(f"[{batch}]", type=list[Entry])
+    return msgspec.json.decode(f"[{batch}]", type=prepared(list[Entry]))
 
 
 class Tell(Message, frozen=True):

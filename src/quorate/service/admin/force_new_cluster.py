@@ -18,6 +18,7 @@ import msgspec
 from quorate._platform import file_locks, files
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import check_links, open_file, read_file
+from quorate._util.type_preparation import prepared
 from quorate.errors import DataLost, StorageError, UsageError
 from quorate.kernel import Actor, Flexible, Majority, plan_of
 from quorate.protocols.paxos.multi_paxos import Vote
@@ -41,7 +42,7 @@ class _LogEntryPrefix(msgspec.Struct, array_like=True):
     field: str
 
 
-_STEPS = msgspec.msgpack.Decoder(list[list[_LogEntryPrefix]])
+_STEPS = msgspec.msgpack.Decoder(prepared(list[list[_LogEntryPrefix]]))
 
 
 class Salvaged(NamedTuple):

@@ -15,6 +15,7 @@ from msgspec import Raw
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import explain_os_errors, read_file
 from quorate._util.progress import OnProgress, no_progress
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, UsageError
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end, qualified_name
@@ -176,7 +177,7 @@ def read_export(path: Path) -> Export:
             raise BadMessage("it is not a file of `quorate objects export`")
         if outline["format"] != str(FORMAT):
             raise BadMessage(f'"format" must be {FORMAT}, got {outline["format"]!s:.20}')
-        export: Export = msgspec.json.decode(text, type=Export)
+        export: Export = msgspec.json.decode(text, type=prepared(Export))
         export.check()
     except (BadMessage, ValueError, *DECODE_ERRORS) as error:
         raise UsageError(f"cannot import {path}: {error}. Nothing was changed") from None

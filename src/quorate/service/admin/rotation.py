@@ -19,6 +19,7 @@ from quorate._util import tls
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import explain_os_errors, read_file, write_file
 from quorate._util.redaction import Redacted
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.service.admin import certificates
 from quorate.service.admin.certificates import CA_FILE, CA_KEY_FILE, CHAIN_FILE, Authority
@@ -128,7 +129,7 @@ class Rotation:
         if not self._file.exists():
             return None
         try:
-            plan = msgspec.json.decode(read_file(self._file), type=Plan)
+            plan = msgspec.json.decode(read_file(self._file), type=prepared(Plan))
         except (OSError, *DECODE_ERRORS) as error:
             raise UsageError(f"cannot read {self._file}: {error}") from error
         if (ca, secret) != (plan.ca is not None, plan.secret is not None):

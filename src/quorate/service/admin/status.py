@@ -8,6 +8,7 @@ import msgspec
 
 from quorate._util.progress import percent
 from quorate._util.sizes import format_size
+from quorate._util.type_preparation import prepared
 from quorate.errors import QuorateError
 from quorate.service.api.errors import RequestFailed, StoreRetired
 from quorate.service.api.messages import (
@@ -96,7 +97,7 @@ async def check_retired(target: StoreTarget) -> StoreRetired | None:
     # nothing, and would look like an intrusion to the operator.
     transport = target.transport()
     try:
-        user = msgspec.convert(await transport.read(WhoAmI(), READ_TIMEOUT_S), Identity)
+        user = msgspec.convert(await transport.read(WhoAmI(), READ_TIMEOUT_S), prepared(Identity))
         if user.admin or user.read:
             key = b"" if user.admin else NamePattern.parse(user.read[0]).text
             await transport.read(Get(key or RETIRED_KEY), READ_TIMEOUT_S)

@@ -19,6 +19,7 @@ from typing import get_args
 import msgspec
 
 from quorate._util.msgpack_scan import array_header, scan
+from quorate._util.type_preparation import prepared
 from quorate._version import __version__
 from quorate.errors import BadMessage
 from quorate.service.api import messages
@@ -96,7 +97,7 @@ def restricted(format: int, request: bytes, kinds: UnionType = messages.Request)
 def restricted_request(format: int, request: messages.Request) -> messages.Request:
     """Like `restricted`, for a request that this release has decoded or made."""
     encoded = restricted(format, messages.encode_body(request))
-    decoded: messages.Request = msgspec.msgpack.decode(encoded, type=messages.Request)
+    decoded: messages.Request = msgspec.msgpack.decode(encoded, type=prepared(messages.Request))
     return decoded
 
 

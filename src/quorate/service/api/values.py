@@ -21,6 +21,7 @@ import msgspec
 
 from quorate._util.comparison import first_difference
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import InvalidType, InvalidValue
 
 T = TypeVar("T")
@@ -203,14 +204,15 @@ def decode(raw: bytes, kind: type[T]) -> T:
     if (bytes_type := _bytes_type_in(kind)) is not None:
         return bytes_type(raw)  # type: ignore[no-any-return]
     with suppress(msgspec.ValidationError, UnicodeDecodeError):  # plain text, such as green or 12
-        return msgspec.convert(raw.decode(), kind, strict=False)
+        return msgspec.convert(raw.decode(), prepared(kind), strict=False)
     try:
-        return msgspec.json.decode(raw, type=kind, strict=False, dec_hook=_construct)
+        return msgspec.json.decode(raw, type=prepared(kind), strict=False, dec_hook=_construct)
     except DECODE_ERRORS as error:
         why = f": {error}" if isinstance(error, msgspec.ValidationError) else ""
     for text in _informal_spellings(raw):
         with suppress(msgspec.ValidationError):
-            return msgspec.convert(text, kind, strict=False, dec_hook=_construct)  # such as a Path
+            # The hook builds classes such as Path.
+            return msgspec.convert(text, prepared(kind), strict=False, dec_hook=_construct)
     name = kind.__name__ if isinstance(kind, type) else kind
     raise msgspec.ValidationError(f"{raw[:50]!r} is not a valid {name}{why}")
 

@@ -20,6 +20,7 @@ from weakref import WeakSet
 import msgspec
 
 from quorate._util.tasks import require_asyncio
+from quorate._util.type_preparation import prepared
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, ResultTruncated, Unavailable, outcome_of
@@ -632,7 +633,7 @@ class AsyncClient:
             >>> info.keys, info.revision == revision
             (1, True)
         """
-        return msgspec.convert(await self._core.read(messages.Info(), timeout), StoreInfo)
+        return msgspec.convert(await self._core.read(messages.Info(), timeout), prepared(StoreInfo))
 
     async def compact(self, revision: int, *, timeout: Duration | None = None) -> None:
         """Discard the history before a revision. This also happens when the history is full.

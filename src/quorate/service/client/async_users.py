@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 import msgspec
 
 from quorate._util.redaction import Redacted
+from quorate._util.type_preparation import prepared
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token, new_token, token_id
 from quorate.service.api.users import Directory, Identity, LeaseInfo, Role, Token, Usage, User
@@ -63,7 +64,7 @@ class AsyncUsers:
         Returns:
             The user and its permissions.
         """
-        return msgspec.convert(await self._core.read(messages.WhoAmI()), Identity)
+        return msgspec.convert(await self._core.read(messages.WhoAmI()), prepared(Identity))
 
     # Roles.
 
@@ -191,7 +192,7 @@ class AsyncUsers:
         found: builtins.list[Usage] = []
         while True:
             query = messages.ListUsage(found[-1].user if found else None)
-            page = msgspec.convert(await self._core.read(query), builtins.list[Usage])
+            page = msgspec.convert(await self._core.read(query), prepared(builtins.list[Usage]))
             found += page
             if len(page) < messages.LISTED_PAGE_MAX:
                 return found
@@ -209,7 +210,7 @@ class AsyncUsers:
         found: builtins.list[LeaseInfo] = []
         while True:
             query = messages.DescribeLeases(owner, found[-1].id if found else None)
-            page = msgspec.convert(await self._core.read(query), builtins.list[LeaseInfo])
+            page = msgspec.convert(await self._core.read(query), prepared(builtins.list[LeaseInfo]))
             found += page
             if len(page) < messages.LISTED_PAGE_MAX:
                 return found
@@ -274,7 +275,7 @@ class AsyncUsers:
         return (await self._directory()).tokens
 
     async def _directory(self) -> Directory:
-        return msgspec.convert(await self._core.read(messages.ListUsers()), Directory)
+        return msgspec.convert(await self._core.read(messages.ListUsers()), prepared(Directory))
 
 
 def _each(values: Iterable[Any], name: str, convert: Callable[[Any, str], T]) -> tuple[T, ...]:

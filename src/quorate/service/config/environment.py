@@ -13,6 +13,7 @@ from typing import Any
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 
 PREFIX = "QUORATE"
@@ -56,5 +57,5 @@ def _settings(
 
 def _parse(text: str, of: Any) -> Any:
     if typing.get_origin(of) in (dict, list, tuple):
-        return msgspec.json.decode(text, type=of)
-    return msgspec.convert(text, of, strict=False)
+        return msgspec.json.decode(text, type=prepared(of))
+    return msgspec.convert(text, prepared(of), strict=False)

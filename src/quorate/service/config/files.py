@@ -57,6 +57,7 @@ import msgspec
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import explain_os_errors, read_file, write_file
 from quorate._util.redaction import Redacted
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.service.config import environment
 from quorate.service.config.addresses import Address, address, client_address
@@ -422,7 +423,7 @@ def _read(
                 for name, setting in fields.items()
                 if name not in Config.__annotations__
             }
-        config = msgspec.convert(fields, kind)
+        config = msgspec.convert(fields, prepared(kind))
         config.validate()
     # tomllib raises a plain ValueError for an integer with thousands of digits.
     except (ValueError, *DECODE_ERRORS, UsageError) as error:

@@ -20,6 +20,7 @@ import msgspec
 from quorate._util import clock
 from quorate._util.fork import PerProcess
 from quorate._util.tasks import require_asyncio
+from quorate._util.type_preparation import prepared
 from quorate.errors import InvalidValue
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable, WrongStore
@@ -275,7 +276,7 @@ class ClientCore:
 
     async def page(self, request: messages.Range, timeout: Duration | None = None) -> RangeResult:
         """Read one page of a range."""
-        return msgspec.convert(await self.read(request, timeout), RangeResult)
+        return msgspec.convert(await self.read(request, timeout), prepared(RangeResult))
 
     async def compare_and_set(
         self, key: bytes, expected: bytes | None, value: bytes, timeout: Duration | None = None

@@ -18,6 +18,7 @@ from quorate._util.msgpack_scan import CONTAINER_S, TooManyElements, containers_
 from quorate._util.net import set_keepalive
 from quorate._util.scheduling import Meter
 from quorate._util.tls import channel_binding
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, ServiceError
@@ -46,7 +47,7 @@ and reads have fewer, so their throughput is not limited."""
 UNSCANNED_BYTES_MAX = 512 << 10
 """A larger frame is always scanned, because even a flat list in it may be expensive."""
 
-_decoder = msgspec.msgpack.Decoder(messages.FromClient)
+_decoder = msgspec.msgpack.Decoder(prepared(messages.FromClient))
 
 
 class NativeConnection(asyncio.Protocol):

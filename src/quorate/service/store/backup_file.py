@@ -21,6 +21,7 @@ from quorate._platform import files
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import explain_os_errors, open_file, temporary_beside
 from quorate._util.progress import OnProgress, no_progress
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.runtime.disk import Disk, write_all
 from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
@@ -119,7 +120,7 @@ def read_backup(
             _check(path, file, size, on_progress)
             file.seek(len(MAGIC))
             records = _records(file, size, on_progress)
-            info = msgspec.msgpack.decode(next(records, b""), type=BackupInfo)
+            info = msgspec.msgpack.decode(next(records, b""), type=prepared(BackupInfo))
             if info.format != FORMAT:
                 raise msgspec.ValidationError(f"expected format {FORMAT}, got {info.format}")
             header = decode_header(next(records, b""))

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import StorageError
 from quorate.service.api.messages import Write
 from quorate.service.api.store_ids import RANDOM_BITS, new_id
@@ -84,7 +85,7 @@ def new_origin() -> int:
 
 
 _encoder = msgspec.msgpack.Encoder()
-_decoder = msgspec.msgpack.Decoder(Entry)
+_decoder = msgspec.msgpack.Decoder(prepared(Entry))
 
 
 def encode_entry(

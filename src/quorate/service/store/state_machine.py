@@ -14,6 +14,7 @@ from typing import Annotated, Any, get_args
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import StorageError
 from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, Overloaded, RequestFailed
@@ -958,5 +959,5 @@ class Restorer:
 
 encode = msgspec.msgpack.Encoder().encode
 """Encodes the header or a chunk of a snapshot."""
-decode_header = msgspec.msgpack.Decoder(Header).decode
-decode_chunk = msgspec.msgpack.Decoder(SnapshotChunk).decode
+decode_header = msgspec.msgpack.Decoder(prepared(Header)).decode
+decode_chunk = msgspec.msgpack.Decoder(prepared(SnapshotChunk)).decode

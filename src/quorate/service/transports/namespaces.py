@@ -28,6 +28,7 @@ from urllib.parse import quote
 import msgspec
 from msgspec.structs import replace
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, InvalidValue, UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, outcome_of
@@ -201,7 +202,7 @@ class NamespacedTransport(ClientTransport):
         return self._transport.read(request, timeout_s)
 
     def _page(self, response: Any) -> RangeResult:
-        return self._keys.page_from_store(msgspec.convert(response, RangeResult))
+        return self._keys.page_from_store(msgspec.convert(response, prepared(RangeResult)))
 
     def enqueue(
         self, put: messages.Put, timeout_s: float, also: messages.Txn | None = None

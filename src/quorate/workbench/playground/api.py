@@ -9,6 +9,7 @@ from collections.abc import Sequence
 import msgspec
 
 from quorate import protocols
+from quorate._util.type_preparation import prepared
 from quorate.errors import QuorateError, UsageError
 from quorate.kernel import Header, encode_hook
 from quorate.kernel.parameters import typed
@@ -61,7 +62,7 @@ class Playground:
     def call(self, request: str | bytes) -> str:
         """Respond to a `Request` with what the page shows, or with {"error": text}."""
         try:
-            response = self.respond(msgspec.json.decode(request, type=Request))
+            response = self.respond(msgspec.json.decode(request, type=prepared(Request)))
         except (QuorateError, msgspec.DecodeError) as error:
             response = {"error": str(error)}
         except Exception as error:  # a property or a world of the user's has failed

@@ -8,6 +8,7 @@ from urllib.parse import parse_qsl
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import Header, encode_hook
 from quorate.workbench.playground.moves import Move
@@ -46,9 +47,9 @@ def run_in(fragment: str) -> Playthrough:
     fields = dict(parse_qsl(fragment))
     try:
         if "run" not in fields:
-            return Playthrough(msgspec.convert({**fields, "executor": EXECUTOR}, Header))
+            return Playthrough(msgspec.convert({**fields, "executor": EXECUTOR}, prepared(Header)))
         packed = base64.urlsafe_b64decode(fields["run"] + "==")
         text = zlib.decompressobj().decompress(packed, RUN_MAX_BYTES)
-        return msgspec.json.decode(text, type=Playthrough)
+        return msgspec.json.decode(text, type=prepared(Playthrough))
     except (ValueError, zlib.error, msgspec.DecodeError) as error:
         raise UsageError(f"invalid link ({error}); check that it was copied completely") from error

@@ -17,6 +17,7 @@ from contextlib import ExitStack, contextmanager
 import msgspec
 
 from quorate._platform.signals import limit_processor_time
+from quorate._util.type_preparation import prepared
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import Record, hints_of, roles_of
 from quorate.workbench.lint.shared_state import shared_state_warnings
@@ -84,7 +85,7 @@ def _divergence(task: Task, steps: Steps, other: subprocess.Popen[bytes]) -> Div
     lines = other.communicate()[0].splitlines()
     if other.returncode or not lines:
         return None
-    different = _first_difference(steps, msgspec.json.decode(lines[-1], type=Steps))
+    different = _first_difference(steps, msgspec.json.decode(lines[-1], type=prepared(Steps)))
     return different and Divergence(different[0][2], different[1][2], _sets(task, different[0][0]))
 
 

@@ -12,6 +12,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import NodeId, Note, Receive, Record, core
 from quorate.workbench.sim.engine import Simulation
@@ -69,9 +70,10 @@ class Scenario(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
 def read_scenario(path: Path) -> Scenario:
     """Read a scenario from a TOML or JSON file. Raises UsageError for anything else."""
-    decode = msgspec.json.decode if path.suffix == ".json" else msgspec.toml.decode
     try:
-        return decode(path.read_bytes(), type=Scenario)
+        if path.suffix == ".json":
+            return msgspec.json.decode(path.read_bytes(), type=prepared(Scenario))
+        return msgspec.toml.decode(path.read_bytes(), type=prepared(Scenario))
     except OSError as error:
         raise UsageError(f"cannot read {path}: {error.strerror}") from error
     except (msgspec.DecodeError, UnicodeDecodeError) as error:

@@ -8,6 +8,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import World
 from quorate.kernel.parameters import typed
@@ -249,7 +250,9 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
             if isinstance(value, str):
                 given[name] = typed(name, value, typing.get_type_hints(Faults)[name])
         try:
-            return msgspec.convert(msgspec.structs.asdict(self) | given, Faults, strict=False)
+            return msgspec.convert(
+                msgspec.structs.asdict(self) | given, prepared(Faults), strict=False
+            )
         except msgspec.ValidationError as error:
             raise UsageError(f"invalid fault setting: {error}") from error
 

@@ -9,6 +9,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import (
     At,
@@ -42,7 +43,7 @@ def read_header(path: Path) -> Header:
     """Return the header of a trace file. Raises UsageError if the file is not a Quorate trace."""
     try:
         with path.open("rb") as file:
-            header = msgspec.json.decode(file.readline(), type=Header)
+            header = msgspec.json.decode(file.readline(), type=prepared(Header))
     except OSError as error:
         raise UsageError(f"cannot read {path}: {error.strerror}") from error
     except (msgspec.DecodeError, UnicodeDecodeError) as error:
@@ -62,7 +63,7 @@ def message_union(messages: tuple[type, ...]) -> Any:
     """
     kinds: Any = reduce(or_, messages) if messages else Message
     try:
-        msgspec.json.Decoder(kinds, dec_hook=decode_hook)
+        msgspec.json.Decoder(prepared(kinds), dec_hook=decode_hook)
     except TypeError as error:
         raise UsageError(
             f"the protocol's message types cannot be decoded from JSON: {error}"
@@ -81,7 +82,7 @@ def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
         try:
             raw = value_of(line)
             if "note" in raw:
-                notes.append(msgspec.convert(raw, Note))
+                notes.append(msgspec.convert(raw, prepared(Note)))
                 continue
             typed = {"event": _event(raw["event"], kinds), "lost": tuple(raw.get("lost", ()))}
             records.append(Record(**raw | typed))
@@ -94,7 +95,9 @@ def _event(raw: Any, messages: Any) -> Any:
     kind = raw["type"]
     if kind == "Receive":
         try:
-            return Receive(raw["src"], msgspec.convert(raw["msg"], messages, dec_hook=decode_hook))
+            return Receive(
+                raw["src"], msgspec.convert(raw["msg"], prepared(messages), dec_hook=decode_hook)
+            )
         except msgspec.ValidationError as error:
             text = f"{raw['src']} sent {raw['msg']['type']}, but not as declared: {error}"
             raise msgspec.ValidationError(text) from error
@@ -106,4 +109,4 @@ def _event(raw: Any, messages: Any) -> Any:
         during = raw["during"]
         inner = None if during is None else _event(during, messages)
         return Crash(inner, raw["sent"], raw["forgets"], raw["undone"], raw["unheard"])
-    return msgspec.convert(raw, Start | Timeout | Choice)
+    return msgspec.convert(raw, prepared(Start | Timeout | Choice))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.kernel import Ballot, Message, NodeId, Output
 
 MARK = b"\0members"
@@ -50,7 +51,7 @@ class Members(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return Members(others.version, tuple(sorted((*others.all, member))))
 
 
-_decoder = msgspec.msgpack.Decoder(Members)
+_decoder = msgspec.msgpack.Decoder(prepared(Members))
 
 
 def value_of(members: Members) -> bytes:

@@ -20,6 +20,7 @@ from zoneinfo import ZoneInfo
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.service.api.codec.converter import Context, Converter, Mismatch, Unrepresentable
 
 _NOT_FINITE = "inf", "-inf", "nan"
@@ -230,7 +231,9 @@ def _parse_time(kind: type[datetime | time], text: str) -> datetime | time:
 
 
 def _as_msgspec_writes(kind: type, *, is_canonical: bool) -> Text:
-    parse = functools.partial(msgspec.convert, type=kind)
+    def parse(text: str) -> Any:
+        return msgspec.convert(text, prepared(kind))
+
     return Text(kind, msgspec.to_builtins, parse, is_canonical=is_canonical)
 
 

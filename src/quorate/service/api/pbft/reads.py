@@ -12,6 +12,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
+from quorate._util.type_preparation import prepared
 from quorate.service.api.messages import NO_REVISION, Query, Range, ReadResponse
 from quorate.service.api.results import RangeResult
 
@@ -28,7 +29,9 @@ def without_revision(query: Query, response: ReadResponse) -> ReadResponse:
 
 def with_revision(query: Query, response: ReadResponse, revision: int) -> ReadResponse:
     """The inverse of `without_revision`, for a response that has been decoded."""
-    return _at_revision(query, response, revision, lambda raw: msgspec.convert(raw, RangeResult))
+    return _at_revision(
+        query, response, revision, lambda raw: msgspec.convert(raw, prepared(RangeResult))
+    )
 
 
 def _at_revision(

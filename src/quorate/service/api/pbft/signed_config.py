@@ -14,6 +14,7 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token, signing_key
@@ -42,7 +43,7 @@ def encode_config(members: Members) -> bytes:
 def decode_config(encoded: bytes, operator: str) -> Members | None:
     """Decode a configuration; None if it is malformed or this operator has not signed it."""
     try:
-        signed = msgspec.msgpack.decode(encoded, type=Members)
+        signed = msgspec.msgpack.decode(encoded, type=prepared(Members))
     except DECODE_ERRORS:
         return None
     return replace(signed, insecure=False) if is_genuine(signed, operator) else None

@@ -12,6 +12,7 @@ from typing import Any
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, InvalidValue
 from quorate.service.recipes.replicated.definition import CommandDefinition
 from quorate.service.recipes.replicated.document import Document
@@ -72,7 +73,7 @@ def _table(period: int) -> str:
 
 def _first_result(key: str, command: CommandDefinition, record: bytes) -> StoredOutcome:
     try:
-        first = msgspec.json.decode(record, type=_KeyRecord)
+        first = msgspec.json.decode(record, type=prepared(_KeyRecord))
     except DECODE_ERRORS as error:
         raise BadMessage(f"the record of the key {key!r} is damaged: {error}") from None
     if first.command != command.name:

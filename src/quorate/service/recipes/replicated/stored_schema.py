@@ -5,6 +5,7 @@ from __future__ import annotations
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 from quorate.service.api.codec.schema import Schema
 
@@ -31,7 +32,7 @@ class StoredSchema(msgspec.Struct, forbid_unknown_fields=True):
         return msgspec.json.encode([self])
 
 
-_decode = msgspec.json.Decoder(tuple[StoredSchema]).decode
+_decode = msgspec.json.Decoder(prepared(tuple[StoredSchema])).decode
 
 
 def decode_schema(json: bytes) -> StoredSchema:

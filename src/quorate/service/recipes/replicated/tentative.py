@@ -37,6 +37,7 @@ from quorate._util.backoff import Backoff
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.sizes import format_count
 from quorate._util.tasks import first_of
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, InvalidValue, QuorateError, StorageError, UsageError
 from quorate.service.api.codec import Codec
 from quorate.service.api.errors import (
@@ -231,7 +232,7 @@ class TentativeLog:
         if record is None:
             return DirectoryProgress()
         try:
-            return msgspec.json.decode(record, type=DirectoryProgress)
+            return msgspec.json.decode(record, type=prepared(DirectoryProgress))
         except DECODE_ERRORS as error:
             raise BadMessage(
                 f"the record of {self._journal.directory} is damaged: {error}"

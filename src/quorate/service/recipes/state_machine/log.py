@@ -28,6 +28,7 @@ import msgspec
 from msgspec import msgpack
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 from quorate.service.api.errors import ServiceError
 from quorate.service.api.items import Change, Item
@@ -208,7 +209,7 @@ _decoders: dict[Any, msgpack.Decoder[Any]] = {}
 def decode(value: bytes | memoryview, kind: type[T]) -> T:
     """Decode a stored record. Raises BadMessage."""
     if kind not in _decoders:
-        _decoders[kind] = msgpack.Decoder(kind)
+        _decoders[kind] = msgpack.Decoder(prepared(kind))
     try:
         record: T = _decoders[kind].decode(value)
     except DECODE_ERRORS as error:

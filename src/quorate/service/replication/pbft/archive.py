@@ -24,6 +24,7 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.tasks import TaskSet
+from quorate._util.type_preparation import prepared
 from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind
@@ -58,7 +59,7 @@ class _Changes(msgspec.Struct, array_like=True):
     removed: list[tuple[Table, bytes]] = []
 
 
-_decode_changes = msgspec.msgpack.Decoder(_Changes).decode
+_decode_changes = msgspec.msgpack.Decoder(prepared(_Changes)).decode
 
 
 class _Kept(NamedTuple):

@@ -16,6 +16,7 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.msgpack_scan import array_header, scan
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.clock import TICK
@@ -55,7 +56,7 @@ MEMORY_LIMIT_BYTES = 8
 """The lengths of the operations in which a replica announces its format and its memory limit."""
 
 _NO_ROOM = "earlier requests in the same batch used up its size or work limit; retry the request"
-_requests_decoder = msgspec.msgpack.Decoder(Requests)
+_requests_decoder = msgspec.msgpack.Decoder(prepared(Requests))
 
 
 class Executor:

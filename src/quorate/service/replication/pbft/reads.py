@@ -12,6 +12,7 @@ from collections.abc import Callable
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Read, ReadReply
 from quorate.service.api import messages
@@ -22,7 +23,7 @@ from quorate.service.replication.pbft import execution
 from quorate.service.replication.pbft.ticker import time_of_day_ms
 from quorate.service.store.work_limit import WorkLimit
 
-_queries = msgspec.msgpack.Decoder(list[messages.Query])
+_queries = msgspec.msgpack.Decoder(prepared(list[messages.Query]))
 
 
 class FastReads:

@@ -14,6 +14,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
+from quorate._util.type_preparation import prepared
 from quorate.service.replication.pbft import merkle
 from quorate.service.replication.pbft.merkle import Edits, InnerNode, Leaf
 from quorate.service.store.cursor import CHUNK_BYTES, CHUNK_ITEMS, StoredItem
@@ -60,13 +61,15 @@ EMPTY = InnerNode.of([merkle.EMPTY] * len(Table))
 """The tree without any record."""
 
 _DECODERS: dict[int, msgspec.msgpack.Decoder[Any]] = {
-    Table.HEADER: msgspec.msgpack.Decoder(tuple[bytes, Header]),
-    Table.ITEMS: msgspec.msgpack.Decoder(tuple[bytes, StoredItem]),
-    Table.LEASES: msgspec.msgpack.Decoder(tuple[bytes, StoredLease]),
-    Table.HISTORY: msgspec.msgpack.Decoder(tuple[bytes, list[Undo]]),
-    Table.SESSIONS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, tuple[int, Session]]]),
-    Table.DETAILS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, Details]]),
-    Table.USERS: msgspec.msgpack.Decoder(tuple[bytes, UserTable]),
+    Table.HEADER: msgspec.msgpack.Decoder(prepared(tuple[bytes, Header])),
+    Table.ITEMS: msgspec.msgpack.Decoder(prepared(tuple[bytes, StoredItem])),
+    Table.LEASES: msgspec.msgpack.Decoder(prepared(tuple[bytes, StoredLease])),
+    Table.HISTORY: msgspec.msgpack.Decoder(prepared(tuple[bytes, list[Undo]])),
+    Table.SESSIONS: msgspec.msgpack.Decoder(
+        prepared(tuple[bytes, tuple[bytes, tuple[int, Session]]])
+    ),
+    Table.DETAILS: msgspec.msgpack.Decoder(prepared(tuple[bytes, tuple[bytes, Details]])),
+    Table.USERS: msgspec.msgpack.Decoder(prepared(tuple[bytes, UserTable])),
     Table.OWNERS: msgspec.msgpack.Decoder(tuple[bytes, str]),
 }
 
@@ -208,7 +211,7 @@ class StateTree:
             merkle.difference(present.children[Table.LEASES], tree.children[Table.LEASES])
         )
         restorer = Restorer(header_of(tree))
-        restorer.take_over(self._machine, items, map(msgspec.msgpack.decode, leases))
+        restorer.take_over(self._machine, items, (msgspec.msgpack.decode(key) for key in leases))
         restorer.add(
             SnapshotChunk(
                 [(key, record.value) for key, record in items.items() if record],

@@ -6,6 +6,7 @@ import asyncio
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.service.api import messages
 from quorate.service.api.errors import Unauthenticated
 from quorate.service.api.users import Identity
@@ -62,7 +63,9 @@ class Logins:
         )
         with self._sessions.of(principal) as session:
             try:
-                identity = msgspec.convert(await session.read(messages.WhoAmI()), Identity)
+                identity = msgspec.convert(
+                    await session.read(messages.WhoAmI()), prepared(Identity)
+                )
             except Unauthenticated:
                 raise EtcdError.LOGIN_FAILED.error() from None
         if identity.user != request.name:

@@ -10,6 +10,7 @@ from typing import Any
 import msgspec
 
 from quorate._util.tasks import TaskSet
+from quorate._util.type_preparation import prepared
 from quorate.service.api import messages
 from quorate.service.api.errors import Overloaded
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
@@ -74,7 +75,7 @@ class ProxySession:
 
     async def page(self, query: messages.Range) -> RangeResult:
         """Read a page of a range."""
-        return msgspec.convert(await self.read(query), RangeResult)
+        return msgspec.convert(await self.read(query), prepared(RangeResult))
 
     async def info(self, after: messages.Read | None = None) -> StoreInfo:
         """Read the state of the store. All earlier changes have reached the watches by then.
@@ -85,7 +86,7 @@ class ProxySession:
             info = await self.read(messages.Info())
         else:
             _, info = await asyncio.gather(self.read(after), self.read(messages.Info()))
-        return msgspec.convert(info, StoreInfo)
+        return msgspec.convert(info, prepared(StoreInfo))
 
 
 class ProxySessions:

@@ -17,6 +17,7 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.fork import this_process
 from quorate._util.net import connect_tcp, lenient_timeout, limit_read_size
 from quorate._util.tls import TlsLayer, channel_binding
+from quorate._util.type_preparation import prepared
 from quorate._version import __version__
 from quorate.errors import BadMessage, UsageError
 from quorate.service.api import messages
@@ -37,7 +38,7 @@ CONNECT_ERRORS = OSError, UnicodeError, RuntimeError
 UnicodeError, and a lookup raises RuntimeError if no thread can be started for it."""
 NOT_A_REPLICA = "the program that listens there is not a replica"
 
-_responses = msgspec.msgpack.Decoder(messages.FromServer)
+_responses = msgspec.msgpack.Decoder(prepared(messages.FromServer))
 
 
 class Link(Protocol):

@@ -15,6 +15,7 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate._util.fork import this_process
+from quorate._util.type_preparation import prepared
 from quorate.service.api import messages
 from quorate.service.api.errors import (
     Code,
@@ -213,7 +214,7 @@ class Dispatcher:
 
     async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
         """Return the prefixes that start with `prefix` and that the client's user may read."""
-        me = msgspec.convert(await self.read(messages.WhoAmI(), timeout_s), Identity)
+        me = msgspec.convert(await self.read(messages.WhoAmI(), timeout_s), prepared(Identity))
         prefixes = PermittedKeys(me).readable_prefixes()
         return [readable for readable in prefixes if readable.startswith(prefix)]
 
@@ -239,7 +240,7 @@ class Dispatcher:
         # New keys appear only at the end, so the pages may be read at different revisions.
         while True:
             response = await self.read(replace(query, limit=count - len(items)), timeout_s)
-            page = msgspec.convert(response, RangeResult)
+            page = msgspec.convert(response, prepared(RangeResult))
             items += page.items
             if not page.more or len(items) >= count:
                 return RangeResult(tuple(items), False, len(items), page.revision, page.store_id)

@@ -19,6 +19,7 @@ from typing import Any
 import msgspec
 
 from quorate._util.msgpack_scan import Extent, TooManyElements, containers_at_most, scan
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import Message, NodeId, Output
 from quorate.properties.replication import Accepted
@@ -58,8 +59,8 @@ IDLE_S = 30.0
 """How long an unused client stays connected: replicas have room for a thousand clients."""
 
 _LIST_BYTES = 3  # the header of a list of requests
-_responses = msgspec.msgpack.Decoder(Responses)
-_read_responses = msgspec.msgpack.Decoder(list[messages.ReadResponse])
+_responses = msgspec.msgpack.Decoder(prepared(Responses))
+_read_responses = msgspec.msgpack.Decoder(prepared(list[messages.ReadResponse]))
 
 
 class _Identity:

@@ -18,6 +18,7 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 from quorate.kernel import Message, NodeId
 from quorate.protocols.byzantine.pbft.messages import Group
@@ -41,7 +42,9 @@ client resubscribes later. Otherwise a faulty replica could fill the memory with
 
 _Item = tuple[bytes, int, int, int, int] | None
 _Events = list[tuple[bytes, _Item, int, _Item]]
-_frames = msgspec.msgpack.Decoder(messages.Changes | messages.Progress | messages.ErrorResponse)
+_frames = msgspec.msgpack.Decoder(
+    prepared(messages.Changes | messages.Progress | messages.ErrorResponse)
+)
 
 
 class _Feed:
@@ -92,7 +95,7 @@ class _Feed:
 def _decode(body: bytes) -> Any:
     frame = _frames.decode(body)
     if type(frame) is messages.Changes and frame.events:
-        return replace(frame, events=msgspec.convert(frame.events, _Events))
+        return replace(frame, events=msgspec.convert(frame.events, prepared(_Events)))
     return frame
 
 

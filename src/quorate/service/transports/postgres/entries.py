@@ -12,6 +12,7 @@ import enum
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate._version import __version__
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.messages import StrictStruct, Write
@@ -49,7 +50,7 @@ class DatabaseEntry(StrictStruct, frozen=True):
 
 
 encode_entry = msgspec.msgpack.Encoder().encode
-_decoder = msgspec.msgpack.Decoder(DatabaseEntry)
+_decoder = msgspec.msgpack.Decoder(prepared(DatabaseEntry))
 
 
 def decode_entry(data: bytes) -> DatabaseEntry:

@@ -13,6 +13,7 @@ import msgspec
 from quorate._util import clock
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.fork import this_process
+from quorate._util.type_preparation import prepared
 from quorate.service.api import messages, store_format
 from quorate.service.api.errors import (
     InvalidArgument,
@@ -27,7 +28,7 @@ from quorate.service.transports.postgres.follower import FollowerClient, LinkTer
 UNDELIVERED_MAX = 256
 """A client with this many undelivered messages is congested, and its watches begin to lag."""
 
-_decode_write = msgspec.msgpack.Decoder(messages.Write).decode
+_decode_write = msgspec.msgpack.Decoder(prepared(messages.Write)).decode
 
 
 class FollowerHost(Protocol):

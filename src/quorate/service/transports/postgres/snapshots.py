@@ -15,6 +15,7 @@ from collections.abc import Iterator
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.type_preparation import prepared
 from quorate.service.api.messages import STORE_BYTES_MAX
 from quorate.service.store import state_machine
 from quorate.service.store.history import HISTORY_BYTES_MAX, HISTORY_MAX
@@ -36,7 +37,7 @@ QUOTA_BYTES = 32 << 20
 HISTORY_CHANGES = 5_000
 HISTORY_BYTES = 4 << 20
 
-_decode_first_part = msgspec.msgpack.Decoder(tuple[int, int, Header]).decode
+_decode_first_part = msgspec.msgpack.Decoder(prepared(tuple[int, int, Header])).decode
 
 
 def bytes_between_snapshots(store_bytes: int) -> int:

@@ -19,6 +19,7 @@ import msgspec
 from psycopg.pq.abc import PGresult
 
 from quorate._util import clock
+from quorate._util.type_preparation import prepared
 from quorate.service.api.errors import PermissionDenied, RequestFailed, StoreFull
 from quorate.service.api.store_format import FORMAT
 from quorate.service.transports.postgres import schema
@@ -63,7 +64,7 @@ _WRITER = "current_setting('quorate.writer')::bigint"
 _PART = "current_setting('quorate.part')::integer"
 _SLOT_NUMBER = re.compile(r"[0-9]{1,19}")
 _ROW_HEADER = struct.Struct(">qqi")
-_decode_head = msgspec.json.Decoder(Head).decode
+_decode_head = msgspec.json.Decoder(prepared(Head)).decode
 
 _INSUFFICIENT_PRIVILEGE = "42501"
 _READ_ONLY = "25006"

@@ -10,6 +10,7 @@ from typing import Annotated, Any
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import Map, brief
 from quorate.workbench.equal_values import map_parts
@@ -64,7 +65,7 @@ def _with_sorted_sets(value: Any) -> Any:
 def read_spec_trace(path: Path) -> SpecTrace:
     """The trace in a file. Raises UsageError if it is damaged."""
     try:
-        trace = msgspec.json.decode(path.read_bytes(), type=SpecTrace)
+        trace = msgspec.json.decode(path.read_bytes(), type=prepared(SpecTrace))
     except (msgspec.DecodeError, UnicodeDecodeError) as error:
         raise UsageError(f"{path} is not the trace of a specification: {error}") from error
     if trace.format != FORMAT:

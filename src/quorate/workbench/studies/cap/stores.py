@@ -10,6 +10,7 @@ from collections.abc import Callable
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.kernel import (
     Actor,
     Context,
@@ -112,7 +113,7 @@ class Machine(Actor):
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
         if not isinstance(output, Decided) or not output.value:
             return
-        command = msgspec.msgpack.decode(output.value, type=Command)
+        command = msgspec.msgpack.decode(output.value, type=prepared(Command))
         key = command.ask.key
         value = command.ask.value
         if value is not None:

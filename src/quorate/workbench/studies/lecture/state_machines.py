@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
+from quorate._util.type_preparation import prepared
 from quorate.kernel import Actor, Context, NodeId, Output, World
 from quorate.properties.log import Decided
 from quorate.workbench.sim import Faults
@@ -29,7 +30,7 @@ class RecordingMachine(Machine):
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
         Machine.on_instance_output(self, ctx, role, output)
         if isinstance(output, Decided) and output.value:
-            write = msgspec.msgpack.decode(output.value, type=Command).ask
+            write = msgspec.msgpack.decode(output.value, type=prepared(Command)).ask
             self.applied += (f"{write.key}={write.value}",)
 
 
