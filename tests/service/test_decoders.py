@@ -56,6 +56,7 @@ from quorate.service.recipes.multicast import inbox as multicast_inbox
 from quorate.service.recipes.replicated import transactions
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.instance import CACHED_FIELD_BYTES
 from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.tentative import TentativeLog
 from quorate.service.recipes.replicated.workspace import Workspace
@@ -82,6 +83,7 @@ from support.service.etcd_wire import Front, grpc_headers, post
 from support.service.fakes import config_of, first_write
 from support.service.fuzzing import damaged
 from support.service.recipes.bank import Bank
+from support.service.recipes.documents import Script
 from support.service.recipes.releases import SharedObject, change_nothing, migrated
 from support.service.secured import SecuredReplica
 
@@ -594,6 +596,15 @@ def field_in_a_migration(data: bytes, _: Path) -> None:
     workspace = Workspace(SharedObject(Bank).document)
     workspace.set_field("balances", data)
     Runner("bank", definition_of(migrated(Bank, change_nothing))).migrate(workspace)
+
+
+@fuzzed(
+    "service/recipes/replicated/loaded_fields.py", lambda _: [b'[{"a":1},[2]]'], IncompatibleVersion
+)
+def large_list(data: bytes, _: Path) -> None:
+    workspace = Workspace(Document())
+    workspace.set_field("notes", data.ljust(CACHED_FIELD_BYTES))
+    Runner("test", definition_of(Script)).read(workspace, lambda it: len(it.notes), (), {})
 
 
 @fuzzed("service/recipes/replicated/tentative.py", lambda _: [b'[1,"attempt"]'], BadMessage)

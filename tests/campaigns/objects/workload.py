@@ -25,6 +25,7 @@ from campaigns.objects.subjects import (
     View,
 )
 from quorate import AsyncClient, OutcomeUnknown, Unavailable, WritesLost
+from quorate.service.recipes.replicated import instance, mapping_field
 from quorate.service.recipes.replicated.turns import Turns
 from quorate.service.recipes.state_machine import appender, log, snapshotter
 from quorate.service.recipes.state_machine.follower import ObjectFollower
@@ -39,7 +40,7 @@ LOG_BYTES = 3000
 
 @contextlib.contextmanager
 def small_scale(value_bytes: int, count: Callable[[str], None]) -> Iterator[None]:
-    """Make segments short and snapshots frequent, and count the rare paths."""
+    """Make segments short and snapshots frequent, cache small fields, and count the rare paths."""
 
     def counting(owner: type, name: str, event: str, when: Callable[..., object]) -> Any:
         real = getattr(owner, name)
@@ -59,6 +60,8 @@ def small_scale(value_bytes: int, count: Callable[[str], None]) -> Iterator[None
 
     with (
         mock.patch.object(log, "VALUE_BYTES", value_bytes),
+        mock.patch.object(instance, "CACHED_FIELD_BYTES", 1),
+        mock.patch.object(mapping_field, "UNCACHED_ITEMS_MAX", 1),
         mock.patch.multiple(appender, SEGMENT_ENTRIES=4, SEGMENT_S=0.5),
         mock.patch.multiple(
             snapshotter, LOG_BYTES_MIN=LOG_BYTES, BUSY_LOG_BYTES_MIN=LOG_BYTES, WRITER_S=0.8

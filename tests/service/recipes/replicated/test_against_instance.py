@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 import quorate
 from quorate._util.comparison import first_difference
-from quorate.service.recipes.replicated import deltas
+from quorate.service.recipes.replicated import deltas, instance, mapping_field
 from quorate.testing import World, simulate, start_service
 
 Number = int | float
@@ -218,6 +218,9 @@ def compare_with_instance(batches: Batches) -> None:
     with pytest.MonkeyPatch.context() as patch:  # so that short values are logged as differences
         patch.setattr(deltas, "SIZE_MIN", 8)
         patch.setattr(deltas, "PROBE_BYTES", 4)
+        if len(batches) % 2:  # half of the examples use the cache for fields of any size
+            patch.setattr(instance, "CACHED_FIELD_BYTES", 1)
+            patch.setattr(mapping_field, "UNCACHED_ITEMS_MAX", 1)
         simulate(scenario, seeds=1)
 
 

@@ -65,6 +65,13 @@ async def test_another_thread_does_not_read_past_an_unreported_loss(site: Site) 
 
 
 @on_site
+async def test_another_thread_does_not_read_across_a_reload(site: Site) -> None:
+    await deposit(bank := await site.open())
+    copy = copy_of(bank)
+    assert copy.read_in_any_thread(lambda _: copy.document.restore(None), (), {}) is None
+
+
+@on_site
 async def test_waiting_for_a_condition_times_out_with_and_without_changes(site: Site) -> None:
     async def flush_while_a_call_arrives(_journal: CallJournal) -> None:
         await deposit(other)

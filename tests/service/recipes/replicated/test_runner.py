@@ -18,10 +18,9 @@ from quorate.service.recipes.replicated import (
 )
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
-from quorate.service.recipes.replicated.instance import TemporaryInstance
+from quorate.service.recipes.replicated.instance import CACHED_FIELD_BYTES
 from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.workspace import Workspace
-from support.service.client.helpers import spy
 from support.service.recipes.documents import Script, run_on
 from support.service.recipes.object_faults import (
     deposit,
@@ -40,7 +39,7 @@ def runner_of(kind: type = Script) -> Runner:
     return Runner("test", definition_of(kind))
 
 
-LARGE = "x" * runner.CACHED_FIELD_BYTES
+LARGE = "x" * CACHED_FIELD_BYTES
 
 
 @on_site
@@ -93,16 +92,6 @@ def test_a_read_may_look_up_a_missing_key_of_a_defaultdict() -> None:
     assert reader.read(state, lambda it: len(it.votes), (), {}) == 1
 
 
-def test_reads_share_a_large_value_until_it_changes() -> None:
-    state, reader, seen = Document(), runner_of(), []
-    for _ in range(2):
-        run_on(state, lambda it: it.notes.append(LARGE))
-        for _ in range(2):
-            reader.read(state, lambda it: seen.append(it.notes), (), {})
-    assert seen[0] is seen[1]
-    assert list(map(len, seen)) == [1, 1, 2, 2]
-
-
 def test_a_value_that_changes_while_a_thread_decodes_it_is_not_shared() -> None:
     def read_and_change(name: str) -> bytes | None:
         json = Document.json(state, name)
@@ -122,6 +111,7 @@ def test_a_large_field_causes_one_warning_unless_it_is_lazy(
 ) -> None:
     state, caller, large = Document(), runner_of(), "x" * runner.LARGE_FIELD_BYTES
     run_on(state, lambda it: (it.plain.update({large: 1}), it.items.update(a=large)))
+    caplog.clear()
     for _ in range(2):
         caller.call(Workspace(state), lambda it: it.items["a"], (), {})
     (message,) = caplog.messages
@@ -228,28 +218,6 @@ def test_a_read_cannot_keep_a_mapping_or_return_one_that_does_not_fit() -> None:
     state.table("items")["a"] = b"damaged"
     with pytest.raises(IncompatibleVersion):
         reader.read(state, lambda it: it.items, (), {})
-
-
-@pytest.mark.parametrize(("note", "checks"), [("small", 2), (LARGE, 1)], ids=["small", "large"])
-def test_only_a_sample_of_reads_is_checked_for_changes(note: str, checks: int) -> None:
-    state, reader = Document(), runner_of()
-    run_on(state, lambda it: it.notes.append(note))
-    with spy(TemporaryInstance, "changed_field") as check:
-        for _ in range(runner.CHECKED_READ_INTERVAL + 1):
-            reader.read(state, id, (), {})
-    assert check.call_count == checks
-
-
-@pytest.mark.parametrize(("note", "sequence"), [("small", 2), (LARGE, 3)], ids=["small", "commit"])
-def test_reads_share_neither_a_small_value_nor_one_from_the_middle_of_a_commit(
-    note: str, sequence: int
-) -> None:
-    state, reader, seen = Document(), runner_of(), []
-    run_on(state, lambda it: it.notes.append(note))
-    state.sequence = sequence
-    for _ in range(2):
-        reader.read(state, lambda it: seen.append(it.notes), (), {})
-    assert seen[0] is not seen[1]
 
 
 def test_a_shared_value_is_used_neither_for_a_workspace_nor_after_its_deletion() -> None:

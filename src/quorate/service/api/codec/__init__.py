@@ -8,6 +8,7 @@ is compiled to a tree of converters, which check a value and convert it to and f
 - `codecs`: the entry points for one value, and for one key of a mapping.
 - `compiler`, `hints`, `record_classes`: what an annotation or a user's class means.
 - `converter`, `leaves`, `containers`, `records`, `unions`: the JSON of each kind of type.
+- `change_detection`: whether a decoded value must be encoded again.
 - `schema`, `description`: the schema that is stored with data, and that of this release.
 - `compatibility`, `plain_data`: how a release reads the data of other releases, or migrates it.
 

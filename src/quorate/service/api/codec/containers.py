@@ -24,10 +24,6 @@ Conversion = Callable[[Any, Context | None, int], Any]
 _MERGED = "has two {} that are equal in this release, and would lose one of them"
 
 
-def _are_plain(items: Collection[Any], converter: Converter) -> bool:
-    return set(map(type, items)) <= converter.plain
-
-
 def _convert_all(
     items: Collection[Any], convert: Conversion, context: Context | None, depth: int
 ) -> list[Any]:
@@ -58,7 +54,7 @@ class Array(Converter):
         if context and self._is_mutable:
             context.require_unshared(value)
         depth = deeper(depth)
-        if _are_plain(value, self.items):
+        if self.items.plain.issuperset(map(type, value)):
             return list(value)
         return _convert_all(value, self.items.dump, context, depth)
 
@@ -66,7 +62,7 @@ class Array(Converter):
         if type(data) is not list:
             raise self.wrong_data(data)
         depth = deeper(depth)
-        if _are_plain(data, self.items):
+        if self.items.plain.issuperset(map(type, data)):
             return self._kind(data)
         return self._kind(_convert_all(data, self.items.load, context, depth))
 
@@ -215,11 +211,12 @@ class Mapping(Converter):
     def load(self, data: Any, context: Context | None, depth: int) -> Any:
         if type(data) is not dict:
             raise self.wrong_data(data)
-        return self._build(
+        return self.build(
             self._convert(data, self.keys.load, self.values.load, context, deeper(depth))
         )
 
-    def _build(self, items: dict[Any, Any]) -> Any:
+    def build(self, items: dict[Any, Any]) -> Any:
+        """Return a mapping of the annotated class with these items."""
         return self._kind(items)
 
     def _convert(
@@ -231,7 +228,7 @@ class Mapping(Converter):
         depth: int,
     ) -> dict[Any, Any]:
         keeps_keys = self.keys.are_unchanged(items)
-        if keeps_keys and _are_plain(items.values(), self.values):
+        if keeps_keys and self.values.plain.issuperset(map(type, items.values())):
             return dict(items)
         results = {}
         plain = self.values.plain
@@ -280,5 +277,5 @@ class DefaultMapping(Mapping):
             return False
         return to_json(product) == to_json(self.values.dump(self.factory(), None, depth))
 
-    def _build(self, items: dict[Any, Any]) -> Any:
+    def build(self, items: dict[Any, Any]) -> Any:
         return defaultdict(self.factory, items)

@@ -164,7 +164,7 @@ class Converter(abc.ABC):
     expected: str
     classes: AbstractSet[type]
     shapes: AbstractSet[type]
-    plain: AbstractSet[type] = frozenset()
+    plain: set[type] | frozenset[type] = frozenset()
 
     @property
     def stored_name(self) -> str:

@@ -226,20 +226,43 @@ def _is_derived(kind: type, name: str) -> bool:
 @functools.lru_cache(maxsize=1024)
 def _layout(kind: Any) -> tuple[list[str], bool]:
     """Return the slots of a class that are not fields, and whether it is a pydantic model."""
-    known = {field.name for field in declarations(kind)} | _BOOKKEEPING
-    for base in kind.__mro__:
+    return spare_slots(kind), is_pydantic_model(kind)
+
+
+def state_attributes(cls: Any) -> list[str]:
+    """Return the fields of a class, and the attributes in which pydantic keeps further values."""
+    names = [field.name for field in declarations(cls)]
+    if is_pydantic_model(cls) and not cls.__pydantic_root_model__:
+        if cls.model_config.get("extra") == "allow":
+            names.append("__pydantic_extra__")
+        if cls.__private_attributes__:
+            names.append("__pydantic_private__")
+    return names
+
+
+def derived_attributes(cls: type) -> list[str]:
+    """Return the names of the cached properties of a class."""
+    names = []
+    for base in cls.__mro__:
+        members = dict(vars(base))
+        names += [name for name in members if isinstance(members[name], functools.cached_property)]
         # attrs turns each cached property of a class with slots into a slot, and computes its
         # value in a `__getattr__` that has the properties as a default argument.
-        for default in getattr(vars(base).get("__getattr__"), "__defaults__", None) or ():
+        for default in getattr(members.get("__getattr__"), "__defaults__", None) or ():
             if isinstance(default, dict):
-                known |= default.keys()
-    slots = [
+                names += default
+    return names
+
+
+def spare_slots(cls: type) -> list[str]:
+    """Return the slots of a class whose values would be lost."""
+    known = {*state_attributes(cls), *derived_attributes(cls), *_BOOKKEEPING}
+    return [
         name
-        for base in kind.__mro__
+        for base in cls.__mro__
         for name, member in vars(base).items()
         if isinstance(member, MemberDescriptorType) and name not in known
     ]
-    return slots, is_pydantic_model(kind)
 
 
 def _declare(name: str, default: Any, factory: Any) -> Declaration:

@@ -75,8 +75,6 @@ class Fields(Converter):
     def _keep_unknown(self, data: Values, instance: Any, context: Context) -> None:
         """Remember the stored fields for which a decoded instance has no place."""
         admitted = context.resolution.classes[self].unknown
-        if not admitted and data.keys() <= self.fields.keys():
-            return
         unknown = {name: item for name, item in data.items() if name not in self.fields}
         unknown.pop(TYPE_KEY, None)
         for name in unknown:
@@ -124,8 +122,9 @@ class RecordConverter(Fields):
         return data
 
     def load(self, data: Any, context: Context | None, depth: int) -> Any:
-        self._check_data(data, context)
-        if self._has_tag and TYPE_KEY not in data:
+        if type(data) is not dict or TYPE_KEY in data:
+            self._check_data(data, context)
+        elif self._has_tag:
             raise self.wrong_data(data)
         depth = deeper(depth)
         values = {}
@@ -136,6 +135,7 @@ class RecordConverter(Fields):
                     if type(item) not in converter.plain:
                         item = converter.load(item, context, depth)
                     values[name] = item
+            has_other_keys = len(values) < len(data)
             if len(values) < len(self.fields):
                 for name in self._declarations:
                     if name not in values:
@@ -143,7 +143,7 @@ class RecordConverter(Fields):
         except Mismatch as error:
             raise error.within(f".{name}") from None
         instance = self._build(values)
-        if context:
+        if context and (has_other_keys or context.resolution.classes[self].unknown):
             self._keep_unknown(data, instance, context)
         return instance
 

@@ -15,7 +15,12 @@ Read `document` first.
 | `document` | the state machine: plain data, the check for conflicts, and the queue of writers |
 | `workspace` | the reads and uncommitted changes of a batch of calls |
 | `commands`, `definition` | the decorator, and the fields and commands of a class |
-| `instance`, `lazy_mapping` | a temporary instance of the class, and the changes made to it |
+| `instance` | a temporary instance of the class, and the changes made to it |
+| `loaded_fields`, `mapping_field` | how each kind of field is loaded and saved |
+| `lazy_mapping`, `read_view` | the values of a `MutableMapping`, and of a large `dict` in a read |
+| `decoded_items`, `item_cache`, `alignment` | the items that are kept between uses (ADR 96) |
+| `field_usage` | finds the fields that a read does not need |
+| `thread_reads` | local reads in the program's own threads |
 | `runner` | runs the user's commands and read functions |
 | `stored_schema`, `schema_resolver` | the stored schema, and its comparison with the class |
 | `migrations` | runs the user's migrations |

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from quorate.errors import BadMessage, QuorateError
 from quorate.service.api.codec import Context, Resolution
-from quorate.service.recipes.replicated.instance import does_not_fit
+from quorate.service.recipes.replicated.decoded_items import does_not_fit
 from quorate.service.recipes.replicated.object_change import ObjectChange
 from quorate.service.recipes.replicated.object_copy import ObjectCopy
 from quorate.service.recipes.replicated.runner import WriteNeeded
@@ -118,7 +118,7 @@ class ChangeFeed:
             return self._decode(change)
         except BadMessage as error:
             self._skip_changes()
-            raise does_not_fit(self._definition, error) from None
+            raise does_not_fit(self._definition.name, error) from None
 
     async def _state(self) -> ObjectChange[Any]:
         waiters = self.copy.follower.waiters

@@ -22,7 +22,9 @@ from quorate.service.api.codec import (
     is_record,
     record_builder,
 )
-from quorate.service.api.codec.containers import Mapping
+from quorate.service.api.codec.containers import Array, Mapping
+from quorate.service.api.codec.leaves import Choice, Float, Scalar, Text
+from quorate.service.api.codec.unions import Union
 from quorate.service.api.schema_changes import changes_of
 from quorate.service.recipes.replicated import saved_arguments
 from quorate.service.recipes.replicated.commands import MARK
@@ -46,6 +48,10 @@ class FieldDefinition:
         label: The names of the class and the field, for messages.
         codec: The encoding of the whole field.
         items: The encoding of single items, if the field is a mapping of any kind.
+        build_mapping: Turns a `dict` into that kind of mapping.
+        elements: The encoding of single elements, if the field is a list. A list of numbers or
+            strings has none, because it is converted faster as a whole.
+        is_scalar: Whether the field's values have no parts, and so cannot change.
         is_lazy: Whether the field is a `MutableMapping`, whose items are loaded one by one.
     """
 
@@ -56,7 +62,16 @@ class FieldDefinition:
         self.codec = Codec(converter, self.label)
         self.items: ItemCodecs | None = None
         self.is_lazy = _origin(annotation) is MutableMapping
-        if isinstance(converter, Mapping):
+        members = converter.members if isinstance(converter, Union) else [converter]
+        self.is_scalar = all(
+            isinstance(member, Choice | Float | Scalar | Text) for member in members
+        )
+        self.elements: Codec | None = None
+        if isinstance(converter, Array) and list in converter.classes:
+            if not isinstance(converter.items, Scalar | Float):
+                self.elements = Codec(converter.items, self.label)
+        elif isinstance(converter, Mapping):
+            self.build_mapping = converter.build
             keys, values = converter.keys.converter, converter.values
             self.items = ItemCodecs(KeyCodec(keys, self.label), Codec(values, self.label))
             if self.is_lazy and not self.items.keys.is_canonical:

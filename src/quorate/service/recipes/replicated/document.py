@@ -127,7 +127,9 @@ class Document:
     def json(self, name: str) -> bytes | None:
         """Return the JSON of a whole field, or None if it is absent."""
         field = self.fields.get(name)
-        return None if field is None else as_json(field.value)
+        if field is None:
+            return None
+        return field.value if type(field.value) is bytes else as_json(field.value)
 
     def is_table(self, name: str) -> bool:
         """Check whether a field exists and is a table."""
@@ -146,6 +148,15 @@ class Document:
     def length(self, name: str) -> int:
         """Return the number of items in a table."""
         return len(self.table(name))
+
+    def size_of(self, name: str) -> int:
+        """Estimate the bytes of a field; 0 if it is absent."""
+        field = self.fields.get(name)
+        return 0 if field is None else field.size
+
+    def version(self, name: str) -> int | None:
+        """Return a number that identifies the content of a field, or None during a commit."""
+        return None if self.sequence % 2 else self.stamp_of(name)
 
     def stamp_of(self, name: str) -> int:
         """Return the stamp of the transaction that wrote a field last, or 0 if it is absent."""
@@ -273,7 +284,7 @@ class Document:
         copy = Document(self.class_name)
         copy.stamp, copy.requests, copy.size = self.stamp, self.requests, self.size
         copy.queue = dict(self.queue)
-        for name, field in self.fields.items():
+        for name, field in self.fields.copy().items():  # another thread may be adding a field
             value = field.value if isinstance(field.value, bytes) else field.value.copy()
             copy.fields[name] = StoredField(value, field.stamp, field.size)
         return copy

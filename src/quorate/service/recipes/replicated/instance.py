@@ -3,20 +3,39 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from copy import deepcopy
 from typing import Any
 
-from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
-from quorate.service.api.codec import NO_KEY, Codec, Context, Resolution, check_attributes
+from quorate.errors import InvalidType, InvalidValue
+from quorate.service.api.codec import Context, check_attributes
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.recipes.replicated.definition import FieldDefinition, ObjectDefinition
-from quorate.service.recipes.replicated.lazy_mapping import LazyMapping, Source
+from quorate.service.recipes.replicated.field_usage import fields_used
+from quorate.service.recipes.replicated.lazy_mapping import LazyMapping
+from quorate.service.recipes.replicated.loaded_fields import (
+    DictField,
+    ListField,
+    LoadedField,
+    Loading,
+    SmallField,
+    ValueField,
+)
+from quorate.service.recipes.replicated.mapping_field import MappingField
 from quorate.service.recipes.replicated.workspace import Workspace
 
 IMMUTABLE_TYPES = frozenset({type(None), bool, int, float, str, bytes})
+CACHED_FIELD_BYTES = 1 << 10
+"""A smaller field is decoded for each function, so that threads can read it without a lock."""
 
 _MISSING = object()
+
+
+class _NotLoaded:
+    """The value of a large field that a read function cannot reach. Only a debugger shows it."""
+
+    def __repr__(self) -> str:
+        return "<not loaded, because the read function does not use this field>"
 
 
 class TemporaryInstance:
@@ -26,191 +45,189 @@ class TemporaryInstance:
 
     Args:
         definition: The class.
-        resolution: What the stored data means.
-        source: The stored fields.
+        loading: The stored fields, and their caches.
         default: Returns the JSON for a field that is not stored.
-        decoded: The values of fields that need not be decoded again.
-        detects_changes: Whether `changed_field` will be called.
+        function: The command or the read function.
 
     Attributes:
-        state: The instance.
-        values: The values that the fields had at first.
-        stored: The JSON of each field that was read whole; None for a field that is not stored.
+        absent: The names of the fields that are not stored, and have got their defaults.
+        has_changes: After `run`, whether the function may have changed anything.
     """
 
     __slots__ = (
-        "_context",
         "_definition",
-        "_encodings",
-        "_mappings",
-        "_read_items",
-        "state",
-        "stored",
-        "values",
+        "_fields",
+        "_function",
+        "_loading",
+        "_reachable",
+        "_state",
+        "_values",
+        "absent",
+        "has_changes",
     )
 
     def __init__(
         self,
         definition: ObjectDefinition,
-        resolution: Resolution,
-        source: Source,
+        loading: Loading,
         default: Callable[[str], bytes],
-        decoded: dict[str, Any] | None = None,
-        detects_changes: bool = False,
+        function: Callable[..., Any],
     ) -> None:
-        self._context = Context(resolution)
-        self.stored: dict[str, bytes | None] = {}
+        self.absent: list[str] = []
+        self.has_changes = False
         self._definition = definition
-        self._mappings: dict[str, LazyMapping] = {}
-        self._encodings: dict[tuple[Codec, Any], tuple[Any, bytes | None]] | None = (
-            {} if detects_changes else None
-        )
-        self._read_items: set[tuple[Codec, Any]] = set()
-        self.values: dict[str, Any] = {}
-        values = self.values
+        self._loading = loading
+        self._function = function
+        self._reachable: Collection[str] | None = None
+        self._fields: list[LoadedField] = []
+        self._values: dict[str, Any] = {}
         for name, field in definition.fields.items():
-            if field.is_lazy and source.is_table(name):
-                values[name] = self._mappings[name] = LazyMapping(field, source, self._decode)
-            elif decoded and name in decoded:
-                values[name] = self._remember(field.codec, decoded[name], NO_KEY)
-            else:
-                json = self.stored[name] = source.json(name)
-                values[name] = self._decode(field.codec, json or default(name), NO_KEY)
-        self.state = definition.build(values.copy())
+            self._values[name] = self._load(field, default)
+        self._state = definition.build(self._values)
 
-    def _decode(self, codec: Codec, json: bytes, key: Any) -> Any:
+    def _load(self, field: FieldDefinition, default: Callable[[str], bytes]) -> Any:
+        """Return the value of a field, and add the field to those that are checked, if need be."""
+        loading, source, name = self._loading, self._loading.source, field.name
+        loaded: LoadedField
+        if field.is_lazy and source.is_table(name):
+            loaded = MappingField(field, loading)
+        elif loading.is_read and field.is_scalar and (json := source.json(name)) is not None:
+            return loading.decoder.scalar(field.codec, json)
+        elif source.size_of(name) < CACHED_FIELD_BYTES:
+            loading.caches.by_name.pop(name, None)
+            if (json := source.json(name)) is None:
+                self.absent.append(name)
+            loaded = SmallField(field, loading, json or default(name), is_stored=json is not None)
+        elif loading.is_read and not self._can_reach(name):
+            return _NotLoaded()
+        elif field.items is not None and source.is_table(name):
+            loaded = DictField(field, loading)
+        elif field.elements is not None:
+            loaded = ListField(field, loading)
+        else:
+            loaded = ValueField(field, loading)
+        self._fields.append(loaded)
+        return loaded.value
+
+    def _can_reach(self, name: str) -> bool:
+        if self._reachable is None:
+            definition = self._definition
+            self._reachable = fields_used(self._function, definition.kind, definition.fields)
+        return name in self._reachable
+
+    def run(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+        """Run the function, and find its changes. Its result or exception outlives the instance."""
         try:
-            value = codec.decode(json, self._context, key)
-        except BadMessage as error:
-            raise does_not_fit(self._definition, error) from None
-        self._read_items.add((codec, key))
-        return self._remember(codec, value, key)
-
-    def _remember(self, codec: Codec, value: Any, key: Any) -> Any:
-        if self._encodings is not None:
-            self._encodings[codec, key] = value, _encoding(codec, value)
-        return value
-
-    def run(
-        self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
-    ) -> Any:
-        """Apply a function to the instance. Its result and its exception outlive the instance."""
-        try:
-            result = function(self.state, *args, **kwargs)
+            result = self._function(self._state, *args, **kwargs)
         except Exception as error:
             with contextlib.suppress(Exception):
                 error.args, error.__dict__ = deepcopy((error.args, error.__dict__))
             raise
-        if type(result) in IMMUTABLE_TYPES or self._is_item(result):
-            return result
-        # The result may contain a lazy mapping, or a part of a value that later reads share.
-        return copied(result, f"the result of {name_of(function)}")
+        else:
+            if type(result) in IMMUTABLE_TYPES or self._is_uncached_item(result):
+                return result
+            # The result may contain a lazy mapping, or a part of an item that stays in a cache.
+            return copied(result, f"the result of {name_of(self._function)}")
+        finally:
+            for loaded in self._fields:
+                loaded.find_changes()
+                if loaded.changed or loaded.is_restructured:
+                    self.has_changes = True
+            for name, value in self._values.items():
+                if getattr(self._state, name, _MISSING) is not value:
+                    self.has_changes = True
 
-    def _is_item(self, value: object) -> bool:
-        """Check whether a value is the item that was used last, which needs no copy."""
-        return any(
-            mapping.used and next(reversed(mapping.used.values()))[1] is value
-            for mapping in self._mappings.values()
-        )
+    def _is_uncached_item(self, value: object) -> bool:
+        """Check whether a value was decoded only for this function, and so needs no copy."""
+        is_item = False
+        for loaded in self._fields:
+            if loaded.cache is not None:  # the function may have moved a cached part into the value
+                return False
+            for item in loaded.items:
+                is_item |= item.value is value
+        return is_item
 
     def close(self) -> None:
         """End the use of the stored fields."""
-        for mapping in self._mappings.values():
-            mapping.close()
+        for loaded in self._fields:
+            loaded.close()
 
-    def changed_field(self) -> str | None:
-        """Return the name of a field that the function has changed, if there is one."""
-        assert self._encodings is not None
-        for name, field in self._definition.fields.items():
-            value = self.values[name]
-            if getattr(self.state, name, _MISSING) is not value:
-                return name
-            if name not in self._mappings:
-                if self._has_changed(field.codec, value, NO_KEY):
-                    return name
-                continue
-            assert field.items is not None
-            mapping, codec = self._mappings[name], field.items.values
-            if mapping.deleted or mapping.is_cleared:
-                return name
-            if any(self._has_changed(codec, item, key) for key, item in mapping.used.values()):
-                return name
+    # After a read.
+
+    def repair_caches(self) -> bool:
+        """If a cached value has changed, evict all changed items, and return True."""
+        cached = {loaded: loaded.cache for loaded in self._fields if loaded.cache is not None}
+        if not any(loaded.changed or loaded.is_restructured for loaded in cached):
+            return False
+        for cache in cached.values():
+            cache.evict_changed(is_read=False)
+        return True
+
+    def changed_field(self) -> FieldDefinition | None:
+        """Return a field that the read function has changed, if there is one."""
+        for name, value in self._values.items():
+            if getattr(self._state, name, _MISSING) is not value:
+                return self._definition.fields[name]
+        for loaded in self._fields:
+            if loaded.differs_from_stored():
+                return loaded.field
         return None
 
-    def _has_changed(self, codec: Codec, value: Any, key: Any) -> bool:
-        assert self._encodings is not None
-        loaded, encoding = self._encodings.get((codec, key), (_MISSING, None))
-        # Looking up a missing key changes a defaultdict, and a read function may well do that.
-        return value is not loaded or not (
-            codec.has_defaultdict or _encoding(codec, value) == encoding
-        )
+    # After a command.
 
     def save(self, workspace: Workspace) -> None:
-        """Write the changes to the workspace. Raises UsageError, and then writes nothing."""
-        definition = self._definition
-        check_attributes(self.state, definition.fields, definition.name)
-        places: list[tuple[str, str | None]] = []
-        values: list[tuple[Codec, Any, bytes | None, Any]] = []
-        deleted: list[tuple[str, str]] = []
-        for name, field in definition.fields.items():
-            value = getattr(self.state, name, _MISSING)
-            mapping = self._mappings.get(name)
-            if mapping is None or value is not mapping or mapping.is_cleared:
-                places.append((name, None))
-                values.append(self._whole_field(field, value, workspace))
-                continue
-            assert field.items is not None
-            deleted += ((name, text) for text in sorted(mapping.deleted))
-            for text in (
-                *(text for text in mapping.used if text not in mapping.added),
-                *mapping.added,
-            ):
-                key, item = mapping.used[text]
-                places.append((name, text))
-                values.append((field.items.values, item, mapping.stored(text), key))
-        context = self._context
+        """Write the changes to the workspace. If this raises, it writes nothing.
+
+        Raises UsageError if a value cannot be stored, and IncompatibleVersion if the data of
+        another release would be lost.
+        """
+        check_attributes(self._state, self._definition.fields, self._definition.name)
+        values = {loaded: self._final_value(loaded) for loaded in self._fields}
+        context = Context(self._loading.decoder.resolution)
         if context.resolution.has_unknown_fields:
-            self._decode_overwritten(workspace)
-        encoded = [codec.encode(value, context, key) for codec, value, _, key in values]
-        if (loss := context.first_loss(context.partial.values())) is not None:
-            raise would_lose(*loss)
-        for name, text in deleted:
-            workspace.set_item(name, text, None)
-        for (name, key), (_, _, previous, _), json in zip(places, values, encoded, strict=True):
-            if json == previous:
-                continue
-            if key is None:
-                workspace.set_field(name, json)
+            for loaded, value in values.items():
+                loaded.load_overwritten(value)
+                context.partial |= {
+                    id(record.instance): record for item in loaded.items for record in item.partial
+                }
+        writes = {
+            loaded.field.name: loaded.encode(value, context) for loaded, value in values.items()
+        }
+        if context.mutable:
+            self._require_unshared(context)
+        if context.partial:
+            self._require_no_loss(context)
+        for name, write in writes.items():
+            if isinstance(write, list):
+                for text, json in write:
+                    workspace.set_item(name, text, json)
             else:
-                workspace.set_item(name, key, json)
+                workspace.set_field(name, write)
 
-    def _decode_overwritten(self, workspace: Workspace) -> None:
-        """Note the unknown fields of the items that the command has replaced without reading."""
-        for name, mapping in self._mappings.items():
-            codecs, value = self._definition.fields[name].items, getattr(self.state, name)
-            assert codecs is not None
-            keys = [key for key, _ in mapping.used.values()]
-            for key in value if isinstance(value, dict) else keys:
-                json = workspace.item(name, codecs.keys.encode(key))
-                if json is not None and (codecs.values, key) not in self._read_items:
-                    self._decode(codecs.values, json, key)
-
-    def _whole_field(
-        self, field: FieldDefinition, value: Any, workspace: Workspace
-    ) -> tuple[Codec, Any, bytes | None, Any]:
+    def _final_value(self, loaded: LoadedField) -> Any:
+        value = getattr(self._state, loaded.field.name, _MISSING)
         if value is _MISSING:
-            raise InvalidValue(f"{field.label} was deleted; assign a value to it")
-        previous = self.stored.get(field.name)
-        if field.name in self._mappings and not self._mappings[field.name].is_cleared:
-            previous = workspace.json(field.name)
-        return field.codec, value.copy() if type(value) is LazyMapping else value, previous, NO_KEY
+            raise InvalidValue(f"{loaded.field.label} was deleted; assign a value to it")
+        if type(value) is LazyMapping and value is not loaded.value:
+            return value.copy()  # the command has moved the mapping of another field here
+        return value
 
+    def _require_unshared(self, context: Context) -> None:
+        # The codec rejects a mutable object that it meets twice, because that would come back as
+        # two. An unchanged item is not encoded, so the codec meets its parts only in the new place.
+        for loaded in self._fields:
+            if (part := loaded.first_kept(context.mutable)) is not None:
+                raise InvalidType(
+                    f"{loaded.field.label} has a {type(part).__name__} that is also stored "
+                    "elsewhere, and would come back as two; store a deep copy, or refer to it by "
+                    "a key"
+                )
 
-def _encoding(codec: Codec, value: Any) -> bytes | None:
-    try:
-        return codec.encode(value)
-    except UsageError:
-        return None
+    def _require_no_loss(self, context: Context) -> None:
+        replaced = (item for loaded in self._fields for item in loaded.replaced)
+        loss = context.first_loss(record for item in replaced for record in item.partial)
+        if loss is not None:
+            raise would_lose(*loss)
 
 
 def name_of(function: Callable[..., Any]) -> str:
@@ -231,16 +248,6 @@ def copied(value: Any, subject: str) -> Any:
             f"{subject} cannot be copied, because it is or contains a generator, a view or a "
             f"resource; use plain data such as a list ({error})"
         ) from error
-
-
-def does_not_fit(definition: ObjectDefinition, error: BadMessage) -> IncompatibleVersion:
-    """Return the error for stored data that the class cannot represent."""
-    return IncompatibleVersion(
-        f"the stored data does not fit {definition.name} in this process, because {error}",
-        "if a newer release has written it, upgrade this process; if you have changed the "
-        "field, add a migration; otherwise correct the value with `quorate objects export` and "
-        "`quorate objects import`",
-    )
 
 
 def would_lose(class_name: str, field: str) -> IncompatibleVersion:

@@ -3,41 +3,52 @@
 from __future__ import annotations
 
 from collections.abc import (
-    Callable,
     ItemsView,
+    Iterable,
     Iterator,
     KeysView,
     Mapping,
     MutableMapping,
     ValuesView,
 )
+from itertools import chain, islice
+from operator import attrgetter, itemgetter
 from typing import Any, Protocol, Self
 
 from quorate.errors import UsageError
-from quorate.service.api.codec import Codec
-from quorate.service.recipes.replicated.definition import FieldDefinition
+from quorate.service.api.codec import KeyCodec
+from quorate.service.recipes.replicated.decoded_items import DecodedItem
+from quorate.service.recipes.replicated.item_cache import ItemCache
 from quorate.service.recipes.replicated.transactions import Table
+
+FULL_SCAN_DIVISOR = 32
+"""A loop that has passed one in this many items will probably go through all of them."""
 
 _ABSENT: Any = object()
 
 
-class Source(Protocol):
-    """Stored fields: a `Document`, or a `Workspace`, which also records what is read."""
+class StoredItems(Protocol):
+    """The items of a field as they are stored, without the changes of the running function."""
 
-    def json(self, name: str) -> bytes | None:
-        """Return the JSON of a whole field, or None if it is absent."""
+    keys: KeyCodec
 
-    def is_table(self, name: str) -> bool:
-        """Check whether a field exists and is a table."""
+    def length(self) -> int:
+        """Return the number of items."""
 
-    def table(self, name: str) -> Table:
-        """Return all items of a table."""
-
-    def item(self, name: str, key: str) -> bytes | None:
+    def json(self, text: str) -> bytes | None:
         """Return the JSON of an item, or None if it is absent."""
 
-    def length(self, name: str) -> int:
-        """Return the number of items in a table."""
+    def table(self) -> Table:
+        """Begin an iteration, and return the JSON of all items."""
+
+    def key(self, text: str) -> Any:
+        """Return the key for which a stored key stands, without decoding the item's value."""
+
+    def load(self, text: str, json: bytes, key: Any = ...) -> DecodedItem:
+        """Return an item. Within one function, that is always the same object."""
+
+    def load_all(self) -> ItemCache | None:
+        """Load all items at once, if this is a read and most are cached. Otherwise return None."""
 
 
 class _KeysView(KeysView[Any]):
@@ -52,12 +63,18 @@ class _KeysView(KeysView[Any]):
 class _ValuesView(ValuesView[Any]):
     _mapping: LazyMapping
 
+    def __iter__(self) -> Iterator[Any]:
+        return chain.from_iterable(self._mapping._scan(with_keys=False))
+
     def __reversed__(self) -> Iterator[Any]:
         return (self._mapping[key] for key in reversed(self._mapping))
 
 
 class _ItemsView(ItemsView[Any, Any]):
     _mapping: LazyMapping
+
+    def __iter__(self) -> Iterator[tuple[Any, Any]]:
+        return chain.from_iterable(self._mapping._scan(with_keys=True))
 
     def __reversed__(self) -> Iterator[tuple[Any, Any]]:
         return ((key, self._mapping[key]) for key in reversed(self._mapping))
@@ -70,65 +87,55 @@ class LazyMapping(MutableMapping[Any, Any]):
     that bypassed them would be lost silently.
 
     Attributes:
-        used: The key and the value of each item that was loaded or set, by its stored key.
+        assigned: The key and the value of each item that was set, by its stored key.
         deleted: The stored keys that were deleted. Those that were set again are also in `added`.
         added: The keys that come after all stored ones, in their order.
         is_cleared: Whether all stored items were deleted at once.
+        is_modified: Whether any item was set or deleted.
     """
 
-    __slots__ = ("_decode", "_field", "_items", "_source", "added", "deleted", "is_cleared", "used")
+    __slots__ = ("_field", "_label", "added", "assigned", "deleted", "is_cleared", "is_modified")
 
-    def __init__(
-        self, field: FieldDefinition, source: Source, decode: Callable[[Codec, bytes, Any], Any]
-    ) -> None:
-        assert field.items is not None
-        self.used: dict[str, tuple[Any, Any]] = {}
+    def __init__(self, label: str, field: StoredItems) -> None:
+        self.assigned: dict[str, tuple[Any, Any]] = {}
         self.deleted: set[str] = set()
         self.added: dict[str, None] = {}
         self.is_cleared = False
-        self._field = field
-        self._items = field.items
-        self._source: Source | None = source
-        self._decode = decode
+        self.is_modified = False
+        self._label = label
+        self._field: StoredItems | None = field
 
     def close(self) -> None:
         """Reject any later use, which would see another state and could change nothing."""
-        self._source = None
+        self._field = None
 
-    def _open_source(self) -> Source:
-        if self._source is None:
+    def _open_field(self) -> StoredItems:
+        if self._field is None:
             raise UsageError(
-                f"{self._field.label} can be used only while its command or read function runs; "
+                f"{self._label} can be used only while its command or read function runs; "
                 "return it, or keep a copy made with dict()"
             )
-        return self._source
+        return self._field
 
-    def stored(self, text: str) -> bytes | None:
-        """Return the JSON of an item as it was loaded, unless the item has been deleted since."""
-        source = self._open_source()
-        if self.is_cleared or text in self.deleted:
-            return None
-        return source.item(self._field.name, text)
+    def _is_deleted(self, text: str) -> bool:
+        return self.is_cleared or text in self.deleted
+
+    def _is_stored(self, text: str) -> bool:
+        return not self._is_deleted(text) and self._open_field().json(text) is not None
 
     def get(self, key: Any, default: Any = None) -> Any:
-        if (text := self._text_for_lookup(key)) is None:
+        field = self._open_field()
+        if key is None and key not in self:
             return default
-        if text in self.used:
-            return self.used[text][1]
-        if (json := self.stored(text)) is None:
+        text = field.keys.encode(key)
+        if self.is_modified:
+            if text in self.assigned:
+                return self.assigned[text][1]
+            if self._is_deleted(text):
+                return default
+        if (json := field.json(text)) is None:
             return default
-        value = self._decode(self._items.values, json, key)
-        self.used[text] = key, value
-        return value
-
-    def _text_for_lookup(self, key: Any) -> str | None:
-        # A key of another type is an error, and not a miss: 1.0 would find the key 1 in a dict.
-        try:
-            return self._items.keys.encode(key)
-        except UsageError:
-            if key is None:
-                return None
-            raise
+        return field.load(text, json, key).value
 
     def __getitem__(self, key: Any) -> Any:
         if (value := self.get(key, _ABSENT)) is _ABSENT:
@@ -136,38 +143,47 @@ class LazyMapping(MutableMapping[Any, Any]):
         return value
 
     def __contains__(self, key: object) -> bool:
-        text = self._text_for_lookup(key)
-        return text is not None and (text in self.used or self.stored(text) is not None)
+        keys = self._open_field().keys
+        # A key of another type is an error, and not a miss: 1.0 would find the key 1 in a dict.
+        try:
+            text = keys.encode(key)
+        except UsageError:
+            if key is None:
+                return False
+            raise
+        return text in self.assigned or self._is_stored(text)
 
     def __setitem__(self, key: Any, value: Any) -> None:
-        text = self._items.keys.encode(key)
-        if self.stored(text) is None:
+        text = self._open_field().keys.encode(key)
+        if not self._is_stored(text):
             self.added[text] = None
-        self.used[text] = key, value
+        self.assigned[text] = key, value
+        self.is_modified = True
 
     def __delitem__(self, key: Any) -> None:
         if key not in self:
             raise KeyError(key)
-        text = self._items.keys.encode(key)
-        if self.stored(text) is not None:
+        text = self._open_field().keys.encode(key)
+        if self._is_stored(text):
             self.deleted.add(text)
         self.added.pop(text, None)
-        self.used.pop(text, None)
+        self.assigned.pop(text, None)
+        self.is_modified = True
 
     def __len__(self) -> int:
-        source = self._open_source()
-        stored = 0 if self.is_cleared else source.length(self._field.name) - len(self.deleted)
+        field = self._open_field()
+        stored = 0 if self.is_cleared else field.length() - len(self.deleted)
         return stored + len(self.added)
 
     def __iter__(self) -> Iterator[Any]:
         added = list(self.added)
-        yield from self._keys(iter(self._table()))
-        yield from (self._items.keys.decode(text) for text in added if text in self.added)
+        yield from self._stored_keys(self._table())
+        yield from (key for key, _ in self._added_pairs(added))
 
     def __reversed__(self) -> Iterator[Any]:
         table = self._table()
-        yield from map(self._items.keys.decode, reversed(list(self.added)))
-        yield from self._keys(reversed(table))
+        yield from (key for key, _ in self._added_pairs(reversed(list(self.added))))
+        yield from self._stored_keys(reversed(table))
 
     def keys(self) -> KeysView[Any]:
         return _KeysView(self)
@@ -179,16 +195,50 @@ class LazyMapping(MutableMapping[Any, Any]):
         return _ItemsView(self)
 
     def _table(self) -> Table:
-        source = self._open_source()
-        return {} if self.is_cleared else source.table(self._field.name)
+        field = self._open_field()
+        return {} if self.is_cleared else field.table()
 
-    def _keys(self, texts: Iterator[str]) -> Iterator[Any]:
-        decode = self._items.keys.decode
-        return (decode(text) for text in texts if not (self.is_cleared or text in self.deleted))
+    def _stored_keys(self, texts: Iterable[str]) -> Iterator[Any]:
+        for text in texts:
+            if not (self.is_modified and self._is_deleted(text)):
+                yield self._open_field().key(text)
+
+    def _scan(self, *, with_keys: bool) -> Iterator[Iterable[Any]]:
+        """Yield the values or the items in a few stretches, so that the longest needs no Python."""
+
+        def selected(pairs: Iterable[tuple[Any, Any]]) -> Iterable[Any]:
+            return pairs if with_keys else map(itemgetter(1), pairs)
+
+        table, added = self._table(), list(self.added)
+        stored = iter(table.items())
+        first = len(table) // FULL_SCAN_DIVISOR
+        yield selected(self._stored_pairs(islice(stored, first)))
+        cache = None if self.is_modified else self._open_field().load_all()
+        if cache is None:
+            yield selected(self._stored_pairs(stored))
+        elif with_keys:
+            yield map(attrgetter("key", "value"), cache.items[first:])
+        else:
+            yield cache.values[first:]
+        yield selected(self._added_pairs(added))
+
+    def _stored_pairs(self, stored: Iterable[tuple[str, bytes]]) -> Iterator[tuple[Any, Any]]:
+        for text, json in stored:
+            if self.is_modified and self._is_deleted(text):
+                continue
+            if text in self.assigned:
+                yield self.assigned[text]
+            else:
+                item = self._open_field().load(text, json)
+                yield item.key, item.value
+
+    def _added_pairs(self, texts: Iterable[str]) -> Iterator[tuple[Any, Any]]:
+        return (self.assigned[text] for text in texts if text in self.added)
 
     def clear(self) -> None:
-        self._open_source()
-        self.used, self.deleted, self.added, self.is_cleared = {}, set(), {}, True
+        self._open_field()
+        self.assigned, self.deleted, self.added = {}, set(), {}
+        self.is_cleared = self.is_modified = True
 
     def popitem(self) -> tuple[Any, Any]:
         for key in reversed(self):  # as in a dict, the last item comes first
@@ -197,7 +247,7 @@ class LazyMapping(MutableMapping[Any, Any]):
 
     def copy(self) -> dict[Any, Any]:
         """Return all items as a `dict`."""
-        return {key: self[key] for key in self}
+        return dict(self.items())
 
     def __or__(self, other: Mapping[Any, Any]) -> dict[Any, Any]:
         return {**self, **other}
@@ -213,4 +263,4 @@ class LazyMapping(MutableMapping[Any, Any]):
         return dict, (), None, None, iter(self.copy().items())
 
     def __repr__(self) -> str:
-        return f"<{self._field.label}, closed>" if self._source is None else repr(self.copy())
+        return f"<{self._label}, closed>" if self._field is None else repr(self.copy())

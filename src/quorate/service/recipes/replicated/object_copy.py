@@ -22,6 +22,7 @@ from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.outcomes import decode_result
 from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
 from quorate.service.recipes.replicated.tentative import TentativeLog
+from quorate.service.recipes.replicated.thread_reads import ThreadReader
 from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import ObjectLog
@@ -49,6 +50,7 @@ class ObjectCopy(LocalCopy):
         self.runner = Runner(log.name, definition)
         super().__init__(log, self.document, journal)
         self._is_checked = False
+        self._thread_reader = ThreadReader(self.runner, self.document)
         self._committer = Committer(self, self.document, self._warn_about_contention)
         self.spawn(self._committer.run(), self._committer.stop)
         self._tentative: TentativeLog | None = None
@@ -139,19 +141,12 @@ class ObjectCopy(LocalCopy):
         self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
     ) -> CommandOutcome | None:
         """Try `read` without the event loop. Returns None if the caller must use `read` instead."""
-        # The event loop may commit a transaction while this thread reads, and the function could
-        # then see a transfer's withdrawal without its deposit. Whatever it returns or raises counts
-        # only if no commit has overlapped with it.
-        sequence = self.document.sequence
-        if sequence % 2 or self._tentative or not (self._is_checked and self.is_readable_anywhere):
+        if self._tentative or not (self._is_checked and self.is_readable_anywhere):
             return None
-        try:
-            outcome = CommandOutcome(self.runner.read(self.document, function, args, kwargs))
-        except WriteNeeded:
-            return None
-        except Exception as error:
-            outcome = CommandOutcome(error=error)
-        return outcome if self.document.sequence == sequence else None
+        reloads = self.document.reloads
+        outcome = self._thread_reader.read(function, args, kwargs)
+        # The copy may have been reloaded after lost writes, which the caller must learn first.
+        return outcome if self.document.reloads == reloads else None
 
     async def wait_until(self, condition: Callable[[Any], Any], timeout: float | None) -> Any:
         """Return the first true result of a condition on the state. Raises TimeoutError."""

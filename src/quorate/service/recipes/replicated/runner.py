@@ -3,30 +3,23 @@
 from __future__ import annotations
 
 import logging
-from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
 from quorate.errors import UsageError
 from quorate.service.recipes.replicated.definition import CommandDefinition, ObjectDefinition
-from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.instance import TemporaryInstance, copied, name_of
-from quorate.service.recipes.replicated.lazy_mapping import Source
+from quorate.service.recipes.replicated.item_cache import ItemCaches
+from quorate.service.recipes.replicated.loaded_fields import Loading
 from quorate.service.recipes.replicated.migrations import migrate
 from quorate.service.recipes.replicated.schema_resolver import ResolvedSchema, SchemaResolver
 from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD
-from quorate.service.recipes.replicated.workspace import Workspace
+from quorate.service.recipes.replicated.workspace import Source, Workspace
 
 logger = logging.getLogger("quorate")
 
-CACHED_FIELD_BYTES = 4 << 10
-"""Reads share the decoded value of a larger field. A smaller one is decoded for each read."""
 LARGE_FIELD_BYTES = 256 << 10
-"""The size from which a field that every call decodes causes a warning."""
-CHECKED_READ_INTERVAL = 64
-CHECKED_BYTES_PER_READ = 128
-"""The first read with each function is checked for changes, and then a sample. The interval grows
-with the size of the shared values, so that the check has a constant average cost."""
+"""The size from which a field that every call checks causes a warning."""
 
 
 class WriteNeeded(Exception):
@@ -45,8 +38,7 @@ class Runner:
         self._resolver = SchemaResolver(name, definition, lambda text: self.warn_once(text, text))
         self._name = name
         self._defaults: dict[str, bytes] | None = None
-        self._cache: dict[str, tuple[int, Any]] = {}  # large fields, with their stamps
-        self._reads = Counter[object]()
+        self._caches = ItemCaches()  # of the event loop
         self._warnings: set[object] = set()
 
     # The schema.
@@ -80,22 +72,16 @@ class Runner:
     ) -> Any:
         """Run a command, and add its changes to the workspace. If it raises, it changes nothing."""
         schema = self.migrate(workspace)
-        instance = TemporaryInstance(self.definition, schema.resolution, workspace, self.default)
+        loading = Loading(workspace, schema.json, schema.decoder, self._caches, is_read=False)
+        instance = TemporaryInstance(self.definition, loading, self.default, function)
         try:
-            result = instance.run(function, args, kwargs)
+            result = instance.run(args, kwargs)
             instance.save(workspace)
         finally:
             instance.close()
         if workspace.json(SCHEMA_FIELD) != schema.json:
             workspace.set_field(SCHEMA_FIELD, schema.json)
-        for name, json in instance.stored.items():
-            if json is not None and len(json) >= LARGE_FIELD_BYTES:
-                self.warn_once(
-                    ("large", name),
-                    f"each call decodes and encodes all {len(json):,} bytes of "
-                    f"{self.definition.fields[name].label}, which makes calls slow; keep data that "
-                    "grows in a field that is annotated as MutableMapping",
-                )
+        self._warn_about_large_fields(workspace)
         return result
 
     def call_for_json(
@@ -130,37 +116,40 @@ class Runner:
         function: Callable[..., Any],
         args: tuple[Any, ...],
         kwargs: dict[str, Any],
+        caches: ItemCaches | None = None,
     ) -> Any:
-        """Return the result of a read function. Any thread may call this for the document.
+        """Return the result of a read function. Another thread must pass its own `caches`.
 
-        Raises UsageError if the function is found to change the state, and WriteNeeded.
+        Raises UsageError if the function changes the state, and WriteNeeded.
         """
         schema = self.resolve(source)
         if schema is None:
             raise WriteNeeded
-        document = source if isinstance(source, Document) else None
-        sequence = -1 if document is None else document.sequence
-        shared, shared_bytes = ({}, 0) if document is None else self._shared_values(document)
-        key = getattr(function, "__code__", None)
-        count = self._reads[key]
-        self._reads[key] = count + 1
-        is_checked = not count % (CHECKED_READ_INTERVAL + shared_bytes // CHECKED_BYTES_PER_READ)
-        instance = TemporaryInstance(
-            self.definition, schema.resolution, source, self.default, shared, is_checked
-        )
-        try:
-            if document is not None:
-                self._share_large_values(document, sequence, instance)
-            return instance.run(function, args, kwargs)
-        finally:
+        loading = Loading(source, schema.json, schema.decoder, caches or self._caches, True)
+        # A cached item may have changed before this read began: an earlier function has kept the
+        # item, and the program has changed it later. The first run has then seen a value that was
+        # never stored, and is not to blame for it. So the function runs again on repaired caches.
+        for _attempt in (1, 2):
+            instance = TemporaryInstance(self.definition, loading, self.default, function)
+            result = failure = None
             try:
-                if is_checked:
-                    self._require_unchanged(instance, function)
-                if self._has_invented_values(source, instance):
-                    self._cache = {}
-                    raise WriteNeeded
+                result = instance.run(args, kwargs)
+            except Exception as error:
+                failure = error
             finally:
                 instance.close()
+            if not (instance.has_changes and instance.repair_caches()):
+                break
+        if instance.has_changes and (field := instance.changed_field()) is not None:
+            raise UsageError(
+                f"a read must not change the state, but {name_of(function)} changed {field.label}, "
+                "which was undone; decorate it with @quorate.command, and pass it to call()"
+            ) from failure
+        if instance.absent and self._has_varying_default(source, instance.absent):
+            raise WriteNeeded
+        if failure is not None:
+            raise failure
+        return result
 
     def write_and_read(
         self,
@@ -173,49 +162,24 @@ class Runner:
         self.call(workspace, lambda _state: None, (), {})
         return self.read(workspace, function, args, kwargs)
 
-    def _shared_values(self, document: Document) -> tuple[dict[str, Any], int]:
-        """Return the cached values of the fields that have not changed, and their stored size."""
-        values, size = {}, 0
-        for name, (stamp, value) in self._cache.items():
-            if (field := document.fields.get(name)) is not None and field.stamp == stamp:
-                values[name] = value
-                size += field.size
-        return values, size
-
-    def _share_large_values(
-        self, document: Document, sequence: int, instance: TemporaryInstance
-    ) -> None:
-        for name, json in instance.stored.items():
-            if json is None or len(json) < CACHED_FIELD_BYTES:
-                continue
-            stamp = document.stamp_of(name)
-            # Another thread may have changed the field since it was decoded. The old value must not
-            # be kept under the new stamp, where it would be served until the next change.
-            is_consistent = document.sequence == sequence and sequence % 2 == 0
-            if is_consistent and not self.definition.fields[name].codec.has_defaultdict:
-                self._cache = {**self._cache, name: (stamp, instance.values[name])}
-
-    def _has_invented_values(self, source: Source, instance: TemporaryInstance) -> bool:
-        """Check whether the instance has a default that another read would not get again."""
-        if None not in instance.stored.values() or source.json(SCHEMA_FIELD) is None:
+    def _has_varying_default(self, source: Source, absent: list[str]) -> bool:
+        """Check whether an existing object lacks a field whose default differs between copies."""
+        if source.json(SCHEMA_FIELD) is None:
             return False
         first = self.definition.first_defaults
-        return any(
-            json is None and self.default(name) != first[name]
-            for name, json in instance.stored.items()
-        )
-
-    def _require_unchanged(self, instance: TemporaryInstance, function: Callable[..., Any]) -> None:
-        if (name := instance.changed_field()) is not None:
-            self._cache = {}
-            self._reads.clear()  # the next read is checked, too
-            raise UsageError(
-                f"a read must not change the state, but {name_of(function)} changed "
-                f"{self.definition.fields[name].label}, which was undone; decorate it with "
-                "@quorate.command, and pass it to call()"
-            )
+        return any(self.default(name) != first[name] for name in absent)
 
     # Warnings.
+
+    def _warn_about_large_fields(self, source: Source) -> None:
+        for name, field in self.definition.fields.items():
+            if not field.is_lazy and (size := source.size_of(name)) >= LARGE_FIELD_BYTES:
+                self.warn_once(
+                    ("large", name),
+                    f"each call checks all {size:,} bytes of {field.label} for changes, which "
+                    "makes calls slow; keep data that grows in a field that is annotated as "
+                    "MutableMapping",
+                )
 
     def warn_once(self, topic: object, message: str) -> None:
         """Log a warning about the object, unless this copy has logged one on that topic."""

@@ -11,6 +11,7 @@ from quorate.service.api.codec.compatibility import SchemaConflict, SchemaMerge
 from quorate.service.api.codec.description import Description
 from quorate.service.api.codec.schema import Schema
 from quorate.service.api.errors import IncompatibleVersion
+from quorate.service.recipes.replicated.decoded_items import ItemDecoder
 from quorate.service.recipes.replicated.definition import ObjectDefinition
 from quorate.service.recipes.replicated.stored_schema import StoredSchema, decode_schema
 from quorate.service.recipes.state_machine.follower import damaged
@@ -22,10 +23,12 @@ class ResolvedSchema(NamedTuple):
     Attributes:
         json: The schema that must be stored together with anything that this release writes.
         resolution: How this release reads the data.
+        decoder: Decodes items by that resolution.
     """
 
     json: bytes
     resolution: Resolution
+    decoder: ItemDecoder
 
 
 class SchemaResolver:
@@ -128,4 +131,5 @@ class SchemaResolver:
         former = [name for name in self._class_names[:-1] if name not in stored.class_names]
         class_names = list(dict.fromkeys([*former, *stored.class_names, self._definition.name]))
         merged = StoredSchema(class_names, stored.migrations, merge.schema)
-        return ResolvedSchema(merged.encode(), merge.resolution)
+        decoder = ItemDecoder(self._definition.name, merge.resolution)
+        return ResolvedSchema(merged.encode(), merge.resolution, decoder)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from itertools import compress
 from operator import ne
+from typing import Protocol
 
 from quorate.service.recipes.replicated.deltas import delta_between
 from quorate.service.recipes.replicated.document import Document, item_size
@@ -24,6 +25,31 @@ from quorate.service.recipes.replicated.transactions import (
 
 ITEM_READS_MAX = 5000
 """After reading this many items of a table, a transaction depends on the whole table instead."""
+
+
+class Source(Protocol):
+    """Stored fields: a `Document`, or a `Workspace`, which also records what is read."""
+
+    def json(self, name: str) -> bytes | None:
+        """Return the JSON of a whole field, or None if it is absent."""
+
+    def is_table(self, name: str) -> bool:
+        """Check whether a field exists and is a table."""
+
+    def table(self, name: str) -> Table:
+        """Return all items of a table."""
+
+    def item(self, name: str, key: str) -> bytes | None:
+        """Return the JSON of an item, or None if it is absent."""
+
+    def length(self, name: str) -> int:
+        """Return the number of items in a table."""
+
+    def size_of(self, name: str) -> int:
+        """Estimate the bytes of a field; 0 if it is absent. This does not count as a read."""
+
+    def version(self, name: str) -> int | None:
+        """Return a number that identifies the content of a field, if there is one."""
 
 
 @dataclass(slots=True)
@@ -48,6 +74,7 @@ class Workspace:
         self._document = document
         self._replaced: dict[str, bytes | Table | None] = {}  # bytes are JSON, even of a table
         self._patches: dict[str, _Patch] = {}
+        self._sizes: dict[str, int] = {}  # of the fields that were replaced by JSON
 
     # Reading.
 
@@ -118,6 +145,21 @@ class Workspace:
             length += sum(key not in table or key in patch.deleted for key in patch.items)
         return length
 
+    def size_of(self, name: str) -> int:
+        """Estimate the bytes of a field; 0 if it is absent. This does not count as a read."""
+        if name in self._sizes:
+            return self._sizes[name]
+        return self._document.size_of(name)
+
+    def version(self, name: str) -> int | None:
+        """Return a number that identifies the content of a field, unless it has changes."""
+        # A cache asks only for the version, and then serves the whole field. Without this read, a
+        # call could commit although another process has changed what the call has seen.
+        self._read_whole(name)
+        if name in self._replaced or name in self._patches:
+            return None
+        return self._document.version(name)
+
     def _read_of(self, name: str) -> FieldRead:
         if name not in self.reads:
             self.reads[name] = FieldRead()
@@ -134,11 +176,13 @@ class Workspace:
 
     # Changing. Each change also counts as a read, because it is logged as a difference.
 
-    def set_field(self, name: str, json: bytes | None) -> None:
+    def set_field(self, name: str, json: bytes | Table | None) -> None:
         """Replace a whole field, or delete it if `json` is None."""
         self._read_whole(name)
         self._patches.pop(name, None)
         self._replaced[name] = json
+        if not isinstance(json, dict):
+            self._sizes[name] = len(json or b"")
 
     def set_item(self, name: str, key: str, json: bytes | None) -> None:
         """Set an item, or delete it if `json` is None. An absent field becomes a table."""

@@ -1,0 +1,135 @@
+"""Serves local reads in the threads of the program, while the event loop commits transactions.
+
+These threads share one set of caches, and the event loop has another. So the loop, which renews the
+leases, neither waits for a reading thread, nor does that thread's work.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable
+from typing import Any
+
+from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.item_cache import ItemCache, ItemCaches
+from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
+from quorate.service.recipes.state_machine.machine import CommandOutcome
+
+ATTEMPTS_MAX = 20
+DIRECT_ATTEMPTS_MAX = 2
+"""After commits have overlapped this many short reads in a row, the next one reads a clone."""
+COMMIT_POLL_S = 0.001
+STALL_S = 1.0
+"""A thread decodes its own items if a read function keeps the shared ones for this long."""
+
+
+class ThreadReader:
+    """Runs read functions in their callers' threads."""
+
+    def __init__(self, runner: Runner, document: Document) -> None:
+        self._runner = runner
+        self._document = document
+        self._shared = _SharedCaches()
+
+    def read(
+        self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> CommandOutcome | None:
+        """Apply a function to a committed state. Returns None if that needs the event loop."""
+        caches = _CachesOfRead(self._shared)
+        try:
+            for attempt in range(ATTEMPTS_MAX):
+                # A read of cached items is long, so the next commit would overlap it again.
+                uses_clone = caches.is_used or attempt >= DIRECT_ATTEMPTS_MAX
+                state = self._clone() if uses_clone else self._document
+                if state is None or (sequence := state.sequence) % 2:
+                    time.sleep(COMMIT_POLL_S)
+                    continue
+                try:
+                    outcome = CommandOutcome(
+                        self._runner.read(state, function, args, kwargs, caches)
+                    )
+                except WriteNeeded:
+                    return None
+                except Exception as error:
+                    outcome = CommandOutcome(error=error)
+                # The event loop may commit a transaction while this thread reads, and the function
+                # could then see a transfer's withdrawal without its deposit. Whatever the function
+                # returns or raises counts only if no commit has overlapped with it.
+                if state.sequence == sequence:
+                    return outcome
+            return None
+        except BaseException:  # Ctrl-C may have interrupted the update of a cache
+            caches.by_name.clear()
+            raise
+        finally:
+            caches.release()
+
+    def _clone(self) -> Document | None:
+        """Return a clone of the document, or None if a commit has overlapped with the cloning."""
+        sequence = self._document.sequence
+        clone = self._document.clone()
+        if sequence % 2 or self._document.sequence != sequence:
+            return None
+        return clone
+
+
+class _SharedCaches(ItemCaches):
+    """The caches of all threads, and the lock that lets one thread use them at a time."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._lock = threading.Lock()
+        self._turnstile = threading.Lock()
+        self._unlocks = 0
+        self._stalled_at: tuple[int, int] | None = None
+
+    def lock(self) -> bool:
+        """Wait for the lock. Returns False if its holder is blocked in a function of the user."""
+        # Python's locks are not fair. Without the turnstile, a thread that reads in a loop would
+        # take the lock again before a waiting thread has woken up.
+        if not self._wait_for(self._turnstile):
+            return False
+        try:
+            return self._wait_for(self._lock)
+        finally:
+            self._turnstile.release()
+
+    def unlock(self) -> None:
+        self._unlocks += 1
+        self._lock.release()
+
+    def _wait_for(self, lock: threading.Lock) -> bool:
+        if lock.acquire(blocking=False):
+            return True
+        while (progress := self._progress()) != self._stalled_at:
+            if lock.acquire(timeout=STALL_S):
+                return True
+            self._stalled_at = progress
+        return False
+
+    def _progress(self) -> tuple[int, int]:
+        return self._unlocks, sum(cache.additions for cache in list(self.by_name.values()))
+
+
+class _CachesOfRead(ItemCaches):
+    """Locks the shared caches when one read first needs them. Most short reads never do."""
+
+    def __init__(self, shared: _SharedCaches) -> None:
+        self.by_name = shared.by_name
+        self.is_used = False
+        self._shared = shared
+        self._private: ItemCaches | None = None
+
+    def acquire(self, name: str, schema: bytes) -> ItemCache:
+        # A read function may change an item, which is undone only when the function has returned.
+        # Without the lock, another thread could see that change in the meantime.
+        if not self.is_used:
+            if not self._shared.lock():
+                self._private = ItemCaches()
+            self.is_used = True
+        return (self._private or self._shared).acquire(name, schema)
+
+    def release(self) -> None:
+        if self.is_used and self._private is None:
+            self._shared.unlock()
