@@ -9,7 +9,8 @@ import pytest
 from msgspec import Raw
 from msgspec.structs import replace
 
-from quorate import ObjectDeleted, StoreFull, UsageError
+from quorate import IncompatibleVersion, ObjectDeleted, StoreFull, UsageError
+from quorate.errors import BadMessage
 from quorate.service.admin.object_export import (
     ObjectExport,
     encode_export,
@@ -22,7 +23,8 @@ from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.stored_schema import StoredSchema
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank, Counter
-from support.service.recipes.objects import Site, on_site
+from support.service.recipes.objects import Site, copy_of, on_site
+from support.service.recipes.releases import migrated, record
 
 SCHEMA = StoredSchema(["Bank"], [], Schema({"balances": [Pairs("dict", ["str"], ["int"])]}))
 EXPORT = ObjectExport(1, "bank", "Bank", "1", "id", "0", {"balances": Raw(b'{"a":1}')}, SCHEMA, {})
@@ -170,6 +172,48 @@ async def test_a_paused_copy_cannot_append_to_a_replaced_state_machine(site: Sit
     with pytest.raises(ObjectDeleted):
         await counter.submit(b"100")
     assert await (await site.open_machine(Counter())).submit(b"0") == b"1"
+
+
+@on_site
+async def test_an_imported_object_has_the_schema_of_its_export(site: Site) -> None:
+    await import_object(site.log, EXPORT, force=False)
+    assert (await exported(site)).all_fields() == EXPORT.all_fields()
+    with pytest.raises(IncompatibleVersion, match=r"balances.*int.*float"):
+        await site.open(record("Bank", balances=(dict[str, float], dict)))
+
+
+@on_site
+async def test_an_import_is_migrated_only_if_it_was_exported_before_the_migration(
+    site: Site,
+) -> None:
+    def to_cents(data: dict[str, Any]) -> None:
+        data["balances"]["a"] *= 100
+
+    await (await site.open()).call(Bank.deposit, "a", 1)
+    before = await exported(site)
+    bank = await site.open(migrated(Bank, to_cents))
+    await bank.call(Bank.deposit, "a", 1)
+    for export, balance in ((before, 100), (await exported(site), 101)):
+        await import_object(site.log, export, force=True)
+        assert await bank.read(Bank.balance, "a") == balance
+
+
+@on_site
+async def test_only_an_export_without_state_has_no_schema(site: Site) -> None:
+    await site.open()
+    export = await exported(site)
+    export.check()
+    assert export.all_fields() == {}
+    with pytest.raises(BadMessage, match="balances"):
+        replace(export, state=EXPORT.state).check()
+
+
+@on_site
+async def test_a_damaged_schema_is_not_exported(site: Site) -> None:
+    copy = copy_of(await site.open())
+    await copy._commit(lambda workspace: workspace.set_field("$schema", b"[1]"))
+    with pytest.raises(IncompatibleVersion, match="schema"):
+        await exported(site)
 
 
 def test_a_file_keeps_the_text_of_numbers_and_the_order_of_keys(tmp_path: Path) -> None:

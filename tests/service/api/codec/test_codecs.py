@@ -35,6 +35,7 @@ from quorate.service.api.codec import (
 )
 from quorate.service.api.codec.converter import DEPTH_MAX, Unrepresentable
 from quorate.service.api.codec.leaves import CheckedText
+from support.service.recipes.releases import recursive
 
 T = TypeVar("T")
 NIL = UUID(int=0)
@@ -399,16 +400,7 @@ def test_a_defaultdict_may_create_records_that_differ_each_time() -> None:
 
 
 def test_an_alias_may_refer_to_itself() -> None:
-    class TypeAliasType:
-        """Imitates the statement `type Nested = int | tuple[Nested, ...]` of Python 3.12."""
-
-        __type_params__ = ()
-
-        @property
-        def __value__(self) -> Any:
-            return int | tuple[self, ...]
-
-    codec = Codec(TypeAliasType(), "value")
+    codec = Codec(recursive(lambda alias: int | tuple[alias, ...]), "value")
     assert codec.decode(codec.encode((1, (2, ())))) == (1, (2, ()))
 
 

@@ -136,6 +136,22 @@ def test_unknown_fields_move_to_another_key_with_their_record(mapping: Any) -> N
     assert shared.read(new) == {"a": MarkedLine("c"), "b": marked("a")}
 
 
+def test_a_new_record_in_a_single_field_does_not_inherit_an_unknown_value() -> None:
+    shared = SharedObject(shop(MarkedLine | None, marked("a")))
+    with pytest.raises(IncompatibleVersion, match=r"Line\.mark"):
+        shared.update(shop(Line | None, None), lambda _: Line("b"))
+
+
+def test_a_record_cannot_move_to_a_place_that_has_no_room_for_its_unknown_value() -> None:
+    class Sizes(Options):
+        pass
+
+    new = shop(tuple[MarkedOptions | None, Sizes | None], ({"size": 1, "colour": "red"}, None))
+    old = shop(tuple[Options | None, Sizes | None], (None, None))
+    with pytest.raises(IncompatibleVersion, match=r"Options\.colour"):
+        SharedObject(new).update(old, lambda pair: pair[::-1])
+
+
 def test_a_record_can_be_replaced_by_one_of_another_class() -> None:
     new = shop(MarkedLine | MarkedOrder, marked("a"))
     shared = SharedObject(new)

@@ -21,7 +21,7 @@ from quorate.service.recipes.state_machine import snapshotter
 from quorate.testing import World, simulate, start_service
 
 SOURCE = """
-import logging, re, time, uuid
+import enum, logging, re, time, uuid
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -37,6 +37,16 @@ def normalized(text):
 class Customer(pydantic.BaseModel):
     name: str
 
+Size = enum.Enum("Size", "SMALL LARGE")
+Extras = enum.Flag("Extras", {"BOX": 1, "BOW": 2, "ALL": 3})
+
+@dataclass
+class Cash:
+    fee: int = 0
+
+class Card(Cash): ...
+class Voucher(Cash): ...
+
 @dataclass
 class Line:
     cents: int
@@ -47,6 +57,10 @@ class Order:
     customer: Customer
     lines: list[Line]
     note: str = ""
+    size: Size = Size.LARGE
+    extras: Extras = Extras.BOX | Extras.BOW
+    deposit: Cash = field(default_factory=Cash)
+    payment: Cash | Card = field(default_factory=Card)
 
 @quorate.schema_changes(migrations=MIGRATIONS)
 @dataclass
@@ -84,6 +98,8 @@ class Shop:
 
     def receipt(self, number):
         order = self.orders[number]
+        assert (order.size, order.extras) == (Size.LARGE, Extras.BOX | Extras.BOW)
+        assert (order.deposit, order.payment) == (Cash(), Card())
         return order.customer.name, int(order.lines[0].cents)
 
     def audit(self):
@@ -190,6 +206,23 @@ EDITS = {
     "reorder the fields": Edit({f"total: int = 0\n    {ROOT}": f"{ROOT}\n    total: int = 0"}),
     "turn a dict into a MutableMapping": Edit({"latest: dict": "latest: MutableMapping"}),
     "turn a MutableMapping into a dict": Edit({"orders: MutableMapping": "orders: dict"}),
+    "change the default of a nested field": Edit({LINE: "gift: bool = True"}),
+    "rename an enum": Edit({"Size": "Format"}),
+    "add a member to an enum": Edit({"SMALL LARGE": "SMALL MEDIUM LARGE"}),
+    "add a member to a flag": Edit({'"ALL": 3': '"CARD": 4, "ALL": 7'}),
+    "add None to a field": Edit({"total: int": "total: int | None"}),
+    "add None to a record": Edit({"customer: Customer": "customer: Customer | None"}),
+    "add None to the items of a mapping": Edit({"[int, Order]": "[int, Order | None]"}),
+    "add a class to a union": Edit({"Cash | Card": "Voucher | Cash | Card"}),
+    "turn a class into a union": Edit({"deposit: Cash": "deposit: Voucher | Cash"}),
+    "remove a field of records that are replaced": Edit(
+        {
+            "@dataclass\nclass Line": "@quorate.schema_changes(removed_fields=['tag'])\n"
+            "@dataclass\nclass Line",
+            'setdefault("any", Line(0)).cents = cents': "update(any=Line(cents))",
+        },
+        before=with_field(LINE, "tag: int = 0", 'self.latest["any"].tag = number', "None"),
+    ),
     "make a validator stricter": Edit(
         {
             "BaseModel):\n    name: str": "BaseModel):\n    name: str\n"

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 from typing import Any
+from uuid import UUID, uuid4
 
 import pytest
 
@@ -24,7 +25,7 @@ from support.service.recipes.object_faults import (
     deposit,
 )
 from support.service.recipes.objects import Site, on_site
-from support.service.recipes.releases import SharedObject, change_nothing, migrated
+from support.service.recipes.releases import SharedObject, change_nothing, migrated, record, shop
 
 
 @quorate.schema_changes(former_names=["Bank"])
@@ -135,3 +136,60 @@ def test_damaged_data_is_not_migrated(name: str) -> None:
     workspace.set_field(name, b"damaged")
     with pytest.raises(quorate.QuorateError, match="malformed"):
         Runner("bank", definition_of(migrated(Ledger, to_cents))).migrate(workspace)
+
+
+def test_a_migration_may_return_its_argument() -> None:
+    def double(data: dict[str, Any]) -> Any:
+        data["value"] *= 2
+        return data
+
+    assert SharedObject(shop(int, 1)).read(migrated(shop(int, 0), double)) == 2
+
+
+def test_the_result_is_stored_in_canonical_form() -> None:
+    key = UUID(int=0xABC)
+    shared = SharedObject(shop(dict[str, int], {str(key).upper(): 1}))
+    new = migrated(shop(MutableMapping[UUID, int], {}), change_nothing)
+    assert shared.read(new, lambda it: it.value[key]) == 1
+
+
+def test_each_old_record_gets_its_own_varying_default_once() -> None:
+    old, order = record("Order"), record("Order", id=(UUID, uuid4))
+    shared = SharedObject(shop(list[old], [old(), old()]))
+    new = migrated(shop(list[order], []), change_nothing)
+    first, second = shared.read(new)
+    assert first != second
+    assert shared.read(new) == [first, second]
+
+
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_a_migration_drops_a_field_only_if_it_is_declared_as_removed(is_nested: bool) -> None:
+    kinds = [record("Shop", note=(str, "a")), record("Shop"), record("Shop")]
+    quorate.schema_changes(removed_fields=["note"])(kinds[-1])
+    old, undeclared, declared = (shop(kind, kind()) if is_nested else kind for kind in kinds)
+    shared = SharedObject(old)
+    with pytest.raises(quorate.InvalidValue, match="note"):
+        shared.call(migrated(undeclared, change_nothing))
+    shared.call(migrated(declared, change_nothing))
+    assert "note" not in str(shared.contents())
+
+
+def test_a_dormant_object_lacks_the_fields_of_releases_that_have_not_called_it() -> None:
+    def shout(data: dict[str, Any]) -> None:
+        data["motto"] = data["motto"].upper()
+
+    shared = SharedObject(Bank)
+    with pytest.raises(KeyError, match="shout of object 'shop'"):
+        shared.call(migrated(NewerBank, shout))
+    assert shared.read(migrated(NewerBank, change_nothing), lambda it: it.motto) == ""
+
+
+@pytest.mark.parametrize("annotation", [Any, dict[str, Any] | int])
+@pytest.mark.parametrize("key", ["cycle", 1])
+def test_a_result_that_is_not_json_is_rejected(annotation: Any, key: Any) -> None:
+    def link(data: dict[str, Any]) -> None:
+        data["value"][key] = data["value"]
+
+    old = shop(annotation, {})
+    with pytest.raises(quorate.InvalidType, match="value"):
+        SharedObject(old).call(migrated(old, link))

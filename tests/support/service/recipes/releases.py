@@ -36,6 +36,11 @@ def shop(annotation: Any, default: Any) -> Any:
     return record("Shop", value=(annotation, lambda: deepcopy(default)))
 
 
+def recursive(define: Callable[[Any], Any]) -> Any:
+    """Imitate the statement `type Alias = define(Alias)` of Python 3.12."""
+    return type("TypeAliasType", (), {"__type_params__": (), "__value__": property(define)})()
+
+
 def migrated(kind: type, *migrations: Migration) -> Any:
     """Return a later release of a class, which has further migrations."""
     return quorate.schema_changes(migrations=migrations)(type(kind.__name__, (kind,), {}))

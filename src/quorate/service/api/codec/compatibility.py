@@ -80,7 +80,6 @@ class SchemaMerge:
         self._own = own
         self._stored_ids: dict[str, str] = {}  # by the ids of this release's classes
         self._added: list[ClassRef] = []  # copies that still have the ids of this release
-        self._unions: list[tuple[_Place, Type]] = []
 
         for name, members in own.schema.fields.items():
             if name in stored.fields:
@@ -89,7 +88,8 @@ class SchemaMerge:
                 self.schema.fields[name] = self._copy(members)
         self._warn_of_rename(own.name, stored.fields.keys() - removed_fields, own.schema.fields)
         self._link_added_classes()
-        self._require_distinct_tags()
+        for name, members in self.schema.all_fields():
+            self._require_distinct_tags(name, members)
         for own_id, stored_id in self._stored_ids.items():
             self._resolve_class(own_id, self.schema.classes[stored_id])
 
@@ -129,11 +129,12 @@ class SchemaMerge:
     def _merge_choices(self, stored: Choices, own: Choices, conflict: SchemaConflict) -> None:
         lacking = set(stored.values) - set(own.values)
         added = set(own.values) - set(stored.values)
+        stored.values += sorted(added)
+        stored.aliases = sorted({*stored.aliases, *own.aliases})
         # After a member was renamed, or has become an alias of another, a lookup would miss the
         # item that is stored under the old name, and a command would create a second one.
-        if (lacking and added) or not lacking.isdisjoint(self._own.aliases.get(own, ())):
+        if (lacking and added) or not set(stored.values).isdisjoint(stored.aliases):
             raise conflict
-        stored.values += sorted(added)
 
     def _merge_references(
         self, stored: Type, own: Type, place: _Place, by_name: bool, conflict: SchemaConflict
@@ -163,7 +164,6 @@ class SchemaMerge:
         if sum(candidate.is_untagged for candidate in candidates) > 1:
             raise conflict
         stored += self._copy(added)
-        self._unions.append((place, stored))
 
     def _named_like(self, reference: ClassRef, candidates: list[ClassRef]) -> ClassRef | None:
         name = self._own.classes[reference.id].stored_name
@@ -172,16 +172,18 @@ class SchemaMerge:
                 return candidate
         return None
 
-    def _require_distinct_tags(self) -> None:
+    def _require_distinct_tags(self, field: str, members: Type) -> None:
         """Reject a union in which a former name of one class is also a name of another."""
-        for place, stored in self._unions:
-            classes = [self.schema.classes[reference.id] for reference in classes_in(stored)]
-            names = [name for described in classes for name in described.names]
-            if len(set(names)) < len(names):
-                raise SchemaConflict(
-                    f"{place.path} is declared as {self.schema.format(stored)}, but two of these "
-                    "classes have been stored under the same name"
-                )
+        classes = [self.schema.classes[reference.id] for reference in classes_in(members)]
+        names = [name for described in classes for name in described.names]
+        if len(set(names)) < len(names):
+            raise SchemaConflict(
+                f"the field {field} has the union {self.schema.format(members)}, but two of these "
+                "classes have been stored under the same name"
+            )
+        for member in members:
+            for part in parts_of(member):
+                self._require_distinct_tags(field, part)
 
     # Classes.
 

@@ -106,6 +106,8 @@ class Context:
         record = self.partial.get(id(instance))
         if record is None or record.converter is not converter:
             self._created.add(converter)
+            if record is not None:  # it has moved to a place whose class lacks its unknown fields
+                self._created.add(record.converter)
             return {}
         self._preserved.add(id(instance))
         return record.unknown

@@ -28,7 +28,6 @@ class Description:
         schema: The schema.
         classes: The converter of each class, by its id.
         unions: For each class in a union that writes `$type`, that union.
-        aliases: For each enum, the names that stand for other members.
     """
 
     def __init__(self, name: str, codecs: Mapping[str, Codec]) -> None:
@@ -36,7 +35,6 @@ class Description:
         self.schema = Schema({})
         self.classes: dict[str, Fields] = {}
         self.unions: dict[ClassRef, Union] = {}
-        self.aliases: dict[Choices, set[str]] = {}
         self._ids: dict[Fields, str] = {}
         for field in sorted(codecs):
             self.schema.fields[field] = self._type(codecs[field].converter, [])
@@ -74,10 +72,8 @@ class Description:
                 return schema.Pairs(name, keys, self._type(converter.values, enclosing))
             case leaves.Enumeration():
                 kind = ChoiceKind.FLAG if converter.is_flag else ChoiceKind.ENUM
-                choices = Choices(name, kind, sorted(converter.members))
-                self.aliases[choices] = converter.aliases
-                return choices
-            case leaves.Choice():
+                return Choices(name, kind, sorted(converter.members), sorted(converter.aliases))
+            case leaves.Choice() if name != schema.NONE:
                 values = [to_json(converter.dump(value, None, 0)) for value in converter.values]
                 return Choices(name, ChoiceKind.LITERAL, sorted(map(bytes.decode, values)))
         return name

@@ -53,6 +53,20 @@ def options_of(annotation: Any) -> Iterator[Any]:
         yield NoneType if annotation is None else annotation
 
 
+def stable_name(annotation: Any) -> str:
+    """Return the name of a type, which is the same with each version of Python and of pydantic."""
+    # pydantic makes a class for `Page[int | None]`, and names it as the running Python prints that.
+    names = []
+    for option in options_of(annotation):
+        generic = getattr(option, "__pydantic_generic_metadata__", {})
+        kind = generic.get("origin") or class_of(option)
+        name = getattr(kind, "__name__", None) or repr(kind)
+        if arguments := generic.get("args") or get_args(option):
+            name += f"[{', '.join(map(stable_name, arguments))}]"
+        names.append(name)
+    return " | ".join(sorted(names))
+
+
 def substitute(annotation: Any, variables: dict[Any, Any]) -> Any:
     """Replace the type variables in an annotation. One without a value becomes `Any`."""
     if isinstance(annotation, typing.TypeVar):

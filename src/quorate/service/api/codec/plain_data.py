@@ -63,6 +63,35 @@ def expanded(schema: Schema, name: str, json: bytes) -> Any:
     return data
 
 
+class RecordOrigins:
+    """Remembers the stored class of each record in the expanded data of all fields.
+
+    A release may turn `Deposit` into `Deposit | Withdrawal`, and also have an unrelated migration.
+    Stored deposits then need a `$type`, which the author of that migration has no reason to add.
+    """
+
+    def __init__(self, schema: Schema, fields: dict[str, Any]) -> None:
+        # The table keeps the data alive, so that no `id` in it can be reused.
+        self._records = {
+            id(part.data): (part.data, part.record.names)
+            for name, data in fields.items()
+            for part in _parts_of_field(schema, name, data)
+            if part.record is not None
+        }
+
+    def add_tags(self, new: Schema, name: str, data: Any) -> None:
+        """Name the class of each remembered record that the new schema would not recognize."""
+        for part in _parts_of_field(new, name, data):
+            if part.record or part.stands_for_itself or id(part.data) not in self._records:
+                continue
+            _, names = self._records[id(part.data)]
+            if TYPE_KEY in part.data and part.data[TYPE_KEY] not in names:
+                continue  # the migration has chosen another class
+            declared = {new.classes[reference.id].names[-1] for reference in classes_in(part.type)}
+            if len(matches := declared.intersection(names)) == 1:
+                part.data[TYPE_KEY] = matches.pop()
+
+
 def require_same_types(name: str, old: Schema, old_json: bytes, new: Schema, data: Any) -> None:
     """Raise BadMessage if a wider union gives another type to a value that was not migrated."""
     # A release widens `Decimal` to `Decimal | str`, and its migration does nothing about that.
@@ -118,8 +147,8 @@ def _parts(schema: Schema, path: str, types: list[Type], data: Any) -> Iterator[
     if isinstance(types[0][0], Recursion):
         types = types[types[0][0].levels :]
     members = types[0]
-    record = _class_of(schema, members, data) if type(data) is dict else None
-    yield _Part(path, members, data, record)
+    yield _Part(path, members, data, _class_of(schema, members, data))
+    record = _class_of(schema, members, data)  # the caller may have added a tag
     if record is not None:
         for name, field in record.fields.items():
             yield from _parts(schema, f"{path}.{name}", [field.type], data.get(name))
@@ -128,7 +157,9 @@ def _parts(schema: Schema, path: str, types: list[Type], data: Any) -> Iterator[
             yield from _parts(schema, path + step, [item_type, *types], item)
 
 
-def _class_of(schema: Schema, members: Type, data: dict[str, Any]) -> Class | None:
+def _class_of(schema: Schema, members: Type, data: Any) -> Class | None:
+    if type(data) is not dict:
+        return None
     for reference in classes_in(members):
         described = schema.classes[reference.id]
         if data.get(TYPE_KEY) in described.names or (
@@ -165,7 +196,7 @@ def _container_of(members: Type, data: Any) -> tuple[Member | None, Any]:
     }
     if type(data) is dict and len(data) == 1 and is_union(members):
         ((tag, content),) = data.items()
-        if tag.startswith("$") and tag[1:] in containers:
+        if str(tag).startswith("$") and tag[1:] in containers:
             return containers[tag[1:]], content
     # As in `unions`, JSON's own class needs no tag, and nor does the only member of its shape.
     if (own := containers.get(type(data).__name__)) is not None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, time
+import re
 from typing import Any
 
 from msgspec import UNSET
@@ -17,6 +17,7 @@ from quorate.service.api.codec.converter import (
     from_json,
     to_json,
 )
+from quorate.service.api.codec.hints import stable_name
 from quorate.service.api.codec.record_classes import (
     Values,
     declarations,
@@ -31,6 +32,7 @@ FACTORY_SAMPLES = 20
 UNIX_TIME_MIN = 1e9
 UNSET_KEY = "$unset"
 
+_DATE_OR_TIME = re.compile(r"\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d")
 _MISSING = "has neither a stored value nor a default"
 
 
@@ -48,7 +50,7 @@ class Fields(Converter):
     required: frozenset[str]
 
     def __init__(self, cls: type) -> None:
-        self.expected = cls.__name__
+        self.expected = stable_name(cls)
         self.fields: dict[str, Converter] = {}
         self.removed = changes_of(cls).removed_fields
 
@@ -161,12 +163,11 @@ class RecordConverter(Fields):
         if field.make_default is None or field.depends_on_fields:
             return UNSET
         try:
-            first = field.make_default({})
-            json = to_json(dump(first, None, 0))
+            json = to_json(dump(field.make_default({}), None, 0))
             if field.has_factory:
                 samples = (field.make_default({}) for _ in range(FACTORY_SAMPLES - 1))
                 varies = any(to_json(dump(sample, None, 0)) != json for sample in samples)
-                if varies or _may_be_clock(first):
+                if varies or _may_be_clock(from_json(json)):
                     return UNSET
             return from_json(json)
         except Exception:  # the default has another type, or its factory works only in a request
@@ -193,11 +194,16 @@ class FieldsSetConverter(RecordConverter):
         return instance
 
 
-def _may_be_clock(value: Any) -> bool:
-    """Check whether a factory's result is a time. Readings of a clock in a row are often equal."""
-    return isinstance(value, date | time) or (
-        type(value) in (int, float) and value >= UNIX_TIME_MIN
-    )
+def _may_be_clock(data: Any) -> bool:
+    """Check whether plain data contains a time. Readings of a clock in a row are often equal."""
+    match data:
+        case str():
+            return _DATE_OR_TIME.match(data) is not None
+        case list():
+            return any(map(_may_be_clock, data))
+        case dict():
+            return any(map(_may_be_clock, data.values()))
+    return data is not None and data >= UNIX_TIME_MIN
 
 
 class TypedDictionary(Fields):

@@ -52,11 +52,16 @@ class ChoiceKind(enum.StrEnum):
 
 
 class Choices(_Node, tag="choices"):
-    """The names of an enum's members, or the JSON of a `Literal`'s values of one class."""
+    """The names of an enum's members, or the JSON of a `Literal`'s values of one class.
+
+    Attributes:
+        aliases: The names that stand for other members, or for combinations, in some release.
+    """
 
     name: str
     kind: ChoiceKind
     values: list[str]
+    aliases: list[str] = []
 
 
 class ClassRef(_Node, tag="class"):
@@ -122,14 +127,19 @@ class Schema(_Node):
         self.classes[class_id] = added
         return class_id
 
+    def all_fields(self) -> Iterator[tuple[str, Type]]:
+        """Yield the name and the type of each named value, and of each field of each class."""
+        yield from self.fields.items()
+        for described in self.classes.values():
+            for name, field in described.fields.items():
+                yield f"{described.names[-1]}.{name}", field.type
+
     def check(self) -> None:
         """Raise BadMessage if a decoded schema refers to something that it lacks."""
-        types = list(self.fields.values())
         for class_id, described in self.classes.items():
             if not described.names:
                 raise BadMessage(f"the class {class_id!r:.60} has no name")
-            types += [field.type for field in described.fields.values()]
-        for members in types:
+        for _, members in self.all_fields():
             self._check_type(members, depth=0)
 
     def _check_type(self, members: Type, depth: int) -> None:

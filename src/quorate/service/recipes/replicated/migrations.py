@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Callable
 from typing import Any
 
@@ -11,7 +12,7 @@ from quorate._util.comparison import first_difference
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import BadMessage, InvalidType, InvalidValue
 from quorate.service.api.codec import Context, Resolution
-from quorate.service.api.codec.plain_data import expanded, require_same_types
+from quorate.service.api.codec.plain_data import RecordOrigins, expanded, require_same_types
 from quorate.service.recipes.replicated.definition import ObjectDefinition
 from quorate.service.recipes.replicated.schema_resolver import ResolvedSchema
 from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD, decode_schema
@@ -35,11 +36,15 @@ def migrate(
         data = {field: expanded(stored.types, field, json) for field, json in old_fields.items()}
     except DECODE_ERRORS as error:
         raise BadMessage(f"object {name!r} has a field that is not JSON: {error}") from None
+    origins = RecordOrigins(stored.types, data)
     for migration in definition.changes.migrations[len(stored.migrations) :]:
         _run(name, migration, data)
+    new_types = decode_schema(target.json).types
+    for field, value in data.items():
+        with contextlib.suppress(RecursionError):  # encoding the value reports a cycle
+            origins.add_tags(new_types, field, value)
     try:
         new_fields = _canonical_fields(definition, target.resolution, data)
-        new_types = decode_schema(target.json).types
         for field, json in old_fields.items():
             require_same_types(field, stored.types, json, new_types, data.get(field))
     except BadMessage as error:

@@ -1,0 +1,210 @@
+"""Which edits of a class are compatible, and which release a conflict stops."""
+
+import enum
+import itertools
+import re
+from collections import OrderedDict
+from collections.abc import MutableMapping
+from datetime import date
+from decimal import Decimal
+from typing import (
+    Any,
+    Literal,
+    NotRequired,
+    TypedDict,
+)
+from uuid import UUID, uuid4
+
+import pytest
+
+from quorate import IncompatibleVersion, schema_changes
+from support.service.recipes.releases import (
+    SharedObject,
+    migrated,
+    record,
+    recursive,
+    shop,
+)
+
+Deposit, Withdrawal, Fee = (record(it, cents=int) for it in ("Deposit", "Withdrawal", "Fee"))
+Colour, MoreColours = enum.Enum("Colour", "RED BLUE"), enum.Enum("Colour", "GREEN RED BLUE")
+Paint = enum.Enum("Paint", "RED BLUE")
+Seat = record("Seat", frozen=True, row=int)
+WiderSeat = record("Seat", frozen=True, row=int, deck=(int, 0))
+
+
+def holding(annotation: Any, *values: Any) -> Any:
+    return shop(list[annotation], [*values])
+
+
+def assert_only_the_last_is_rejected(*releases: Any, match: str) -> None:
+    *running, last = releases
+    shared = SharedObject(*running)
+    before = shared.contents()
+    for use in (shared.read, shared.call):
+        with pytest.raises(IncompatibleVersion, match=match):
+            use(last, repr)
+    for release in running:
+        shared.call(release)
+    assert shared.contents()["$schema"] == before["$schema"]
+
+
+CONFLICTS = [
+    (Decimal, str, "Decimal", "str"),
+    (Decimal | None, Decimal | str | None, "Decimal | None", "Decimal | str | None"),
+    (int, float, "int", "float"),
+    (Any, str, "Any", "str"),
+    (set[int], tuple[int, ...], "set[int]", "tuple[int, ...]"),
+    (tuple[int], tuple[int, int], "tuple[int]", "tuple[int, int]"),
+    (tuple[int, date], tuple[int, str], "[*][1]", "date"),
+    (dict[str, int], OrderedDict[str, int], "dict[str, int]", "OrderedDict[str, int]"),
+    (dict[int, int], dict[str, int], "[*].keys()[*]", "str"),
+    (dict[str, date], dict[str, str], "[*][*]", "date"),
+    (dict[str, int], dict[str | None, int], "keys()", "str | None"),
+    (dict[Seat, int], dict[Seat | Fee, int], "keys()", "Fee | Seat"),
+    (dict[Seat | None, int], dict[Seat | Fee, int], "keys()", "Fee | Seat"),
+    (dict[tuple[Seat], int], dict[tuple[WiderSeat], int], "keys()[*][0].deck", "int"),
+    (Colour, enum.Enum("Colour", "RED NAVY"), "enum Colour(BLUE, RED)", "NAVY"),
+    (Colour, enum.Enum("Colour", {"RED": 1, "BLUE": 1}), "Colour(BLUE, RED)", "Colour(RED)"),
+    (Colour, enum.Flag("Colour", "RED BLUE"), "enum Colour", "flag Colour"),
+    (Colour | str, Paint | str, "Colour", "Paint"),
+    (Literal["a"], Literal["b"], 'Literal["a"]', 'Literal["b"]'),
+    (Literal["RED"], Literal[Colour.RED], "Literal", "RED"),
+    (int, int | Deposit, "int", "Deposit | int"),
+    (Deposit, dict[str, int], "Deposit", "dict"),
+    (Deposit, TypedDict("Deposit", {"cents": int}), "as Deposit", "TypedDict Deposit"),
+    (Deposit | Fee, Deposit | Withdrawal, "Fee", "Withdrawal"),
+    (Deposit, Fee | Withdrawal, "Deposit", "Fee | Withdrawal"),
+    (Any | Deposit, Any | Fee, "Any | Deposit", "Any | Fee"),
+    (tuple[Deposit, Fee], tuple[Fee, Deposit], "Deposit", "Fee"),
+    (tuple[Deposit, Deposit], tuple[Deposit, record("Deposit", cents=int)], "[1]", "Deposit"),
+    (tuple[Deposit, Fee], tuple[Fee, Withdrawal], "[0]", "Fee"),
+    (Deposit, record("Deposit", cents=str), "[*].cents", "str"),
+    (Deposit, record("Deposit", cents=int, owner=str), "[*].owner", "str"),
+    (Deposit, record("Deposit", cents=int, id=(UUID, uuid4)), "[*].id", "UUID"),
+    (TypedDict("Row", {"a": int}), TypedDict("Row", {}), "[*].a", "int"),
+    (TypedDict("Row", {"a": int}), TypedDict("Row", {"a": NotRequired[int]}), ".a", "NotRequired"),
+    (recursive(lambda it: int | list[it]), int | list[None], "...", "None"),
+]
+
+
+@pytest.mark.parametrize(("one", "other", "first_detail", "second_detail"), CONFLICTS)
+def test_a_conflict_stops_the_release_that_comes_second(
+    one: Any, other: Any, first_detail: str, second_detail: str
+) -> None:
+    details = "Shop.value[*]", first_detail, second_detail, "migrations="
+    has_all = "".join(f"(?=.*{re.escape(detail)})" for detail in details)
+    for releases in itertools.permutations([holding(one), holding(other)]):
+        assert_only_the_last_is_rejected(*releases, match=has_all)
+
+
+WIDENINGS = [
+    (Decimal, Decimal | None, Decimal("1.50"), None),
+    (Deposit, Deposit | None, Deposit(1), None),
+    (Deposit, Deposit | Withdrawal, Deposit(1), Withdrawal(1)),
+    (Deposit | Decimal, Deposit | Decimal | Fee, Decimal(1), Fee(1)),
+    (Deposit | Fee, Deposit | Fee | Withdrawal, Fee(1), Withdrawal(1)),
+    (Any | Deposit, Any | Deposit | Fee, Deposit(1), Fee(1)),
+    (Literal["a"], Literal["a", "b"], "a", "b"),
+    (Literal["a"], Literal["a", None], "a", None),  # noqa: PYI061 (users write this too)
+]
+
+
+@pytest.mark.parametrize("new_is_first", [False, True])
+@pytest.mark.parametrize(("narrow", "wide", "common", "added"), WIDENINGS)
+def test_an_old_release_fails_only_while_a_new_member_is_stored(
+    narrow: Any, wide: Any, common: Any, added: Any, new_is_first: bool
+) -> None:
+    old, new = holding(narrow, common), holding(wide, common)
+    shared = SharedObject(new if new_is_first else old)
+    for release in (old, new, old):
+        shared.update(release, lambda _: [common])
+        assert shared.read(old) == shared.read(new) == [common]
+    shared.call(new, lambda it: it.value.append(added))
+    with pytest.raises(IncompatibleVersion, match=r"value\[1\]"):
+        shared.call(old)
+    assert shared.call(new, lambda it: it.value.pop()) == added
+    assert shared.read(old) == [common]
+
+
+@pytest.mark.parametrize(
+    ("annotations", "match"),
+    [
+        ([Deposit, Deposit | Withdrawal, Withdrawal], "as Withdrawal"),
+        ([Deposit | Fee, Deposit, Fee], "as Fee"),
+        ([Deposit, Fee, Deposit | Fee], r"Deposit \| Fee"),
+        ([int, int | None, str], r"int \| None"),
+        ([Colour, MoreColours, enum.Enum("Colour", "RED BLUE LIME")], "GREEN"),
+        ([Colour, enum.Enum("Colour", {"RED": 1, "BLUE": 2, "GREEN": 1}), MoreColours], "GREEN"),
+        ([record("A", a=(int, 0)), record("A"), record("A", a=(str, ""))], r"\.a .*int"),
+        ([record("A"), record("A", a=(int, 0)), record("A", a=(str, ""))], r"\.a .*int"),
+    ],
+)
+def test_a_release_must_fit_all_earlier_ones(annotations: list[Any], match: str) -> None:
+    assert_only_the_last_is_rejected(*map(holding, annotations), match=match)
+
+
+def test_a_new_union_cannot_have_a_class_with_the_former_name_of_another() -> None:
+    last = record("Shop", value=(list[Fee], list), other=(list[Fee | Deposit], list))
+    assert_only_the_last_is_rejected(holding(Deposit), holding(Fee), last, match="other.*Deposit")
+
+
+def test_an_old_release_recognizes_a_class_that_was_renamed_before_it_joined_a_union() -> None:
+    old = holding(Deposit, Deposit(1))
+    shared = SharedObject(old, holding(Fee))
+    shared.update(holding(Fee | Withdrawal), lambda _: [Fee(1)])
+    assert shared.document.json("value") == b'[{"$type":"Fee","cents":1}]'
+    assert shared.read(old) == [Deposit(1)]
+
+
+def test_a_new_field_shares_the_stored_class_of_a_renamed_record() -> None:
+    new = record("Shop", added=(list[Fee], list), value=(list[Fee], list))
+    shared = SharedObject(holding(Deposit, Deposit(1)), new)
+    assert shared.read(migrated(new)) == [Fee(1)]
+
+
+def test_an_enum_outside_a_union_can_be_renamed() -> None:
+    assert SharedObject(holding(Colour, Colour.RED)).read(holding(Paint | None)) == [Paint.RED]
+
+
+def test_old_records_keep_the_default_with_which_a_field_was_added() -> None:
+    euros, dollars = (record("Fee", cents=int, currency=(str, it)) for it in ("EUR", "USD"))
+    old, added, changed = (shop(MutableMapping[int, it], {}) for it in (Fee, euros, dollars))
+    shared = SharedObject(old, added, changed)
+    shared.update(old, lambda _: {1: Fee(5)})
+    assert shared.read(changed) == {1: dollars(5, "EUR")}
+
+
+def test_a_required_field_can_be_removed_after_it_has_got_a_default() -> None:
+    old, empty = holding(Fee), record("Fee")
+    shared = SharedObject(old, holding(record("Fee", cents=(int, 3))))
+    shared.update(holding(empty), lambda _: [empty()])
+    assert shared.read(old) == [Fee(3)]
+
+
+def test_records_do_not_share_a_stored_default() -> None:
+    new = holding(record("Fee", cents=int, notes=(list[str], list)))
+    shared = SharedObject(holding(Fee, Fee(1), Fee(2)))
+    shared.call(new, lambda it: it.value[0].notes.append("a"))
+    assert [fee.notes for fee in shared.read(new)] == [["a"], []]
+
+
+def test_a_new_flag_is_not_granted_to_those_who_had_all_others() -> None:
+    old = enum.Flag("Access", {"WRITE": 1, "READ": 2, "ALL": 3})
+    new = enum.Flag("Access", {"WRITE": 1, "READ": 2, "DELETE": 4, "ALL": 7})
+    shared = SharedObject(holding(old, old.ALL))
+    assert shared.document.json("value") == b'["READ|WRITE"]'
+    assert shared.read(holding(new)) == [new.READ | new.WRITE]
+
+
+@pytest.mark.parametrize(("removed", "warnings"), [([], 2), (["old"], 0)])
+def test_a_removed_field_is_not_taken_for_a_renamed_one(
+    removed: list[str], warnings: int, caplog: pytest.LogCaptureFixture
+) -> None:
+    declare = schema_changes(removed_fields=removed)
+    old_item, item = record("Item", old=(int, 0)), declare(record("Item", new=(int, 0)))
+    SharedObject(
+        record("Shop", old=(int, 0), value=(list[old_item], list)),
+        declare(record("Shop", new=(int, 0), value=(list[item], list))),
+    )
+    assert len(caplog.messages) == warnings

@@ -1,0 +1,170 @@
+"""The values that a migration leaves alone keep their meaning, although the schema is replaced."""
+
+import enum
+import functools
+from collections import Counter, OrderedDict, deque
+from collections.abc import MutableMapping
+from datetime import date
+from decimal import Decimal
+from typing import (
+    Any,
+)
+
+import pytest
+
+from quorate import IncompatibleVersion, InvalidValue
+from support.service.recipes.releases import (
+    SharedObject,
+    change_nothing,
+    migrated,
+    record,
+    recursive,
+    shop,
+)
+
+Fee, Refund, Charge = (record(it, cents=int) for it in ("Fee", "Refund", "Charge"))
+Euros, Dollars = (record("Fee", cents=int, currency=(str, it)) for it in ("EUR", "USD"))
+Colour = enum.Enum("Colour", "RED")
+
+
+def table(annotation: Any, *values: Any) -> Any:
+    """Return a class whose items are not rewritten by a call that does not use them."""
+    return shop(MutableMapping[int, annotation], dict(enumerate(values)))
+
+
+def after(shared: SharedObject, annotation: Any, migration: Any = change_nothing) -> list[Any]:
+    return [*shared.read(migrated(table(annotation), migration)).values()]
+
+
+Box = functools.cache(lambda kind: record("Box", content=kind))
+PLACES = {
+    "alone": (lambda kind: kind, lambda it: it),
+    "optional": (lambda kind: list[kind | None], lambda it: [None, it]),
+    "tuple": (lambda kind: tuple[int, kind], lambda it: (1, it)),
+    "tagged tuple": (lambda kind: list[int] | tuple[kind, ...], lambda it: (it,)),
+    "list beside a tag": (lambda kind: deque[int] | list[kind], lambda it: [it]),
+    "limited deque": (lambda kind: deque[kind], lambda it: deque([it], 3)),
+    "key like a tag": (lambda kind: dict[str, kind], lambda it: {"$dict": it}),
+    "dict in a union": (lambda kind: dict[str, kind] | int, lambda it: {"$a": it}),
+    "beside a mapping": (lambda kind: Counter[str] | tuple[kind], lambda it: (it,)),
+    "ordered dict": (lambda kind: OrderedDict[str, kind], lambda it: OrderedDict(a=it)),
+    "any": (lambda kind: Any | kind, lambda it: {"a": [(it,)]}),
+    "alias": (lambda kind: recursive(lambda it: kind | list[it]), lambda it: [[it]]),
+}
+
+
+@pytest.mark.parametrize("place", PLACES)
+def test_old_records_keep_their_default_and_their_class(place: str) -> None:
+    annotate, wrap = PLACES[place]
+    shared = SharedObject(table(annotate(Fee), wrap(Fee(1))), table(annotate(Euros)))
+    assert after(shared, annotate(Dollars | Refund)) == [wrap(Dollars(1, "EUR"))]
+
+
+def test_the_parts_of_a_record_that_joins_a_union_can_join_one_too() -> None:
+    shared = SharedObject(table(Box(Fee), Box(Fee)(Fee(1))))
+    wider = Box(Fee | Refund)
+    assert after(shared, wider | Charge) == [wider(Fee(1))]
+
+
+def test_a_migration_sees_the_stored_defaults_and_the_classes_in_a_union() -> None:
+    def annotate(data: dict[str, Any]) -> None:
+        assert data["value"]["1"] == {"$type": "Fee", "cents": 2, "notes": []}
+        data["value"]["0"]["notes"].append("a")
+
+    noted = record("Fee", cents=int, notes=(list[str], list))
+    shared = SharedObject(table(Fee, Fee(1), Fee(2)), table(noted | Refund))
+    assert after(shared, noted | Refund, annotate) == [noted(1, ["a"]), noted(2)]
+
+
+def test_a_record_keeps_its_class_under_each_name_that_the_class_has_had() -> None:
+    shared = SharedObject(table(Charge, Charge(1)), table(Fee), table(Charge | Refund))
+    assert after(shared, Charge | Refund) == [Charge(1)]
+
+
+def test_a_migration_can_choose_the_class_of_a_record() -> None:
+    def split(data: dict[str, Any]) -> None:
+        assert data["value"]["1"] == {"cents": 2, "currency": "USD"}
+        data["value"]["1"] = {"$type": "Refund", "cents": 2}
+
+    shared = SharedObject(table(Euros, Euros(1), Euros(2, "USD")))
+    assert after(shared, Euros | Refund, split) == [Euros(1), Refund(2)]
+
+
+def add_untagged(data: dict[str, Any]) -> None:
+    data["value"]["1"] = {"cents": 1}
+
+
+def misspell(data: dict[str, Any]) -> None:
+    data["value"]["0"]["$type"] = "Refnud"
+
+
+@pytest.mark.parametrize(
+    ("annotation", "migration"),
+    [(Fee | Refund, add_untagged), (Fee | Refund, misspell), (Charge | Refund, change_nothing)],
+)
+def test_the_class_of_a_record_is_never_guessed(annotation: Any, migration: Any) -> None:
+    with pytest.raises(InvalidValue, match=r"\| Refund, got"):
+        after(SharedObject(table(Fee, Fee(1))), annotation, migration)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "value"),
+    [
+        (Decimal | None, Decimal | str, Decimal(1)),
+        (Decimal, Any, Decimal(1)),
+        (Colour, Colour | str, Colour.RED),
+        (tuple[int], tuple[int] | list[int], (1,)),
+        (Fee, Fee | dict[str, int], Fee(1)),
+        (dict[int, int], dict[int | str, int], {1: 1}),
+        (Box(date), Box(date | str), Box(date)(date.min)),
+    ],
+)
+def test_a_wider_union_must_not_change_a_value_that_was_left_alone(
+    old: Any, new: Any, value: Any
+) -> None:
+    shared = SharedObject(table(old, value))
+    before = shared.contents()
+    with pytest.raises(InvalidValue, match=r"value\[\*\].* tag"):
+        after(shared, new)
+    assert shared.contents() == before
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "value", "result"),
+    [
+        (str, Decimal | str, "1", "1"),
+        (Decimal, Decimal | int, Decimal(1), Decimal(1)),
+        (Decimal, int | str, Decimal(1), "1"),
+        (Colour, Any, Colour.RED, "RED"),
+        (Decimal | str, Any, Decimal(1), Decimal(1)),
+        (dict[int | str, int], dict[int | str, int], {1: 1, "1": 2}, {1: 1, "1": 2}),
+    ],
+)
+def test_other_values_are_read_with_the_new_annotation(
+    old: Any, new: Any, value: Any, result: Any
+) -> None:
+    assert after(SharedObject(table(old, value)), new) == [result]
+
+
+def test_a_migration_can_add_the_tags_that_a_wider_union_needs() -> None:
+    def add_tags(data: dict[str, Any]) -> None:
+        data["value"] = {"0": {"$Decimal": data["value"]["0"]}, "1": "free"}
+
+    shared = SharedObject(table(Decimal, Decimal(1)))
+    assert after(shared, Decimal | str, add_tags) == [Decimal(1), "free"]
+
+
+@pytest.mark.parametrize(
+    "damage", [b"7", b'"a"', b"[[]]", b"{}", b'{"$type":"Other"}', b'{"cents":1,"cnets":2}']
+)
+def test_a_value_that_does_not_fit_the_schema_is_rejected_until_it_is_migrated(
+    damage: bytes,
+) -> None:
+    def repair(data: dict[str, Any]) -> None:
+        data["value"]["0"] = {"cents": 2}
+
+    shared = SharedObject(table(Fee, Fee(1)))
+    shared.document.table("value")["0"] = damage
+    with pytest.raises(IncompatibleVersion, match=r"value\[0\]"):
+        shared.read(table(Fee))
+    assert after(shared, Fee, repair) == [Fee(2)]
