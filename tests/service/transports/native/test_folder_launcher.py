@@ -13,6 +13,7 @@ import pytest
 from quorate import Unavailable, UsageError
 from quorate._util import net
 from quorate.service.client.async_client import AsyncClient
+from quorate.service.transports.native import folder_launcher
 
 
 @pytest.mark.parametrize("kind", [Path, str])
@@ -46,6 +47,14 @@ def test_a_program_whose_threads_are_all_busy_reaches_the_service(tmp_path: Path
             done.set()
 
     asyncio.run(work())
+
+
+def test_a_timeout_during_a_slow_start_names_the_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(folder_launcher, "ensure_server", lambda *_: asyncio.Event().wait())
+    with pytest.raises(Unavailable, match="slow-folder"):
+        asyncio.run(AsyncClient(tmp_path / "slow-folder", timeout=0.05).get("key"))
 
 
 def test_a_frozen_program_is_told_at_once_that_it_cannot_use_a_folder(

@@ -69,10 +69,22 @@ class _FolderSearch(LeaderSearch):
         self._folder = folder
 
     async def connect(self, receiver: Receiver) -> ReplicaConnection | None:
-        if (link := await super().connect(receiver)) is not None:
+        # A call may time out during the attempt, which includes the start of the server.
+        self._explain_delay()
+        link = await super().connect(receiver)
+        if link is None:
+            self._explain_delay()
+        else:
             self._folder.check(link.hello.generation)
             link.loss_notice = self._folder.loss_notice
         return link
+
+    def _explain_delay(self) -> None:
+        """Say what a call is waiting for, unless a more specific problem is known."""
+        self.problem = self.problem or (
+            f"cannot connect to {self._addresses[0][0]} yet. Its server may still be starting, "
+            "which is slow the first time and on a busy machine; try again, or use a longer timeout"
+        )
 
     def take_discontinuity(self) -> str | None:
         cause = self._folder.loss_notice.cause
