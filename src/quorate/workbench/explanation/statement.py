@@ -39,15 +39,17 @@ def documentation_of(prop: Property) -> str:
     predicate = prop.holds
     while isinstance(predicate, functools.partial):
         predicate = predicate.func
-    texts = list(_attribute_docstrings(prop))
-    texts.append((inspect.isroutine(predicate) and predicate.__doc__) or "")
-    return " ".join(inspect.cleandoc(texts[0]).split("\n\n")[0].split())
+    docstring = (inspect.isroutine(predicate) and predicate.__doc__) or ""
+    text = next(_attribute_docstrings(prop), docstring)
+    return " ".join(inspect.cleandoc(text).split("\n\n")[0].split())
 
 
 def _attribute_docstrings(prop: Property) -> Iterator[str]:
     """Search all modules, because a factory in one module may have made the property of another."""
     for module in list(sys.modules.values()):
-        for variable, value in list(vars(module).items()) if type(module) is ModuleType else ():
+        if type(module) is not ModuleType or Property not in map(type, list(vars(module).values())):
+            continue  # much faster than the loop below, and true of nearly all modules
+        for variable, value in list(vars(module).items()):
             is_same = type(value) is Property and (value.name, value.holds) == (
                 prop.name,
                 prop.holds,
