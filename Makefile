@@ -3,24 +3,40 @@ BIN := .venv/bin
 CODE := src tests scripts examples benchmarks noxfile.py
 GATE := -m pytest -n auto --dist worksteal
 RENDER := PYTHONPATH=. $(BIN)/python scripts/render_pages.py
-INSTALLER := requirements-installer.lock pyproject.toml scripts/setup $(wildcard uv.lock)
 # The tests start hundreds of processes, which are much faster with bytecode.
 unexport PYTHONDONTWRITEBYTECODE
-.PHONY: setup run test lint check fmt pages docs nightly bench coverage lock
+.PHONY: setup packages run test test-all test-rest clean lint check fmt pages docs nightly bench coverage lock
 
-setup: .venv/.ready
-	@PYTHONPATH=tests $(BIN)/python scripts/install_programs.py
-.venv/.run: requirements-run.lock $(INSTALLER)
-	bash scripts/setup run && touch $@
-.venv/.ready: requirements.lock $(INSTALLER) scripts/fetch_pyodide.py
-	bash scripts/setup && touch .venv/.run $@
-
-run: .venv/.run
+run:
+	@bash scripts/setup run
 	PYTHONPATH=. $(BIN)/python scripts/bank_demo.py quorate-data
-test: setup # ARGS=tests/kernel runs only those tests
-	$(BIN)/python -m compileall -q -j 0 src
+test: # the quick tier; ARGS=tests/kernel runs only its tests in that folder
+	@bash scripts/setup test
+	$(BIN)/python $(GATE) --tier quick $(ARGS)
+test-rest: setup # the tests that `make test` leaves out
+	$(BIN)/python $(GATE) --tier rest $(ARGS)
+test-all:
+	@echo "All tests together need 1.3 GB of Python packages in .venv, and up to 1.3 GB of"
+	@echo "programs, such as PostgreSQL, MariaDB, etcd, nginx, Prometheus and Chromium."
+	@echo "Missing programs will be installed: with apt-get if you are root, and otherwise"
+	@echo "into build/ if you have micromamba or conda."
+ifdef ARGS # one run for both tiers, because the arguments may select no test of one of them
+	@$(MAKE) --no-print-directory setup
 	$(BIN)/python $(GATE) $(ARGS)
-lint: .venv/.ready
+else
+	@$(MAKE) --no-print-directory test
+	@$(MAKE) --no-print-directory test-rest
+endif
+clean: # keeps quorate-data, which may have your own keys
+	rm -rf .venv build dist .hypothesis .import_linter_cache .mypy_cache .pytest_cache .ruff_cache
+	find . -name __pycache__ -prune -exec rm -rf {} +
+
+setup: packages # the whole development environment
+	@$(BIN)/python scripts/fetch_pyodide.py
+	@PYTHONPATH=tests $(BIN)/python scripts/install_programs.py
+packages:
+	@bash scripts/setup dev
+lint: packages
 	$(BIN)/ruff format --check $(CODE)
 	$(BIN)/ruff check $(CODE)
 	$(BIN)/mypy
@@ -28,12 +44,12 @@ lint: .venv/.ready
 	$(BIN)/python scripts/lint_docstrings.py
 check: setup lint
 	$(BIN)/python $(GATE) -q --changed
-fmt: .venv/.ready
+fmt: packages
 	$(BIN)/python scripts/generate_blocking.py
 	$(BIN)/ruff check --fix $(CODE)
 	$(BIN)/ruff format $(CODE)
 	$(RENDER)
-pages: .venv/.ready # renders the generated pages of docs/, which are committed
+pages: packages # renders the generated pages of docs/, which are committed
 	$(RENDER)
 docs: setup pages
 	PYTHONPATH=. $(BIN)/python scripts/docs.py
@@ -42,5 +58,5 @@ nightly bench: setup # PART=checker runs one part; `.venv/bin/nox --list` shows 
 	status=$$?; $(RENDER) && exit $$status # a run that fails may also have recorded results
 coverage: setup
 	$(BIN)/nox --sessions coverage -- $(GATE) $(ARGS)
-lock: .venv/.ready # ARGS=--upgrade takes the newest versions
+lock: packages # ARGS=--upgrade takes the newest versions
 	$(BIN)/nox --sessions lock -- $(ARGS)

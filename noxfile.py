@@ -554,6 +554,8 @@ def lock(session: Session) -> None:
     options = ("-q", "--universal", "--generate-hashes", "--no-emit-index-url", "--no-header")
     for sources in (
         "--group dev --all-extras pyproject.toml -o requirements.lock",
+        "--group test --extra lab --extra server --extra etcd --extra postgres pyproject.toml"
+        " -c requirements.lock -o requirements-test.lock",
         "--group run pyproject.toml -c requirements.lock -o requirements-run.lock",
         "--group installer -c requirements.lock -o requirements-installer.lock",
     ):

@@ -6,6 +6,8 @@ Usage: python scripts/bank_demo.py DIRECTORY
 from __future__ import annotations
 
 import contextlib
+import errno
+import itertools
 import json
 import os
 import subprocess
@@ -17,15 +19,49 @@ import quorate
 from examples import replicated_bank
 from examples.replicated_bank import Bank
 from quorate._platform.processes import OWN_GROUP
+from quorate._platform.servers import check_can_listen
 from quorate.cli.service.serve import endpoints_of, stop_signal, supervise
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.admin.supervisor import Supervisor
+from quorate.service.config.addresses import address
 
 TELLERS = 3
 TRANSFERS = 100
 """How many transfers are made before the kill, without the killed replica, and after its
 restart."""
 TIMEOUT_S = 60
+
+
+def choose_cluster(first: Path) -> Supervisor:
+    """Resume the cluster in a directory, or create one there on free ports.
+
+    An existing cluster keeps its ports. If one of them is taken, the next directory is tried.
+    """
+    directory = first
+    numbers = itertools.count(2)
+    while True:
+        files = prepare(directory, nodes=0, port=0, protocol=None, signed=False, http=True)
+        supervisor = Supervisor(directory, files)
+        port = taken_port(supervisor)
+        if port is None:
+            return supervisor
+        following = first.with_name(f"{first.name}-{next(numbers)}")
+        print(f"Port {port} of the cluster in {directory.name} is taken. Using {following.name}.")
+        directory = following
+
+
+def taken_port(supervisor: Supervisor) -> int | None:
+    """Return a port of the cluster on which a program already listens, if there is one."""
+    for config in supervisor.configs:
+        replica = config.replicas[config.node]
+        listeners = (address(replica.peer), address(replica.client), config.http_listener())
+        for host, port in filter(None, listeners):
+            try:
+                check_can_listen(host, port)
+            except OSError as error:
+                if error.errno == errno.EADDRINUSE:  # the supervisor explains other errors
+                    return port
+    return None
 
 
 def demonstrate(supervisor: Supervisor) -> None:
@@ -109,11 +145,10 @@ def read_line(teller: subprocess.Popen[str]) -> str:
 
 if __name__ == "__main__":
     sys.stdout.reconfigure(line_buffering=True)
-    directory = Path(sys.argv[1]).absolute()
     stopping = stop_signal()
     try:
-        files = prepare(directory, 0, None, None, signed=False, http=True)
-        print(f"Starting a cluster of {len(files)} replicas.")
-        supervise(Supervisor(directory, files), stopping, demonstrate)
+        cluster = choose_cluster(Path(sys.argv[1]).absolute())
+        print(f"Starting a cluster of {len(cluster.configs)} replicas.")
+        supervise(cluster, stopping, demonstrate)
     except (quorate.QuorateError, TimeoutError) as error:
         sys.exit(f"quorate: {error}")

@@ -60,6 +60,13 @@ def wheel(name: str) -> Path:
     return path
 
 
+def fetch_all() -> None:
+    """Download whatever the cache lacks. Raises SystemExit if that fails."""
+    pyodide()
+    for name in WHEELS:
+        wheel(name)
+
+
 def npm_setting(name: str, files: Iterable[Path] = NPMRC_FILES) -> str | None:
     """A setting of npm, from the environment or else from the first file that has it."""
     for variable, value in os.environ.items():
@@ -102,6 +109,10 @@ def _keep(path: Path, content: bytes, sha256: str) -> None:
 
 
 if __name__ == "__main__":
-    pyodide()
-    for each in WHEELS:
-        wheel(each)
+    try:
+        fetch_all()
+    except SystemExit as error:
+        print(error, file=sys.stderr)
+        print(
+            "Only the site and its tests need this download. They will retry it.", file=sys.stderr
+        )

@@ -42,7 +42,7 @@ def install_from_debian(names: list[str]) -> None:
     """Install system packages. Stop and disable the services that this adds, and no others."""
     say(
         f"Installing system packages for the tests with apt-get: {', '.join(names)}. With their "
-        "dependencies, they take up to 1 GB. Their services will be stopped and disabled."
+        "dependencies, they take up to 1.3 GB. Their services will be stopped and disabled."
     )
     units, init_scripts = enabled_units(), enabled_init_scripts()
     try:

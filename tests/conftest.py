@@ -18,10 +18,12 @@ from hypothesis import settings
 from quorate.protocols import names
 from quorate.service.admin import local_cluster_configs, supervisor
 from quorate.service.config.files import ETCD_PORT_OFFSET
+from support.cases import case_of, is_marked
 from support.changes import ChangedTests, changed_files
 from support.left_out import LeftOutTests
 from support.prerequisites import program
 from support.servers.ports import WORKERS_MAX, own_block
+from support.tiers import Tier, TierTests
 from support.waiting import HANG_S
 
 if TYPE_CHECKING:
@@ -50,6 +52,8 @@ def pytest_configure(config: pytest.Config) -> None:
         except LookupError as error:
             raise pytest.UsageError(error) from error
     config.pluginmanager.register(LeftOutTests())
+    if tier := config.getoption("--tier"):
+        config.pluginmanager.register(TierTests(Tier(tier)))
     # Hypothesis looks for a reference to its own random generator. On newer Pythons, `gc.freeze`
     # below hides that reference, and the false warning would fail the first test with `@given`.
     config.addinivalue_line("filterwarnings", "ignore:It looks like `register_random`")
@@ -84,6 +88,7 @@ def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--rewrite", action="store_true", help="rewrite the golden files")
     parser.addoption("--changed", action="store_true", help="test only what differs from main")
+    parser.addoption("--tier", choices=list(map(str, Tier)), help="run only one tier of the tests")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -95,33 +100,25 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def is_nightly(item: pytest.Item) -> bool:
-    """Whether a test is marked `nightly`. The mark may name the cases that it is for, or with
-    `except_for` those that it is not for. So is a test that needs MySQL: one with that fixture, or
+    """Whether a test is marked `nightly`. So is a test that needs MySQL: one with that fixture, or
     with the word `mysql` in the name of its case."""
     if "mysql_server" in getattr(item, "fixturenames", ()) or is_mysql_case(item):
         return True
-    return any(
-        (not mark.args or case_of(item) in mark.args)
-        and case_of(item) not in mark.kwargs.get("except_for", ())
-        for mark in item.iter_markers("nightly")
-    )
+    return is_marked(item, "nightly")
 
 
 def is_mysql_case(item: pytest.Item) -> bool:
     return "mysql" in re.split(r"\W", case_of(item))
 
 
-def case_of(item: pytest.Item) -> str:
-    return item.name.partition("[")[2].removesuffix("]")
-
-
 @pytest.hookimpl(wrapper=True)
 def pytest_pycollect_makeitem() -> Generator[None, Any, Any]:
-    """Refuse an `except_for` that names no case: `make test` would silently lose the test."""
+    """Reject a mark that keeps a case which does not exist: a tier would silently lose the test."""
     made = yield
     if isinstance(made, list) and made:
-        for mark in made[0].iter_markers("nightly"):
-            unknown = set(mark.kwargs.get("except_for", ())) - set(map(case_of, made))
+        for mark in made[0].iter_markers():
+            kept = mark.args if mark.name == "essential" else mark.kwargs.get("except_for", ())
+            unknown = set(kept) - set(map(case_of, made))
             assert not unknown, f"{made[0].originalname} has no cases {unknown}"
     return made
 

@@ -15,13 +15,14 @@ concurrency:
 
 jobs:
   test:
-    name: Python ${{ matrix.python }}
+    name: make ${{ matrix.target }}, Python ${{ matrix.python }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
         python: ["3.11", "3.15"] # the oldest and the newest of the classifiers in pyproject.toml
+        target: [lint, test, test-rest] # the last two are the parts of .ci/run
     # A bare Debian with Python, so that each run also shows that the Makefile installs all it needs.
     container:
       image: python:${{ matrix.python }}-slim-bookworm
@@ -36,8 +37,10 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: make lint
-      - run: .ci/run
+      - run: make "$TARGET"
+        env:
+          TARGET: ${{ matrix.target }}
+          QUORATE_TEST_STRICT: "1" # as in .ci/run, no test may be left out
 
   platforms:
     name: ${{ matrix.system }}

@@ -54,6 +54,7 @@ CAUSES: dict[str, tuple[dict[str, Any], list[Any]]] = {
 }
 
 
+@pytest.mark.external
 def test_each_condition_reaches_the_doctor_the_metrics_and_an_alert(tmp_path: Path) -> None:
     assert CAUSES.keys() == {"", *(it.name for it in (*REPLICA_CONDITIONS, *STATUS_CONDITIONS))}
     tests = []
@@ -103,6 +104,7 @@ def check_rules(tmp_path: Path, tests: list[dict[str, Any]]) -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("condition", [it.name for it in OBJECT_CONDITIONS])
 def test_the_doctor_the_metrics_and_an_alert_name_an_object(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, condition: str

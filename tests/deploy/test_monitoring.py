@@ -37,11 +37,13 @@ def promtool(*arguments: str | Path, text: str = "") -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@pytest.mark.external
 def test_promtool_accepts_the_configuration_and_the_rules() -> None:
     promtool("check", "config", MONITORING / "prometheus.yml")
     promtool("test", "rules", Path(__file__).with_name("alerts_test.yml"))
 
 
+@pytest.mark.external
 def test_each_metric_that_is_named_exists_and_the_guide_has_all(tmp_path: Path) -> None:
     async def scrape() -> str:
         async with monitored_replica(tmp_path) as replica:

@@ -10,6 +10,7 @@ import pytest
 from support.changes import ImportGraph, changed_files
 from support.meta.source import PACKAGE, files, label
 from support.paths import ROOT, TESTS
+from support.prerequisites import program
 
 GRAPH = ImportGraph()
 
@@ -49,7 +50,8 @@ def test_a_change_selects_its_tests(
 
 def git(repository: Path, *words: str) -> None:
     identity = ["-c", "user.name=A", "-c", "user.email=a@example.com", "-c", "commit.gpgsign=false"]
-    subprocess.run(["git", *identity, *words], cwd=repository, check=True, capture_output=True)
+    command = [program("git"), *identity, *words]
+    subprocess.run(command, cwd=repository, check=True, capture_output=True)
 
 
 def commit(repository: Path, *names: str) -> None:
@@ -59,6 +61,7 @@ def commit(repository: Path, *names: str) -> None:
     git(repository, "commit", "--message", "files")
 
 
+@pytest.mark.external
 def test_changes_count_whether_or_not_they_are_committed(tmp_path: Path) -> None:
     git(tmp_path, "init", "--initial-branch", "main")
     commit(tmp_path, "unchanged", "edited", "deleted")
@@ -73,6 +76,7 @@ def test_changes_count_whether_or_not_they_are_committed(tmp_path: Path) -> None
     assert names == ["committed", "deleted", "edited", "new"]
 
 
+@pytest.mark.external
 def test_a_repository_without_main_is_rejected(tmp_path: Path) -> None:
     git(tmp_path, "init", "--initial-branch", "topic")
     commit(tmp_path, "file")

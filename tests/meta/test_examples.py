@@ -50,6 +50,11 @@ def databases(postgres_server: Server) -> dict[str, str]:
     return {name: database.url("psycopg") for name, database in created.items()}
 
 
+def uses_databases(name: str) -> bool:
+    examples = doctest.DocTestParser().get_examples(OBJECTS[name].__doc__)
+    return any("coordinator" in example.source for example in examples)
+
+
 def ready_coordinator(client: Any, urls: dict[str, str], stack: ExitStack) -> dict[str, object]:
     """A coordinator and its engines, by name. It has no recovery to abort a slow example."""
     from sqlalchemy import NullPool, create_engine
@@ -72,6 +77,7 @@ def ready_client(source: str, endpoints: str, runner: asyncio.Runner, stack: Exi
     return async_client
 
 
+@pytest.mark.external(*filter(uses_databases, OBJECTS))
 @pytest.mark.parametrize("name", OBJECTS)
 def test_an_example_prints_what_it_shows(
     name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
@@ -98,11 +104,11 @@ def test_an_example_prints_what_it_shows(
     report: list[str] = []
     with ExitStack() as stack:
         stack.callback(runner.close)
-        if "coordinator" in source or (is_of_a_client and re.search(r"\bclient\b", source)):
+        if uses_databases(name) or (is_of_a_client and re.search(r"\bclient\b", source)):
             endpoints = request.getfixturevalue("endpoints")
             monkeypatch.setenv("QUORATE", endpoints)
             test.globs["client"] = ready_client(source, endpoints, runner, stack)
-        if "coordinator" in source:
+        if uses_databases(name):
             urls = request.getfixturevalue("databases")
             for database, url in urls.items():
                 monkeypatch.setenv(f"{database.upper()}_URL", url)

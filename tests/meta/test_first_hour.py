@@ -2,8 +2,8 @@
 
 The tests follow the README from top to bottom, and then the guides to a cluster, in a copy of the
 repository and a new virtual environment. Programs and commands come from those pages; only the
-ports and the addresses of stores are replaced. They need the package index. `make test` only runs
-the two programs, in its own environment, and looks up the names in the lecture's table.
+ports and the addresses of stores are replaced. They need the package index. `make test-all` only
+runs the two programs, in its own environment, and looks up the names in the lecture's table.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ from support.workbench.playground.player import Player
 pytestmark = pytest.mark.slow
 
 README = (ROOT / "README.md").read_text()
-# If the README gains a command that no test runs, this fails, already in `make test`.
+# If the README gains a command that no test runs, this fails, already in `make test-all`.
 TICKETS, PROGRAM, DJANGO_SETTINGS = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
 (
     (_MAKE_RUN, _MAKE_TEST),  # test_bank_demo.py runs the program of `make run`

@@ -35,6 +35,7 @@ def imports(nodes: Iterable[ast.AST]) -> set[str]:
     return found
 
 
+@pytest.mark.external
 def test_the_contracts_of_import_linter_are_kept() -> None:
     program = Path(sys.executable).with_name("lint-imports")
     result = subprocess.run([program, "--no-cache"], cwd=ROOT, capture_output=True, text=True)

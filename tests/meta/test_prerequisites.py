@@ -26,6 +26,7 @@ def install(folder: Path, *names: str, script: str = "") -> None:
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The root of a machine that has no programs."""
+    monkeypatch.setattr(prerequisites, "allows_programs", True)
     monkeypatch.setattr(prerequisites, "BUILD", tmp_path / "build")
     monkeypatch.setattr(prerequisites, "SYSTEM_FOLDERS", [f"{tmp_path}/system/*"])
     monkeypatch.setattr(install_programs, "ETC", tmp_path)
@@ -95,10 +96,11 @@ def test_only_a_missing_prerequisite_excuses_a_test(
     assert re.search(ending + "$", done.stdout), done.stdout
 
 
+@pytest.mark.external  # needs a checkout, because a zip file may lose the permission to execute
 def test_the_gate_of_ci_is_strict(tmp_path: Path) -> None:
     install(tmp_path, "make", script='echo "$@" "$QUORATE_TEST_STRICT"')
     environment = {"PATH": os.pathsep.join([str(tmp_path), *os.get_exec_path()])}
-    assert subprocess.check_output([ROOT / ".ci/run"], env=environment) == b"test 1\n"
+    assert subprocess.check_output([ROOT / ".ci/run"], env=environment) == b"test-all 1\n"
 
 
 def test_no_test_runs_a_prerequisite_by_its_bare_name() -> None:

@@ -14,12 +14,13 @@ from urllib.parse import unquote, urlsplit
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 
+import fetch_pyodide
 from docs import build
 from lint_docstrings import PUBLIC_MODULES
 from quorate.cli.commands import all_commands
 from quorate.protocols import names
 from quorate.workbench.studies.lecture import claims
-from support.prerequisites import program
+from support.prerequisites import Missing, program
 from support.workbench.playground.player import GAMES, Player
 
 pytestmark = pytest.mark.slow
@@ -29,6 +30,10 @@ PLAYED_CLAIM = "safety-and-liveness"
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    try:
+        fetch_pyodide.fetch_all()
+    except SystemExit as error:
+        raise Missing(f"the playground could not be downloaded\n{error}") from error
     return build(tmp_path_factory.mktemp("site"))
 
 

@@ -112,6 +112,7 @@ def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluste
             assert int(item.value) >= number
 
 
+@pytest.mark.essential
 def test_the_cluster_goes_on_without_its_leader(cluster: LocalCluster) -> None:
     with Client(cluster.endpoints, timeout=HANG_S) as client:
         assert client.put("k", "1") == 1

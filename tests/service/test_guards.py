@@ -28,7 +28,7 @@ EXPENSIVE = (
     "a write that is sent again takes effect once",
     "a backup keeps the items that change while it is read",
 )
-"""For these, `make test` runs only the half with the guard, at the known seed."""
+"""For these, `make test-all` runs only the half with the guard, at the known seed."""
 
 
 def run_with_guard(guard: Guard, seed: int) -> None:
@@ -54,7 +54,7 @@ def test_a_seed_fails_without_the_guard_and_passes_with_it(name: str) -> None:
     seed, _ = search(guard, range(guard.seed, guard.seed + (JOB_SEEDS if name in JOBS else SEEDS)))
     run_with_guard(guard, seed)
     if name in EXPENSIVE:
-        assert seed == guard.seed, "update the known seed, on which `make test` relies"
+        assert seed == guard.seed, "update the known seed, on which `make test-all` relies"
 
 
 @pytest.mark.slow

@@ -55,6 +55,7 @@ def client_with(cluster: LocalCluster, **changes: Any) -> Client:
     return Client(ConnectionString(tuple(cluster.endpoints), "", credentials), timeout=30)
 
 
+@pytest.mark.essential
 def test_the_connection_string_is_enough_for_programs_and_commands(
     cluster: LocalCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

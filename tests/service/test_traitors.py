@@ -84,6 +84,15 @@ def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
 
 
 @pytest.mark.slow
+@pytest.mark.essential
+def test_the_cluster_goes_on_without_its_primary(tmp_path: Path) -> None:
+    with LocalCluster(tmp_path, 4, port=0, protocol="pbft") as cluster:
+        primary = cluster.leader()
+        judge(run(use(load_members(cluster.cluster_file), lambda: cluster.crash(primary))))
+        assert cluster.leader() != primary
+
+
+@pytest.mark.slow
 def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path) -> None:
     """The replicas recover from the last checkpoint and from what they accepted after it."""
     count = CHECKPOINT_INTERVAL + 10

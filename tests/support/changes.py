@@ -12,7 +12,9 @@ from typing import NamedTuple
 
 import pytest
 
+from support.cases import is_marked
 from support.paths import ROOT, TESTS
+from support.prerequisites import program
 
 MAIN = ("origin/main", "main")
 """The first of these that exists is the base. The remote's comes first, so that commits to the
@@ -34,7 +36,7 @@ def changed_files(repository: Path = ROOT) -> list[Path]:
     """
 
     def git(*words: str, check: bool = True) -> str:
-        command = ["git", *words]
+        command = [program("git"), *words]
         return subprocess.run(
             command, cwd=repository, capture_output=True, text=True, check=check
         ).stdout
@@ -129,7 +131,7 @@ class ChangedTests:
         items[:] = filter(self._runs, items)
 
     def _runs(self, item: pytest.Item) -> bool:
-        if item.path in self._closest or not item.get_closest_marker("slow"):
+        if item.path in self._closest or not is_marked(item, "slow"):
             return True
         # A slow test that has one case for each guide or example runs for those that have changed.
         arguments = item.callspec.params.values() if hasattr(item, "callspec") else ()

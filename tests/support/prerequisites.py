@@ -113,14 +113,18 @@ GATE_PACKAGES = (
     Package(("systemd-analyze",), "systemd"),
     Package(("ip",), "iproute2"),
     Package(("unshare",), "util-linux"),
+    Package(("git",), "git", "git"),
     Package(("openssl",), "openssl", "openssl"),
 )
-"""What `make test` needs, and `make setup` installs."""
+"""What `make test-all` needs, and `make setup` installs."""
 MYSQL = Package(("mysqld",), None, "mysql-server=8.4")
 REDIS = Package(("redis-server",), None, "redis-server")
 PACKAGE_OF = {
     name: package for package in (*GATE_PACKAGES, MYSQL, REDIS) for name in package.programs
 }
+
+allows_programs = True
+"""False in the quick tier of the tests, which must run on a machine without these programs."""
 
 
 def is_strict() -> bool:
@@ -130,6 +134,7 @@ def is_strict() -> bool:
 
 def program(name: str) -> str:
     """The path of one of the programs in the table above. Raises `Missing`."""
+    assert allows_programs, f"`make test` must not need {name}; mark this test `external`"
     package = PACKAGE_OF[name]
     if found := package.find(name):
         return found

@@ -25,6 +25,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FaultyCluster]
         yield cluster
 
 
+@pytest.mark.essential
 def test_a_leader_that_is_cut_off_is_replaced(cluster: FaultyCluster) -> None:
     former = cluster.leader()
     with cluster.client(timeout=60) as client:

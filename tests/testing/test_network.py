@@ -46,6 +46,7 @@ def test_hosts_reach_each_other_by_name() -> None:
     assert run(scenario) == [[b"LINE 0\n", b"LINE 1\n", b"LINE 2\n"]] * 3
 
 
+@pytest.mark.external  # needs /etc/services, which a minimal Debian lacks
 def test_a_port_may_be_given_as_text() -> None:
     async def scenario(world: World) -> bytes:
         async def greet(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

@@ -23,7 +23,7 @@ class Part(NamedTuple):
         sources: Folders or files below `src/quorate/service`. A folder includes its subfolders,
             except those that another part names.
         tests: Folders, files or patterns below `tests/service`. Tests that are marked `nightly`
-            are left out, because `make test` must notice a missing guard.
+            are left out, because `make test-all` must notice a missing guard.
         budget_s: The time for the tests of one mutant. Only a survivor uses all of it.
     """
 

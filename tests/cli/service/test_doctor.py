@@ -18,6 +18,7 @@ def is_settled(report: Report) -> bool:
 
 
 @pytest.mark.slow
+@pytest.mark.essential
 def test_missing_replicas_and_the_reason_for_having_no_leader_are_named(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -19,8 +19,6 @@ from quorate.cli.service.jobs import _job_row
 from support.cli.runner import Quorate
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 WORKER = f"""
 import asyncio, sys, threading, quorate
 
@@ -70,6 +68,7 @@ def test_an_interval_has_no_time_zone_but_its_times_do(tmp_path: Path, quorate: 
     assert re.search(r"\d:\d\d UTC", output)
 
 
+@pytest.mark.essential
 def test_an_operator_sees_and_steers_jobs(
     worker: subprocess.Popen[bytes], quorate: Quorate
 ) -> None:

@@ -13,6 +13,7 @@ from support.waiting import HANG_S
 
 
 @pytest.mark.slow
+@pytest.mark.essential
 def test_commands_use_the_namespace_of_the_option_or_the_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -18,8 +18,6 @@ from support.meta.source import BLOCK, ROOT
 from support.service.recipes.bank import Bank, Counter
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(autouse=True)
 def store() -> Iterator[str]:

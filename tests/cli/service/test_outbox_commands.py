@@ -23,8 +23,6 @@ from support.cli.runner import Quorate
 from support.servers.drivers import DRIVERS
 from support.service.sql.outbox.faulty_relay import connect
 
-pytestmark = pytest.mark.slow
-
 HOSTILE = "a\x1b[2J\x9b\x7f\N{RIGHT-TO-LEFT OVERRIDE}\rb"
 
 

@@ -6,7 +6,6 @@ import json
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import sync_playwright
 
 from support.cli.runner import Quorate, offered_command
 from support.prerequisites import program
@@ -137,6 +136,8 @@ def test_a_mutant_must_name_a_property(quorate: Quorate, jug: str) -> None:
 
 @pytest.mark.slow
 def test_the_page_steps_through_a_counterexample(quorate: Quorate, jug: str) -> None:
+    from playwright.sync_api import sync_playwright  # the other tests must run without it
+
     path = Path(jug).with_name("run.html")
     quorate("check", jug, "--set", "size=5", "--trace", str(path))
     with sync_playwright() as playwright:

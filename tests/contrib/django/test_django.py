@@ -88,6 +88,7 @@ def test_the_setting_overrides_the_environment_of_commands(
 
 
 @pytest.mark.slow
+@pytest.mark.essential
 def test_a_command_uses_the_store_and_the_namespace_of_the_project(tmp_path: Path) -> None:
     write_project(tmp_path, 'QUORATE["NAMESPACE"] = "staging"', urls="raise RuntimeError")
     manage(tmp_path, "quorate", "put", "colour", "green", "--timeout", "60")

@@ -4,15 +4,18 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
-from playwright.sync_api import Browser, expect
 
 import quorate
 from support.contrib.django_project import manage, write_project
 from support.servers.ports import free_port
 from support.servers.process import Process
 from support.waiting import HANG_S, wait_until
+
+if TYPE_CHECKING:
+    from playwright.sync_api import Browser
 
 PICTURE = Path(__file__).parents[3] / "docs" / "assets" / "django-admin.png"
 SETTINGS = """
@@ -188,6 +191,7 @@ call_command("runserver", "{port}", "--noreload")
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.essential
 def test_permissions_logging_and_failures(tmp_path: Path) -> None:
     write_project(tmp_path, SETTINGS, urls=URLS, tests=TESTS)
     assert "Ran 10 tests" in manage(tmp_path, "test")
@@ -197,6 +201,8 @@ def test_an_operator_runs_pauses_and_resumes_jobs(
     browser: Browser, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     """With --rewrite, this also takes the picture for the guide."""
+    from playwright.sync_api import expect  # the quick tier imports this file without it
+
     write_project(tmp_path, SETTINGS, urls=URLS, jobs=JOBS)
     port = free_port()
     command = [sys.executable, "-u", "manage.py", "shell", "-c", SERVE.format(port=port)]

@@ -30,8 +30,6 @@ from quorate.workbench.history import (
     report,
 )
 
-pytestmark = pytest.mark.slow
-
 GOLDEN = Path(__file__).parent / "etcd-histories"
 VERDICTS: dict[str, bool] = msgspec.json.decode((GOLDEN / "verdicts.json").read_bytes())
 

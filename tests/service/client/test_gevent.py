@@ -61,6 +61,7 @@ EVERYTHING = """
 
 
 @pytest.mark.parametrize("order", ORDERS)
+@pytest.mark.essential("patched first")
 def test_greenlets_share_a_client(order: str, folder: Path) -> None:
     with Program(folder, *ORDERS[order], EVERYTHING) as program:
         assert program.finish() == ["not mine", "first query", "second query", "[1, 2, 3, 4, 5]"]

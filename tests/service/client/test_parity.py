@@ -51,11 +51,13 @@ def test_both_kinds_have_the_same_interface(name: str) -> None:
         assert blocking[shared] == other[shared], shared
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("file", generate_blocking.FILES, ids=lambda file: file.name)
 def test_the_generated_methods_are_up_to_date(file: Path) -> None:
     assert file.read_text() == generate_blocking.generate(file), "run `make fmt`"
 
 
+@pytest.mark.external
 def test_a_new_asyncio_method_needs_no_other_change(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -43,6 +43,7 @@ MATRIX = [
 
 
 @pytest.mark.parametrize(("name", "fault"), MATRIX)
+@pytest.mark.essential("folder-calm", "paxos-kill")
 def test_the_recipes_keep_their_promises(
     name: str, fault: ProcessFault | None, tmp_path: Path
 ) -> None:

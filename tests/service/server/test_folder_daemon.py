@@ -78,6 +78,7 @@ def test_a_lock_expires_while_no_process_serves_the_folder(folder: Path) -> None
         pass
 
 
+@pytest.mark.essential
 def test_a_client_without_endpoints_uses_a_folder(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

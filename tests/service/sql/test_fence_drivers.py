@@ -19,8 +19,6 @@ from support.servers.server import Database
 from support.service.client.helpers import Held
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 WORKERS = 4
 
 

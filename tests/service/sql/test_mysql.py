@@ -1,6 +1,6 @@
 """What Quorate does differently on MySQL.
 
-`make test` has no MySQL server, so each scenario also runs against a transcript of a real one: the
+The gate has no MySQL server, so each scenario also runs against a transcript of a real one: the
 code must send the same statements, and gets the recorded responses. At night, the transcripts are
 compared with the server. After an intended change, record them again:
 

@@ -6,11 +6,15 @@ import ast
 import importlib.util
 import re
 import subprocess
+from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 from types import ModuleType
 
+from pathspec import GitIgnoreSpec
+
 from support.paths import ROOT
+from support.prerequisites import PACKAGE_OF
 
 PACKAGE = ROOT / "src" / "quorate"
 BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
@@ -37,15 +41,32 @@ def module(path: Path) -> str:
 
 @cache
 def tracked() -> list[Path]:
-    """The files under version control, and new files."""
+    """The files under version control, and new files. This also works without a git checkout."""
+    git = PACKAGE_OF["git"].find("git")
+    if not git or not (ROOT / ".git").exists():
+        return list(unignored_files(ROOT))
     listed = subprocess.run(
-        ["git", "ls-files", "--cached", "--others", "--exclude-standard", "-z"],
+        [git, "ls-files", "--cached", "--others", "--exclude-standard", "-z"],
         cwd=ROOT,
         capture_output=True,
         text=True,
         check=True,
     ).stdout
     return [ROOT / name for name in listed.split("\0") if name]
+
+
+def unignored_files(folder: Path, *rules: tuple[Path, GitIgnoreSpec]) -> Iterator[Path]:
+    """List the files that no `.gitignore` excludes. `rules` are those of the parent folders."""
+    if (file := folder / ".gitignore").exists():
+        rules += ((folder, GitIgnoreSpec.from_lines([".git", *file.read_text().splitlines()])),)
+    for path in sorted(folder.iterdir()):
+        slash = "/" if path.is_dir() else ""
+        if any(spec.match_file(f"{path.relative_to(base)}{slash}") for base, spec in rules):
+            continue
+        if path.is_dir():
+            yield from unignored_files(path, *rules)
+        else:
+            yield path
 
 
 @cache

@@ -108,7 +108,8 @@ def test_a_handout_names_every_stage_and_every_property(name: str, tmp_path: Pat
     terms = {each.name for each in (*lab.stages, *judged)}
     handout = starter_files(lab)[HANDOUT]
     assert [term for term in terms if f"**{term}**" not in handout] == []
-    assert [prop.name for prop in judged if not documentation_of(prop)] == []
+    distinct = {(prop.name, prop.holds): prop for prop in judged}  # most worlds share them
+    assert [prop.name for prop in distinct.values() if not documentation_of(prop)] == []
 
 
 @pytest.mark.parametrize("name", NAMES)
@@ -122,6 +123,7 @@ def test_every_property_is_explained_in_words(name: str, tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("name", NAMES)
+@pytest.mark.essential
 def test_the_skeleton_fails_the_first_stage(name: str, tmp_path: Path) -> None:
     grade = shortened(find_lab(name).stages[0]).grade(skeleton(tmp_path, name))
     assert grade.mark is Mark.FAILED

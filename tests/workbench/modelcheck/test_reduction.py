@@ -29,8 +29,6 @@ from quorate.workbench.modelcheck import Result
 from quorate.workbench.modelcheck import check as search
 from quorate.workbench.sim import replay
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def engine() -> None:

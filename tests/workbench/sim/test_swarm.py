@@ -44,6 +44,7 @@ EQUAL = [
 )
 @pytest.mark.slow
 @pytest.mark.parametrize("task", WORLDS, ids=lambda t: f"{t.protocol}-{t.world}-{t.settings}")
+@pytest.mark.essential
 def test_a_few_seeds_hold(task: Task) -> None:
     result = campaign(task, first=0, count=SOME)
     assert [task.command(run.seed) for run in result.failures] == []

@@ -9,6 +9,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("store", sorted(set(STORES)))
+@pytest.mark.essential
 def test_a_group_keeps_its_promises_under_faults(store: str) -> None:
     run = run_seed(scenario, STORES.index(store))
     assert run.error is None

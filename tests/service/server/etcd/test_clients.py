@@ -70,6 +70,9 @@ def urls(cluster: quorate.LocalCluster) -> list[str]:
 
 def run_suite(directory: Path, *arguments: str, **variables: str) -> dict[str, int]:
     """Run the tests of an installed package, and count their outcomes."""
+    # tooz's tests import its driver for System V IPC, but do not use it. The real module would need
+    # a C compiler on the newest Python.
+    (directory / "sysv_ipc.py").write_text("KEY_MIN = KEY_MAX = 0\n")
     command = [sys.executable, "-m", "pytest", "-q", "--assert=plain", "--pyargs", *arguments]
     environment = os.environ | variables | {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     result = subprocess.run(

@@ -37,8 +37,6 @@ from support.service.sql.outbox.faulty_relay import connect, fetch
 from support.service.sql.outbox.promises import MUTANTS, Promise, broken_promises
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 OUTBOX = Outbox("orders")
 AWKWARD = "100% 'quoted'? :p1 \N{SNOWMAN} \N{PILE OF POO}"
 LOCK_WAITS = {
@@ -260,6 +258,7 @@ SOURCES: dict[str, tuple[str, bool, Callable[[str], Any]]] = {
 }
 
 
+@pytest.mark.external("autocommit")
 @pytest.mark.parametrize("name", SOURCES)
 def test_a_relay_delivers_and_deletes_with_each_kind_of_database(
     name: str, endpoints: str, request: pytest.FixtureRequest

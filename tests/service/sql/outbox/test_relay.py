@@ -79,6 +79,7 @@ async def under_faults(world: World, shop: Shop) -> set[Promise]:
     return broken_promises(sent, effects) | broken_schedules(delayed, 500, calls)
 
 
+@pytest.mark.essential
 def test_the_promises_hold_under_faults_of_relays_and_store(seeds: Any) -> None:
     for seed in range(seeds(3)):
         assert simulate(under_faults, seed) == set(), seed

@@ -29,8 +29,6 @@ from support.service.sql.outbox.faulty_relay import connect, execute
 from support.service.sql.outbox.shop import OUTBOX, Shop, simulate
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 PAST = datetime(2001, 1, 1, tzinfo=UTC)
 DAY_S = 86_400
 SATURDAYS_ID = "70cfbf99-a8f4-5f93-af5d-16a27e899595"

@@ -42,7 +42,7 @@ def test_the_coordinator_is_killed_at_every_step(servers: Servers) -> None:
 def test_the_scenario_of_a_guard_passes_with_the_guard(servers: Servers, name: str) -> None:
     """`make nightly PART=commit` shows that the same scenario fails without the guard.
 
-    Each guard also has a direct test in this folder, so that `make test` notices its deletion.
+    Each guard also has a direct test in this folder, so that `make test-all` notices its deletion.
     """
     assert problems(name, servers, is_removed=False) == []
 

@@ -113,6 +113,7 @@ async def test_the_write_that_crosses_the_quota_keeps_its_lease(etcd: Etcd) -> N
         assert [item.value for item in await client.range(prefix="a")] == [b"new"]
 
 
+@pytest.mark.external
 @run
 async def test_a_user_with_narrow_permissions_can_write_and_leaves_no_lease() -> None:
     with Etcd(auth=True) as etcd:

@@ -48,6 +48,7 @@ def test_a_bad_url_is_rejected_without_showing_it(text: str) -> None:
     assert "s3cret" not in str(raised.value)
 
 
+@pytest.mark.external
 @run
 async def test_both_sides_check_certificates(secured: Etcd, tmp_path: Path) -> None:
     address = f"etcd://{secured.members[0].endpoint}"
@@ -63,6 +64,7 @@ async def test_both_sides_check_certificates(secured: Etcd, tmp_path: Path) -> N
             await client.put("bills/a", "1")
 
 
+@pytest.mark.external
 @run
 async def test_a_wrong_address_is_explained(secured: Etcd) -> None:
     for host, advice in ((secured.members[0].endpoint, "?ca=FILE"), ("a..b", "a..b:2379")):
@@ -74,6 +76,7 @@ async def test_a_wrong_address_is_explained(secured: Etcd) -> None:
                 message = str(raised.value)
 
 
+@pytest.mark.external
 @run
 async def test_a_wrong_password_is_rejected_at_once(secured: Etcd) -> None:
     async with connect(secured.url_for("plain:wr0ng")) as client:
@@ -82,6 +85,7 @@ async def test_a_wrong_password_is_rejected_at_once(secured: Etcd) -> None:
     assert "wr0ng" not in str(raised.value)
 
 
+@pytest.mark.external
 @run
 async def test_a_user_has_the_keys_and_locks_of_its_role(secured: Etcd) -> None:
     async with (
@@ -101,6 +105,7 @@ async def test_a_user_has_the_keys_and_locks_of_its_role(secured: Etcd) -> None:
                 await call
 
 
+@pytest.mark.external
 @run
 async def test_keys_and_watches_need_no_permission_below_quorate(secured: Etcd) -> None:
     async with connect(secured.url_for("plain:secret")) as client:
@@ -112,6 +117,7 @@ async def test_keys_and_watches_need_no_permission_below_quorate(secured: Etcd) 
             await client.lock("a").acquire()
 
 
+@pytest.mark.external
 @run
 async def test_a_token_that_etcd_has_forgotten_is_replaced(secured: Etcd) -> None:
     async with connect(secured.url_for("plain:secret")) as client:
@@ -126,6 +132,7 @@ async def test_a_token_that_etcd_has_forgotten_is_replaced(secured: Etcd) -> Non
         assert (await client.range(prefix="plain/t"))[0].version == 2
 
 
+@pytest.mark.external
 @run
 async def test_a_watch_begins_after_the_token_of_the_shared_stream_was_replaced(
     secured: Etcd,

@@ -35,8 +35,6 @@ from quorate.workbench.sim import replay
 from support.pins import pin
 from support.workbench.modelcheck.naive import Global, Naive, Node
 
-pytestmark = pytest.mark.slow
-
 Group = tuple[tuple[str, ...], ...]
 
 

@@ -1,0 +1,69 @@
+"""`scripts/setup` installs once, and recovers by itself. A script stands in for the installer."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from support.meta.source import unignored_files
+from support.paths import ROOT
+
+
+@pytest.fixture
+def clone(tmp_path: Path) -> Path:
+    """A project in which `make test` has installed its packages."""
+    (tmp_path / "uv").write_text('#!/bin/sh\necho "$@"\neval "$FAULT"\n')
+    (tmp_path / "uv").chmod(0o755)
+    clone = tmp_path / "clone"
+    for folder in ("scripts", "src", "tests"):
+        (clone / folder).mkdir(parents=True)
+    for name in ("scripts/setup", "pyproject.toml", "requirements-test.lock"):
+        shutil.copy(ROOT / name, clone / name)
+    assert "requirements-test.lock" in set_up(clone, "test")
+    (clone / ".venv/package").touch()
+    return clone
+
+
+def set_up(clone: Path, group: str, fault: str = "") -> str:
+    """Run the set-up, and return the arguments with which it has called the installer."""
+    path = os.pathsep.join([str(clone.parent), *os.get_exec_path()])
+    environment = os.environ | {"PATH": path, "PYTHON": sys.executable, "FAULT": fault}
+    command = ["bash", clone / "scripts/setup", group]
+    done = subprocess.run(command, env=environment, capture_output=True, text=True)
+    assert bool(done.returncode) == bool(fault), done.stderr
+    return done.stdout
+
+
+def test_packages_are_installed_only_if_they_are_missing_or_have_changed(clone: Path) -> None:
+    assert set_up(clone, "test") == set_up(clone, "run") == ""
+    assert "requirements.lock" in set_up(clone, "dev")
+    (clone / "requirements-test.lock").write_text("")
+    assert "requirements-test.lock" in set_up(clone, "test")
+    assert (clone / ".venv/package").exists()
+
+
+def test_a_renamed_clone_gets_a_new_environment(clone: Path) -> None:
+    renamed = clone.rename(clone.with_name("new name"))
+    assert "requirements-test.lock" in set_up(renamed, "test")
+    assert not (renamed / ".venv/package").exists()
+
+
+@pytest.mark.parametrize("signal", ["INT", "KILL"])
+def test_an_interrupted_installation_starts_from_scratch(clone: Path, signal: str) -> None:
+    set_up(clone, "dev", fault=f"kill -{signal} $PPID")
+    assert "requirements-test.lock" in set_up(clone, "test")
+    assert not (clone / ".venv/package").exists()
+
+
+def test_the_files_of_the_project_are_found_without_git(clone: Path) -> None:
+    (clone / ".gitignore").write_text(".venv\n/scripts/\n*.lock\n")
+    (clone / "tests/.gitignore").write_text("*\n")
+    (clone / "src/kept.py").touch()
+    (clone / "src/ignored.lock").touch()
+    names = [path.name for path in unignored_files(clone)]
+    assert names == [".gitignore", "pyproject.toml", "kept.py"]
