@@ -28,6 +28,7 @@ from quorate.testing import World, simulate, start_service
 from service.test_users import connect, start_secured
 from support.service.client.helpers import logged_problems
 from support.service.mistakes.table import Immediate, forever
+from support.service.recipes.bank import Bank
 from support.waiting import eventually
 
 LIMIT_S = 20.0
@@ -77,6 +78,7 @@ WORK: dict[str, Work] = {
     "standby": standby,
     "nightly": nightly,
     "mirror": mirror,
+    "object": lambda client: client.replicated("bank", Bank),
     "lease": lambda client: client.lease(ttl=30),
     "group": lambda client: client.join_group("web", {}, ttl=6),
 }
@@ -86,7 +88,7 @@ WORK: dict[str, Work] = {
 @simulate(seeds=1)
 async def test_a_paused_store_is_reported_and_so_is_its_return(world: World, work: str) -> None:
     start_service(world, ["n1"])
-    client = AsyncClient(timeout=600 if work in ("nightly", "mirror", "lease") else 5)
+    client = AsyncClient(timeout=600 if work in ("nightly", "mirror", "object", "lease") else 5)
     with logged_problems() as logged, logged_problems("health_recovery") as recovered:
         async with client, WORK[work](client):
             await asyncio.sleep(8)

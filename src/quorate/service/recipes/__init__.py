@@ -16,6 +16,7 @@ A recipe runs entirely in the client. Recipes use only the keys, transactions, l
 | `group` | group membership: one leased key for each member |
 | `multicast` | the views and ordered messages of a group |
 | `mirror` | a typed local cache of a key prefix, kept current by a watch |
+| `outages` | reports mirrors and copies of objects that cannot reach the store |
 | `transaction` | `atomic` and `update`, by optimistic concurrency control |
 | `names` | converts between a name and the prefix of its keys |
 | `prefix_snapshot` | reads all keys with a prefix at one revision |

@@ -11,11 +11,12 @@ from weakref import WeakSet
 from quorate._util import clock
 from quorate._util.fork import this_process
 from quorate.errors import InvalidType, UsageError
-from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
+from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
 from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.core import ClientCore, store_is_temporary
+from quorate.service.recipes.outages import confirm_or_report
 from quorate.service.transports.watch import WatchSpec
 
 T = TypeVar("T")
@@ -326,17 +327,7 @@ class _Follower(Generic[T]):
             await asyncio.sleep(CONFIRM_S)
             if not self._is_decodable:
                 self._core.health.review()  # logs a reminder when one is due
-            effect = "may be out of date"
-            alarm = self._connection.start_alarm(effect, lambda: self._core.timeout_message)
-            try:
-                await self.confirm()
-            except RequestFailed as error:
-                if not self._core.closed:
-                    self._connection.report_error(error, effect)
-            else:
-                self._connection.recover()
-            finally:
-                alarm.cancel()
+            await confirm_or_report(self._core, self.confirm(), [self._connection])
 
     async def confirm(self) -> None:
         """Confirm with the store that the value is current, and reset its age."""

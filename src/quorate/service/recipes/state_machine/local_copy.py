@@ -11,6 +11,7 @@ from quorate._util.tasks import TaskSet
 from quorate.errors import QuorateError
 from quorate.service.api.errors import OutcomeUnknown, StoreFull, Unavailable
 from quorate.service.health.problems import HealthReason
+from quorate.service.recipes.outages import OutageMonitor
 from quorate.service.recipes.state_machine.appender import Appender, Command, PendingCommand
 from quorate.service.recipes.state_machine.follower import LocalLog, ObjectFollower
 from quorate.service.recipes.state_machine.log import LogPosition, Manifest, ObjectLog, new_id
@@ -42,6 +43,9 @@ class LocalCopy:
         self._on_stop: list[Callable[[QuorateError], None]] = []
         self._tasks = TaskSet()
         self.spawn(self.follower.run(), self.follower.stop)
+        outages = OutageMonitor.of(log.core)
+        indicator = outages.add(str(log), log.head_key)
+        self._on_stop.append(lambda _: outages.remove(indicator))
         self._transport_closed.add_done_callback(self._stop)
 
     @property
