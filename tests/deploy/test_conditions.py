@@ -223,3 +223,17 @@ def test_a_snapshot_in_the_reserve_of_a_full_store_is_no_lack_of_memory(tmp_path
                 assert ("low_memory" in [finding.code for finding in findings]) == is_low
 
     asyncio.run(body())
+
+
+def test_the_metrics_escape_control_characters_in_the_name_of_an_object(tmp_path: Path) -> None:
+    async def scrape() -> dict[str, float]:
+        async with (
+            monitored_replica(tmp_path) as replica,
+            AsyncClient(replica.connection_string, timeout=60) as client,
+        ):
+            await client.put("quorate/objects/odd%1B%0D%00%C2%9B/log/manifest", "damaged")
+            return await replica.metrics()
+
+    (series,) = [key for key in asyncio.run(scrape()) if 'object="odd' in key]
+    assert series.isprintable()
+    assert "x1b" in series

@@ -30,6 +30,14 @@ def escaped(text: str, keep: str = "") -> str:
     )
 
 
+def shortened(text: str, characters_max: int) -> str:
+    """Return text of a limited length. The middle is left out, because advice comes at the end."""
+    if len(text) <= characters_max:
+        return text
+    kept = (characters_max - 3) // 2
+    return f"{text[:kept]}...{text[-kept:]}"
+
+
 def escaped_bytes(raw: bytes, keep: str = "") -> str:
     """Like `escaped`, for bytes that need not be UTF-8."""
     return escaped(raw.decode(errors="backslashreplace"), keep)

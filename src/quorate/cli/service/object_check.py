@@ -51,7 +51,8 @@ def check_command(
     writes nothing, and needs only the read permission.
 
     Without names and --prefix, it checks the objects that have been stored under the name of the
-    class, or under one of its former_names.
+    class, or under one of its former_names. The CPU time for each object is limited, unless you
+    name the objects.
 
     The exit code is 0 if all objects fit, 1 if one does not or if none was found, and 3 if the
     store cannot be read.
@@ -106,7 +107,9 @@ def _check_objects(
 
     def check(name: str) -> ObjectCheck:
         log = ObjectLog(core, name, None)
-        work = check_object(log, definition, skips_other_classes=selects_by_class)
+        work = check_object(
+            log, definition, skips_other_classes=selects_by_class, is_limited=not names
+        )
         return loop_of(client).call(work)
 
     checks = map(check, names or client.list_objects(prefix or ""))

@@ -74,7 +74,7 @@ def _row(summary: ObjectSummary) -> list[str]:
         f"{summary.class_name} (damaged)".lstrip() if summary.damage else summary.class_name
     )
     sizes = summary.size_bytes, summary.snapshot_bytes, summary.log_bytes
-    return [summary.name, class_name, *(f"{size:,}" for size in sizes)]
+    return [escaped(summary.name), escaped(class_name), *(f"{size:,}" for size in sizes)]
 
 
 def show_command(

@@ -7,14 +7,28 @@ import traceback
 
 import msgspec
 
+from quorate._util.escaping import shortened
 from quorate.errors import BadMessage, QuorateError
 from quorate.service.api.codec import Context
 from quorate.service.recipes.replicated.control import ObjectContents, not_found
 from quorate.service.recipes.replicated.definition import ObjectDefinition
+from quorate.service.recipes.replicated.examination import (
+    REPLAY_BUDGET,
+    CpuBudget,
+    ExaminationAborted,
+    examine,
+)
 from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.follower import damaged
+from quorate.service.recipes.state_machine.inspection import (
+    CLASS_CHARACTERS_SHOWN,
+    MESSAGE_CHARACTERS_SHOWN,
+)
 from quorate.service.recipes.state_machine.log import ObjectKind, ObjectLog
+
+DRY_RUN_BUDGET = CpuBudget(5.0, 10.0)
+"""The budget for comparing the schemas, running the migrations, and decoding all values."""
 
 
 class CheckStatus(enum.StrEnum):
@@ -46,12 +60,34 @@ class ObjectCheck(msgspec.Struct):
 
 
 async def check_object(
-    log: ObjectLog, definition: ObjectDefinition, *, skips_other_classes: bool
+    log: ObjectLog,
+    definition: ObjectDefinition,
+    *,
+    skips_other_classes: bool,
+    is_limited: bool = False,
 ) -> ObjectCheck:
-    """Download an object, run the due migrations in memory, and decode all of its values."""
+    """Download an object, run the due migrations in memory, and decode all of its values.
+
+    With `is_limited`, an object that needs too much CPU time fails the check.
+    """
+    try:
+        check = await _check(log, definition, skips_other_classes, is_limited)
+    except ExaminationAborted as error:
+        problem = f"{log} was not checked, because {error}; name it to check it without a limit"
+        return ObjectCheck(log.name, CheckStatus.FAILS, errors=[problem])
+    check.class_name = shortened(check.class_name, CLASS_CHARACTERS_SHOWN)
+    check.warnings = [shortened(text, MESSAGE_CHARACTERS_SHOWN) for text in check.warnings]
+    check.errors = [shortened(text, MESSAGE_CHARACTERS_SHOWN) for text in check.errors]
+    return check
+
+
+async def _check(
+    log: ObjectLog, definition: ObjectDefinition, skips_other_classes: bool, is_limited: bool
+) -> ObjectCheck:
     items = await log.read_items(log.prefix)
     try:
-        contents = ObjectContents.from_items(log, items)
+        budget = REPLAY_BUDGET if is_limited else None
+        contents = await examine(lambda: ObjectContents.from_items(log, items), items, budget)
     except BadMessage as error:  # the object may belong to this class, so it is never skipped
         return ObjectCheck(log.name, CheckStatus.FAILS, errors=[str(damaged(log.name, error))])
     if contents is None:
@@ -63,7 +99,9 @@ async def check_object(
     if skips_other_classes and not (is_object and own_names.intersection(contents.class_names)):
         return check
     if is_object:
-        _DryRun(check, definition).load(contents)
+        dry_run = _DryRun(check, definition)
+        budget = DRY_RUN_BUDGET if is_limited else None
+        await examine(lambda: dry_run.load(contents), items, budget)
     else:
         check.errors.append(f"{log.name!r} is a state machine, and not a replicated object")
     check.status = CheckStatus.FAILS if check.errors else CheckStatus.FITS

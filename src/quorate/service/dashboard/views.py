@@ -11,7 +11,7 @@ from itertools import groupby
 from typing import Any
 from urllib.parse import quote, unquote_to_bytes
 
-from quorate._util.escaping import LAYOUT, escaped_bytes
+from quorate._util.escaping import LAYOUT, escaped_bytes, shortened
 from quorate._util.sizes import format_size
 from quorate.errors import UsageError
 from quorate.service.admin.doctor.objects import diagnose_objects, read_usages
@@ -24,7 +24,8 @@ from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.recipes.jobs.control import JobControl
 from quorate.service.recipes.locks.lock_queue import QueueEntry
 from quorate.service.recipes.replicated.control import state_preview
-from quorate.service.recipes.state_machine.inspection import ObjectSummary
+from quorate.service.recipes.replicated.examination import REPLAY_BUDGET, ExaminationAborted
+from quorate.service.recipes.state_machine.inspection import MESSAGE_CHARACTERS_SHOWN, ObjectSummary
 from quorate.service.recipes.state_machine.log import ObjectLog
 from quorate.service.sql.status import Status, read_statuses
 
@@ -142,9 +143,11 @@ async def _state(client: AsyncClient, summary: ObjectSummary) -> dict[str, str]:
         return {"note": f"The object has more than {format_size(OBJECT_BYTES_MAX)}. {advice}"}
     try:
         log = ObjectLog(core_of(client), summary.name, None)
-        text, is_truncated = await state_preview(log, STATE_BYTES_SHOWN)
+        text, is_truncated = await state_preview(log, STATE_BYTES_SHOWN, REPLAY_BUDGET)
+    except ExaminationAborted as error:
+        return {"note": f"The state is not shown, because {error}. {advice}"}
     except (UsageError, IncompatibleVersion) as error:
-        return {"note": str(error)}
+        return {"note": shortened(str(error), MESSAGE_CHARACTERS_SHOWN)}
     return {"text": text, "note": f"This is only the beginning. {advice}" if is_truncated else ""}
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import islice
 
+from quorate._util.escaping import escaped
 from quorate.errors import UsageError
 from quorate.service.api.items import Item
 from quorate.service.api.messages import OBJECTS_PREFIX, Range
@@ -39,8 +40,9 @@ class ObjectScan:
 
     def problems(self) -> dict[str, list[str]]:
         """Return the names of the objects for which each condition held at their latest check."""
+        # The format of metrics escapes only line feeds, and alerts pass names on to terminals.
         return {
-            condition: sorted({name_in(key)[:NAME_CHARACTERS_MAX] for key in keys})
+            condition: sorted({escaped(name_in(key))[:NAME_CHARACTERS_MAX] for key in keys})
             for condition, keys in self._found.items()
         }
 

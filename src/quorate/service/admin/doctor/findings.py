@@ -67,6 +67,7 @@ class FindingCode(enum.StrEnum):
     # Problems of replicated objects.
     OBJECTS_UNAVAILABLE = enum.auto()
     OBJECT_DAMAGED = enum.auto()
+    OBJECT_UNVERIFIED = enum.auto()
     OBJECT_NOT_COMPACTED = enum.auto()
     OBJECT_NEAR_LIMIT = enum.auto()
     # Problems of jobs and databases.

@@ -39,6 +39,13 @@ async def read_usages(client: AsyncClient, *, verifies: bool) -> list[ObjectUsag
 def diagnose_objects(usages: Iterable[ObjectUsage]) -> Iterator[Finding]:
     """Yield the problems of objects."""
     for usage in usages:
+        if reason := usage.summary.unverified:
+            yield Finding(
+                FindingCode.OBJECT_UNVERIFIED,
+                f"object {usage.summary.name!r} was not verified, because {reason}",
+                "`quorate objects show NAME` verifies it without a time limit",
+                is_warning=True,
+            )
         for condition in OBJECT_CONDITIONS:
             for problem in condition.problems(usage):
                 yield Finding(FindingCode(condition.name), problem, condition.advice)

@@ -12,10 +12,12 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.escaping import shortened
 from quorate.errors import BadMessage
 
 ANY = "Any"
 NONE = "None"
+NAME_CHARACTERS_SHOWN = 200
 
 
 class _Node(msgspec.Struct, omit_defaults=True, forbid_unknown_fields=True, eq=False):
@@ -173,7 +175,8 @@ class Schema(_Node):
             case ClassRef():
                 described = self.classes[member.id]
                 prefix = "TypedDict " if described.is_typed_dict else ""
-                return prefix + described.names[-1]
+                # A stored union may refer to a name of a megabyte thousands of times.
+                return prefix + shortened(described.names[-1], NAME_CHARACTERS_SHOWN)
             case Recursion():
                 return "..."
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -11,11 +10,17 @@ import msgspec
 from msgspec import Raw
 
 from quorate._util.decoding import DECODE_ERRORS
-from quorate._util.threads import THREADS
+from quorate._util.json_preview import json_preview
 from quorate.errors import BadMessage, UsageError
 from quorate.service.api.items import Item
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.examination import (
+    REPLAY_BUDGET,
+    CpuBudget,
+    ExaminationAborted,
+    examine,
+)
 from quorate.service.recipes.replicated.stored_schema import (
     SCHEMA_FIELD,
     StoredSchema,
@@ -140,39 +145,45 @@ def _logs(core: ClientCore, names: list[str]) -> Iterator[ObjectLog]:
             yield ObjectLog(core, name, None)
 
 
-async def _verify(log: ObjectLog) -> ObjectSummary | None:
+async def _verify(log: ObjectLog, budget: CpuBudget | None = REPLAY_BUDGET) -> ObjectSummary | None:
     items = await log.read_items(log.prefix)
     summary = summary_of(log, items)
     if summary is not None:
         try:
-            contents = ObjectContents.from_items(log, items)
+            contents = await examine(lambda: ObjectContents.from_items(log, items), items, budget)
         except BadMessage as error:
-            return msgspec.structs.replace(summary, damage=str(error))
+            return msgspec.structs.replace(summary, damage=str(error)).shortened()
+        except ExaminationAborted as error:
+            return msgspec.structs.replace(summary, unverified=str(error))
         if contents is not None:
-            return msgspec.structs.replace(summary, class_name=contents.class_names[-1])
+            return msgspec.structs.replace(summary, class_name=contents.class_names[-1]).shortened()
     return summary
 
 
 async def summarize(log: ObjectLog) -> ObjectSummary:
     """Describe and verify one object. Raises UsageError if there is none."""
-    if (summary := await _verify(log)) is None:
+    if (summary := await _verify(log, budget=None)) is None:
         raise not_found(log)
     return summary
 
 
-async def current_state(log: ObjectLog) -> dict[str, Raw]:
-    """Return the JSON of each field of an object. Raises UsageError if it does not exist."""
+async def current_state(log: ObjectLog, budget: CpuBudget | None = None) -> dict[str, Raw]:
+    """Return the JSON of each field of an object.
+
+    Raises UsageError if the object does not exist, and ExaminationAborted if there is a budget.
+    """
     items = await log.read_items(log.prefix)
-    contents = await asyncio.get_running_loop().run_in_executor(THREADS, contents_of, log, items)
+    contents = await examine(lambda: contents_of(log, items), items, budget)
     if contents.stored.manifest.kind is not ObjectKind.OBJECT:
         raise UsageError(f"{log.name!r} is a state machine, which only its program can decode")
     return contents.state
 
 
-async def state_preview(log: ObjectLog, bytes_max: int) -> tuple[str, bool]:
+async def state_preview(
+    log: ObjectLog, bytes_max: int, budget: CpuBudget | None = None
+) -> tuple[str, bool]:
     """Return the beginning of an object's state as indented JSON, and whether more follows."""
-    text = msgspec.json.format(msgspec.json.encode(await current_state(log)))
-    return text[:bytes_max].decode(errors="ignore"), len(text) > bytes_max
+    return json_preview(msgspec.json.encode(await current_state(log, budget)), bytes_max)
 
 
 async def delete_object(log: ObjectLog) -> None:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from quorate._util.escaping import shortened
 from quorate.errors import BadMessage
 from quorate.service.api.items import Item
 from quorate.service.recipes.state_machine.log import (
@@ -23,6 +24,8 @@ from quorate.service.recipes.state_machine.log import (
 
 CHECKED_LOG_BYTES_MAX = 8 << 20
 """How much of a log a summary decodes, so that a replica can afford summaries for its metrics."""
+CLASS_CHARACTERS_SHOWN = 100
+MESSAGE_CHARACTERS_SHOWN = 1000
 
 
 class ObjectSummary(msgspec.Struct, frozen=True):
@@ -37,6 +40,7 @@ class ObjectSummary(msgspec.Struct, frozen=True):
         log_bytes: The size of the log.
         unfinished_bytes: The size of a snapshot that is being written, or whose writer has died.
         damage: Why the object cannot be loaded, or "" if no damage was found.
+        unverified: Why a verification was aborted, or "" if none was.
     """
 
     name: str
@@ -47,6 +51,15 @@ class ObjectSummary(msgspec.Struct, frozen=True):
     log_bytes: int
     unfinished_bytes: int
     damage: str = ""
+    unverified: str = ""
+
+    def shortened(self) -> ObjectSummary:
+        """Limit the texts that the object's writer has chosen, which could have megabytes."""
+        return msgspec.structs.replace(
+            self,
+            class_name=shortened(self.class_name, CLASS_CHARACTERS_SHOWN),
+            damage=shortened(self.damage, MESSAGE_CHARACTERS_SHOWN),
+        )
 
 
 class StoredObject(NamedTuple):
@@ -134,7 +147,7 @@ def _summary(
 ) -> ObjectSummary:
     kind, class_name = (manifest.kind, manifest.class_name) if manifest else ("", "")
     sizes = snapshot_bytes, log_bytes, unfinished_bytes
-    return ObjectSummary(keys.name, kind, class_name, sum(sizes), *sizes, damage)
+    return ObjectSummary(keys.name, kind, class_name, sum(sizes), *sizes, damage).shortened()
 
 
 def _parse_log(keys: ObjectKeys, items: Sequence[Item]) -> LogContents:
