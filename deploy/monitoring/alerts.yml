@@ -124,6 +124,15 @@ groups:
           summary: "The quota of {{ $labels.job }} does not fit into memory, and has been lowered"
           description: "`quorate doctor` names the replica, and the quota that fits."
 
+      - alert: QuorateUserNearQuota
+        expr: max by (job) (quorate_condition{condition="user_near_quota"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A user of {{ $labels.job }} has nearly reached its quota"
+          description: "`quorate user usage` names the user."
+
       - alert: QuorateUserAtQuota
         expr: max by (job) (quorate_condition{condition="user_at_quota"}) == 1
         for: 5m

@@ -45,6 +45,7 @@ CAUSES: dict[str, tuple[dict[str, Any], list[Any]]] = {
     "low_memory": ({"capacity_bytes": 99 << 20, "quota_bytes": 100 << 20, **SMALL}, []),
     "quota_lowered": ({"capacity_bytes": 99 << 20, "quota_bytes": 99 << 20, **SMALL}, []),
     "user_at_quota": ({"users_at_quota": ["web"]}, []),
+    "user_near_quota": ({"users_near_quota": ["web"]}, []),
     "low_disk_space": ({"used_bytes": 1 << 30, "disk_free": 2 << 30}, []),
     "connection_limit": ({"clients": 50_000}, []),
     "certificate_expiry": ({"clock": 1e9, "certificate_expires": 1e9 + 29 * 86_400}, []),
@@ -167,6 +168,10 @@ def test_only_an_administrator_is_told_which_user_is_at_its_quota(tmp_path: Path
             machine.quota_bytes = 4 << 20
             reports = [replica.server.report(for_admin) for for_admin in (True, False)]
             assert [report.users_at_quota for report in reports] == [["web"], [""]]
+            assert not reports[0].users_near_quota
+            machine.quota_bytes = 9 << 20
+            reports = [replica.server.report(for_admin) for for_admin in (True, False)]
+            assert [report.users_near_quota for report in reports] == [["web"], [""]]
 
     asyncio.run(body())
 

@@ -16,14 +16,13 @@ from quorate.service.api.messages import STORE_BYTES_MAX, Report
 from quorate.service.recipes.state_machine.inspection import ObjectSummary
 from quorate.service.recipes.state_machine.snapshotter import allowed_log_bytes
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status
-from quorate.service.store.quotas import compaction_reserve
+from quorate.service.store.quotas import QUOTA_SHARE_MAX, compaction_reserve
 
 CERTIFICATE_DAYS_MIN = 30
 CLIENTS_MIN = 900
 CLIENTS_SHARE_MAX = 0.8
 DISK_RESERVE_BYTES = 256 << 20
 """The free space that a disk should have besides the room for two snapshots."""
-QUOTA_SHARE_MAX = 0.8
 OVERSHOOT_BYTES = 20 << 20
 """How far a full store can exceed its quota and the reserve for compaction: by the reserve for
 locks, and by one command."""
@@ -38,6 +37,9 @@ LARGE_OBJECT_SHARE = 0.1
 
 CERTIFICATE_ADVICE = "run `quorate cert renew`, and copy each new file to its host"
 QUOTA_ADVICE = "raise the quota with `quorate limits --quota`, or remove data that is not needed"
+USER_QUOTA_ADVICE = (
+    "see `quorate user usage`; raise its quota with `quorate role quota`, or remove keys"
+)
 
 
 class ObjectUsage(NamedTuple):
@@ -132,6 +134,12 @@ def _users_at_quota(report: Report) -> Iterator[str]:
         yield f"{user} has reached its quota, and its puts are rejected"
 
 
+def _users_near_quota(report: Report) -> Iterator[str]:
+    for name in report.users_near_quota:
+        user = f"the user {name!r}" if name else "a user"
+        yield f"{user} has used at least {100 * QUOTA_SHARE_MAX:.0f} % of its quota"
+
+
 def _connection_limit(report: Report) -> Iterator[str]:
     if report.clients_max < CLIENTS_MIN or report.clients > CLIENTS_SHARE_MAX * report.clients_max:
         yield f"{report.node} can serve only {report.clients_max} clients, and has {report.clients}"
@@ -221,11 +229,8 @@ REPLICA_CONDITIONS: tuple[HealthCondition[Report], ...] = (
         "smaller quota with `quorate limits --quota`",
         is_warning=True,
     ),
-    HealthCondition(
-        "user_at_quota",
-        _users_at_quota,
-        "see `quorate user usage`; raise its quota with `quorate role quota`, or remove keys",
-    ),
+    HealthCondition("user_at_quota", _users_at_quota, USER_QUOTA_ADVICE),
+    HealthCondition("user_near_quota", _users_near_quota, USER_QUOTA_ADVICE),
     HealthCondition(
         "low_disk_space",
         _low_disk_space,

@@ -10,7 +10,7 @@ from quorate.service.store.capacity import CAPACITY_BYTES_MIN, capacity_of
 from quorate.service.store.history import HISTORY_BYTES_MAX
 from quorate.service.store.log_entry import EntryKind, Stamp, decode_entry, encode_entry
 from quorate.service.store.state_machine import StateMachine
-from quorate.service.store.usage import users_at_quota
+from quorate.service.store.usage import users_at_quota, users_near_quota
 from support.service.store.machines import encoded, reloaded, run, with_users
 
 TINY = 1  # has the minimum capacity: 3 MiB, and a history of 1 MiB
@@ -84,6 +84,7 @@ def test_the_default_quota_of_a_user_follows_the_capacity() -> None:
     results = [run(store, Put(b"%d" % number, VALUE), user="alice") for number in range(4)]
     assert results.index(Code.QUOTA_EXCEEDED) == 3
     assert users_at_quota(store) == ["alice"]
+    assert users_near_quota(store) == []
 
 
 def test_a_reloaded_store_still_knows_the_limit_of_each_replica() -> None:
@@ -111,6 +112,8 @@ def test_a_user_who_exactly_fills_its_quota_may_write_and_is_not_reported() -> N
     store = limited()
     run(store, Put(b"a", VALUE), Put(b"b", b""), user="alice")
     room = (store.quota_of("alice") or 0) - store.used_bytes_of("alice")
+    assert users_near_quota(store) == []
     run(store, Put(b"b", bytes(room)), user="alice")
+    assert users_near_quota(store) == ["alice"]
     assert (store.used_bytes_of("alice"), users_at_quota(store)) == (store.quota_of("alice"), [])
     assert run(store, Put(b"c", b""), user="alice").succeeded

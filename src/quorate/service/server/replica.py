@@ -40,7 +40,7 @@ from quorate.service.server.config_reload import ConfigReloader
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.handler import Handler
 from quorate.service.server.native import NativeConnection
-from quorate.service.store.usage import users_at_quota
+from quorate.service.store.usage import users_at_quota, users_near_quota
 
 if TYPE_CHECKING:
     from quorate.service.server.etcd.listener import EtcdListener
@@ -306,6 +306,7 @@ class Server:
             memory_bytes=self.replicator.memory_limit.size_bytes,
             capacity_bytes=self.replicator.memory_limit.capacity().quota_bytes,
             users_at_quota=[user if for_admin else "" for user in users_at_quota(machine)],
+            users_near_quota=[user if for_admin else "" for user in users_near_quota(machine)],
             format=machine.format,
             newest_format=FORMAT,
             writes=statistics.writes,

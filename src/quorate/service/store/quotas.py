@@ -18,6 +18,8 @@ DEFAULT_BYTES_MAX = 128 << 20
 DEFAULT_BYTES_MIN = 1 << 20
 DEFAULT_SHARE = 4
 """The default quota of a user is a quarter of the store's, within these bounds."""
+QUOTA_SHARE_MAX = 0.8
+"""Operators are warned once a user or the store has used this share of its quota."""
 LOCK_RESERVE_BYTES = 1 << 20
 """The room of a user's locks and leases, beyond its quota and its reserve for compaction."""
 COMPACTION_RESERVE_BYTES_MIN = 1 << 20

@@ -9,6 +9,7 @@ from quorate.service.api import messages
 from quorate.service.api.users import LeaseInfo, Usage
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import LEASE_BYTES, Leases, StoredLease
+from quorate.service.store.quotas import QUOTA_SHARE_MAX
 from quorate.service.store.sessions import Sessions
 from quorate.service.store.users import UserTable
 
@@ -67,6 +68,16 @@ def users_at_quota(machine: MeteredStore) -> list[str]:
         name
         for name in sorted(machine.users.users)
         if (quota := machine.quota_of(name)) is not None and machine.used_bytes_of(name) > quota
+    ]
+
+
+def users_near_quota(machine: MeteredStore) -> list[str]:
+    """Return the sorted users that have used most of their quotas, but can still put."""
+    return [
+        name
+        for name in sorted(machine.users.users)
+        if (quota := machine.quota_of(name))
+        and QUOTA_SHARE_MAX * quota <= machine.used_bytes_of(name) <= quota
     ]
 
 

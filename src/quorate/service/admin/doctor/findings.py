@@ -43,6 +43,7 @@ class FindingCode(enum.StrEnum):
     LOW_MEMORY = enum.auto()
     QUOTA_LOWERED = enum.auto()
     USER_AT_QUOTA = enum.auto()
+    USER_NEAR_QUOTA = enum.auto()
     STORE_FULL = enum.auto()
     STORE_NEARLY_FULL = enum.auto()
     CONNECTION_LIMIT = enum.auto()

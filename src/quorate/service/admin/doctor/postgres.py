@@ -21,7 +21,8 @@ from quorate.service.api.errors import (
     TlsError,
 )
 from quorate.service.api.results import StoreInfo
-from quorate.service.conditions import QUOTA_ADVICE, QUOTA_SHARE_MAX
+from quorate.service.conditions import QUOTA_ADVICE
+from quorate.service.store.quotas import QUOTA_SHARE_MAX
 from quorate.service.transports.postgres.admin import DatabaseFacts, WritesBlocked, describe
 from quorate.service.transports.postgres.log_reader import read_store
 from quorate.service.transports.postgres.notifications import POLL_MAX_S, POLL_S
