@@ -54,12 +54,20 @@ SLOTS_KEPT_MAX = 6
 
 
 @contextlib.contextmanager
-def database(world: World, *, slots: int = 2_000, **options: Any) -> Iterator[ModelServer]:
-    """Run the model on the host "db", with a snapshot after so many entries."""
+def database(
+    world: World, *, slots: int = 2_000, kept_ms: int = 0, **options: Any
+) -> Iterator[ModelServer]:
+    """Run the model on the host "db", with a snapshot after so many entries.
+
+    By default, snapshots also delete recent entries, so that short runs have gaps in the log.
+    """
     server = ModelServer(**options)
     world.host("db").restart_s = 0.1
     world.host("db").run(server.serve)
-    with clients_of(server), mock.patch.object(snapshots, "SNAPSHOT_SLOTS", slots):
+    with (
+        clients_of(server),
+        mock.patch.multiple(snapshots, SNAPSHOT_SLOTS=slots, KEPT_LOG_MS=kept_ms),
+    ):
         yield server
 
 

@@ -306,6 +306,29 @@ async def test_large_entries_bring_the_snapshot_forward(world: World) -> None:
         assert len(server.tables.log) <= 12
 
 
+@pytest.mark.parametrize("can_listen", [True, False])
+@simulate(seeds=1)
+async def test_a_burst_of_other_writes_excludes_no_member(world: World, can_listen: bool) -> None:
+    # A process that is notified survives even a burst that exceeds what is kept.
+    kept_bytes = 30_000 if can_listen else snapshots.KEPT_LOG_BYTES
+    with (
+        database(world, slots=4, kept_ms=snapshots.KEPT_LOG_MS, can_listen=can_listen),
+        mock.patch.multiple(snapshots, HISTORY_CHANGES=2, KEPT_LOG_BYTES=kept_bytes),
+    ):
+        a, b = await started(world, "a", "b")
+        blocks = [it.client.join_group("caches", "", messages=str, ttl=600) for it in (a, b)]
+        sender = await a(blocks[0].__aenter__)
+        member = await b(blocks[1].__aenter__)
+        await b(member.receive)  # the first view
+        await asyncio.sleep(6)
+        for _ in range(60):
+            await a.put("catalogue", "v" * 1_000)
+        await a(sender.send, "reload")
+        assert (await b(member.receive)).body == "reload"
+        await a(blocks[0].__aexit__, None, None, None)
+        await b(blocks[1].__aexit__, None, None, None)
+
+
 def append_raw(server: ModelServer, entry: object) -> None:
     assert server.tables.head is not None
     assert server.tables.append(Append(msgspec.msgpack.encode(entry), server.tables.head.epoch))

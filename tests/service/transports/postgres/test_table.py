@@ -135,6 +135,27 @@ def test_a_moved_log_accepts_only_one_epoch_change(run: Callable[[Story], None])
     run(story)
 
 
+def test_a_snapshot_keeps_recent_entries_up_to_a_size(run: Callable[[Story], None]) -> None:
+    async def story(table: LogTable, _: Callable[[], None]) -> None:
+        for _slot in range(5):
+            await append(table)
+        rows = (await table.exchange(0)).rows
+
+        async def count_after_snapshot(slot: int, kept_ms: int, kept_entries: int) -> int:
+            snapshot = SnapshotId(slot, 10 + slot)
+            kept_bytes = kept_entries * len(rows[0].entry)
+            await table.write_part(snapshot, 0, b"state")
+            await table.publish(snapshot, 1, rows[slot - 1].chain, kept_ms, kept_bytes)
+            return max([len((await table.exchange(after)).rows) for after in range(5)])
+
+        assert await count_after_snapshot(2, 10**9, 100) == 5
+        assert await count_after_snapshot(3, 10**9, 100) == 5
+        assert await count_after_snapshot(4, 10**9, 3) == 3
+        assert await count_after_snapshot(5, 0, 100) == 1
+
+    run(story)
+
+
 def test_only_a_complete_snapshot_of_this_log_is_published(run: Callable[[Story], None]) -> None:
     async def story(table: LogTable, move: Callable[[], None]) -> None:
         for _ in range(4):
@@ -143,7 +164,7 @@ def test_only_a_complete_snapshot_of_this_log_is_published(run: Callable[[Story]
 
         async def publish(slot: int, writer: int, parts: int = 1, chain: int = 0) -> int:
             await table.write_part(SnapshotId(slot, writer), 0, b"\0state")
-            await table.publish(SnapshotId(slot, writer), parts, chain or chains[slot])
+            await table.publish(SnapshotId(slot, writer), parts, chain or chains[slot], 0, 0)
             return (await head_of(table)).snapshot_writer
 
         assert await publish(2, 10, parts=2) == 1

@@ -18,7 +18,7 @@ from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Leases
 
 EVERYONE = "all"
-"""The channel of entries that change many keys. Each process with a watch listens to it."""
+"""The channel of snapshots, and of entries that change many keys. Each watch listens to it."""
 DEPTH_MAX = 4
 """Directories with more slashes than this have no channel of their own."""
 CHANNEL_NAMES = 256

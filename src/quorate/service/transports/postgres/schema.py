@@ -455,8 +455,10 @@ END $$;
 -- Makes a complete snapshot the current one. The previous snapshot and the entries after it are
 -- kept, for processes that are still reading them. The commit does not wait, because flushes need
 -- the head row. A crash that loses the commit also brings back the entries that it has deleted.
+-- An older entry is also kept if it is within both _kept_ms and _kept_bytes of the head.
 CREATE OR REPLACE FUNCTION {schema}.quorate_publish(
-    _store text, _slot bigint, _chain bigint, _writer bigint, _parts integer
+    _store text, _slot bigint, _chain bigint, _writer bigint, _parts integer,
+    _kept_ms bigint, _kept_bytes bigint
 ) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
     head record;
@@ -481,7 +483,8 @@ BEGIN
     SET snapshot_slot = _slot, snapshot_writer = _writer, snapshot_parts = _parts,
         snapshot_log_bytes = covered_bytes, txid = txid_current()
     WHERE store = _store;
-    DELETE FROM {schema}.quorate_log WHERE store = _store AND slot <= head.snapshot_slot;
+    DELETE FROM {schema}.quorate_log WHERE store = _store AND slot <= head.snapshot_slot
+        AND (now_ms <= head.now_ms - _kept_ms OR log_bytes <= head.log_bytes - _kept_bytes);
     DELETE FROM {schema}.quorate_snapshot
     WHERE store = _store AND slot <= _slot AND writer NOT IN (_writer, head.snapshot_writer);
     RETURN true;

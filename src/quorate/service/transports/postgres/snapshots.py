@@ -20,7 +20,7 @@ from quorate.service.api.messages import STORE_BYTES_MAX
 from quorate.service.store import state_machine
 from quorate.service.store.history import HISTORY_BYTES_MAX, HISTORY_MAX
 from quorate.service.store.state_machine import Header, Restorer, StateMachine
-from quorate.service.transports.postgres import epochs
+from quorate.service.transports.postgres import epochs, notifications
 from quorate.service.transports.postgres.entries import newer_log
 from quorate.service.transports.postgres.store_copy import StoreCopy
 from quorate.service.transports.postgres.table import Head, LogTable, SnapshotId
@@ -31,6 +31,9 @@ SNAPSHOT_BYTES = 4 << 20
 store, whichever is more. A new process has to read the entries after it, without compression."""
 ATTEMPTS_PER_INTERVAL = 4
 """While a snapshot is overdue, another process starts one this often in each interval."""
+KEPT_LOG_MS = int(3 * 1000 * notifications.POLL_S)
+KEPT_LOG_BYTES = 64 << 20
+"""A snapshot does not delete the entries of the latest few polls, up to this size."""
 
 # Each process holds the whole store, so the limits are much lower than those of a cluster.
 QUOTA_BYTES = 32 << 20
@@ -78,7 +81,12 @@ class SnapshotUpload:
 
     async def publish(self, table: LogTable) -> None:
         """Make the complete snapshot the current one."""
-        await table.publish(self.id, self.parts, self._chain)
+        # A process is not notified of writes to keys that it does not watch. If a burst of such
+        # writes were deleted before its next poll, its watches would have a gap, and a healthy
+        # member of a group would be excluded. So recent entries are kept, and each process with a
+        # watch is told to read them before they exceed the size that is kept.
+        await table.publish(self.id, self.parts, self._chain, KEPT_LOG_MS, KEPT_LOG_BYTES)
+        await table.notify([notifications.EVERYONE], self.id.slot)
 
     def close(self) -> None:
         """Stop preserving the state."""

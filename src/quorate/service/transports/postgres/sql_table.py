@@ -190,8 +190,19 @@ class SqlTable(LogTable):
         values = self._store, format, grace_ms, epoch, now_ms, writer, parts
         return await self._call("create", *values) == "t"
 
-    async def publish(self, snapshot: SnapshotId, parts: int, chain: int) -> None:
-        await self._call("publish", self._store, snapshot.slot, chain, snapshot.writer, parts)
+    async def publish(
+        self, snapshot: SnapshotId, parts: int, chain: int, kept_ms: int, kept_bytes: int
+    ) -> None:
+        await self._call(
+            "publish",
+            self._store,
+            snapshot.slot,
+            chain,
+            snapshot.writer,
+            parts,
+            kept_ms,
+            kept_bytes,
+        )
 
     def close(self) -> None:
         self.connection.close()

@@ -208,11 +208,14 @@ class LogTable(Protocol):
     ) -> bool:
         """Create the store from a complete snapshot at slot 0. Returns False if it exists."""
 
-    async def publish(self, snapshot: SnapshotId, parts: int, chain: int) -> None:
+    async def publish(
+        self, snapshot: SnapshotId, parts: int, chain: int, kept_ms: int, kept_bytes: int
+    ) -> None:
         """Make a snapshot current, and delete what precedes the previous one.
 
         The snapshot is discarded instead unless it is complete, is newer than the current one, and
-        has the `chain` of the log at its slot.
+        has the `chain` of the log at its slot. An entry is not deleted while it is within both
+        `kept_ms` and `kept_bytes` of the head.
         """
 
     def close(self) -> None:

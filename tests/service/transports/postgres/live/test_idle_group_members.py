@@ -10,6 +10,7 @@ import sys
 import pytest
 
 from quorate import Client
+from quorate.service.transports.postgres import snapshots
 from support.servers.postgres import Postgres, role_url
 from support.waiting import HANG_S
 
@@ -28,22 +29,31 @@ with (
     group.receive()
     group.send("before")
     print(group.receive().body, flush=True)
-    input()
+    keeps_log = input() == "True"
     client.get("document")
-    assert has_snapshot.wait({HANG_S}), "the member has kept up, so nothing was tested"
+    assert keeps_log or has_snapshot.wait({HANG_S}), "the member has kept up"
     try:
         group.send("after")
     except (quorate.LeaseExpired, quorate.OutcomeUnknown):
         pass
-    event = group.receive(wait={HANG_S})
+    while isinstance(event := group.receive(wait={HANG_S}), quorate.GroupView):
+        pass
     print(type(event.cause).__name__ if isinstance(event, quorate.Excluded) else event.body)
 """
 
 
-@pytest.mark.parametrize(("has_visitor", "expected"), [(False, "after"), (True, "Compacted")])
+@pytest.mark.parametrize(
+    ("keeps_log", "has_visitor", "expected"),
+    [(False, False, "after"), (False, True, "Compacted"), (True, True, "missed")],
+)
 def test_a_member_is_excluded_only_if_it_has_missed_something(
-    postgres_server: Postgres, has_visitor: bool, expected: str
+    postgres_server: Postgres,
+    monkeypatch: pytest.MonkeyPatch,
+    keeps_log: bool,
+    has_visitor: bool,
+    expected: str,
 ) -> None:
+    monkeypatch.setattr(snapshots, "KEPT_LOG_MS", 10**9 if keeps_log else 0)
     url = role_url(postgres_server.create_role_database()) + "?failover_grace=600"
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
     with subprocess.Popen([sys.executable, "-c", MEMBER, url], text=True, **pipes) as member:
@@ -57,6 +67,6 @@ def test_a_member_is_excluded_only_if_it_has_missed_something(
                 for _ in range(45):
                     client.put("document", os.urandom(200_000))
             member.send_signal(signal.SIGCONT)
-            assert member.communicate("\n", HANG_S)[0].strip() == expected
+            assert member.communicate(f"{keeps_log}\n", HANG_S)[0].strip() == expected
         finally:
             member.kill()

@@ -132,7 +132,9 @@ class Tables:
         self._delete(lambda id: id.writer != writer)
         return True
 
-    def publish(self, snapshot: SnapshotId, parts: int, chain: int) -> None:
+    def publish(
+        self, snapshot: SnapshotId, parts: int, chain: int, kept_ms: int, kept_bytes: int
+    ) -> None:
         head = self.head
         row, log_bytes = self.log.get(snapshot.slot, (None, 0))
         is_newer = head is not None and head.is_intact and snapshot.slot > head.snapshot_slot
@@ -147,7 +149,12 @@ class Tables:
             snapshot_parts=parts,
             snapshot_log_bytes=log_bytes,
         )
-        self.log = {slot: it for slot, it in self.log.items() if slot > head.snapshot_slot}
+        self.log = {
+            slot: (row, size)
+            for slot, (row, size) in self.log.items()
+            if slot > head.snapshot_slot
+            or (row.now_ms > head.now_ms - kept_ms and size > head.log_bytes - kept_bytes)
+        }
         kept = snapshot.writer, head.snapshot_writer
         self._delete(lambda id: id.slot <= snapshot.slot and id.writer not in kept)
 
