@@ -3,6 +3,7 @@
 import contextlib
 import copy
 import dataclasses
+import functools
 import heapq
 import json
 import math
@@ -40,6 +41,7 @@ from support.service.recipes.boards import (
     tasks_of,
     warm,
 )
+from support.service.recipes.objects import Site, copy_of, on_site
 
 Function = Callable[[Any], Any]
 
@@ -182,7 +184,22 @@ def test_deleted_records_leave_the_cache(container: Any) -> None:
     assert not caches_of(process)
 
 
-@pytest.mark.parametrize("record", [Task, AttrsTask, ModelTask])
+@on_site
+async def test_following_the_changes_caches_nothing(site: Site) -> None:
+    cls = board_of(MutableMapping)
+    board = await site.open(cls)
+    await board.call(cls.run, id)
+    assert (await anext(board.changes())).state == cls()
+    assert not copy_of(board).runner._caches.by_name
+
+
+class OpenStruct(msgspec.Struct, dict=True, frozen=True):
+    points: int
+    notes: list[int]
+    summary = functools.cached_property(lambda self: [self.points])
+
+
+@pytest.mark.parametrize("record", [Task, AttrsTask, ModelTask, OpenStruct])
 def test_a_cached_property_is_no_change_and_is_not_shared(record: Any) -> None:
     process = warm(dict, record)
     with converting(decoded=0, encoded=0):
@@ -369,6 +386,14 @@ def test_a_frozen_record_may_be_stored_twice_and_a_forced_change_is_kept() -> No
     process.call(lambda it: object.__setattr__(it.points[0], "x", 9))
     assert process.document.json("points").startswith(b'[{"x":9},{"x":1}')
     assert process.read(lambda it: it.points[-1]) == point(1)
+
+
+@pytest.mark.parametrize("name", ["from", "reply-to"])
+def test_a_field_need_not_have_the_name_of_a_variable(name: str) -> None:
+    mail = pydantic.create_model("Mail", **{name: (str, "")})
+    process = holding(mail=(mail, mail))
+    process.call(lambda it: setattr(it.mail, name, "ada"))
+    assert process.document.item("mail", name) == b'"ada"'
 
 
 class _Spare:

@@ -11,7 +11,10 @@ such a loop several times faster than one that looks attributes up by their name
 
 from __future__ import annotations
 
+import contextlib
 import functools
+import inspect
+import keyword
 from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Callable, Iterable
 from operator import is_not
@@ -71,8 +74,10 @@ class _RecordCheck(Check):
     """The check of one class of records."""
 
     def __init__(self, cls: type) -> None:
-        self._derived = derived_attributes(cls)
-        values = [f"part.{name}" for name in state_attributes(cls)]
+        self._derived = {
+            name: inspect.getattr_static(cls, name, None) for name in derived_attributes(cls)
+        }
+        values = list(map(_expression_for, state_attributes(cls)))
         values.append("type(part)")
         conditions = [f"{value} is not seen{index}" for index, value in enumerate(values)]
         # An attribute that is not a field must not outlive the function that has set it.
@@ -90,13 +95,20 @@ class _RecordCheck(Check):
     def _reset_and_compare(self, observations: Iterable[Observation]) -> list[Any]:
         # The value of a `cached_property` is no change. It is deleted, because it may be mutable,
         # or depend on the time, and the next function must see what a fresh record would show.
-        for name in self._derived:
+        for name, descriptor in self._derived.items():
             for observation in observations:
-                try:  # noqa: SIM105 (`suppress` would take longer than the whole check)
-                    object.__delattr__(observation[1], name)
-                except AttributeError:
-                    pass
+                if isinstance(descriptor, functools.cached_property):
+                    getattr(observation[1], "__dict__", {}).pop(name, None)
+                else:  # attrs keeps the value in a slot
+                    with contextlib.suppress(AttributeError):
+                        object.__delattr__(observation[1], name)
         return self._compare(observations)
+
+
+def _expression_for(attribute: str) -> str:
+    if attribute.isidentifier() and not keyword.iskeyword(attribute):
+        return f"part.{attribute}"
+    return f"getattr(part, {attribute!r})"  # a generated class can have a field such as "from"
 
 
 def _short_list_check(length: int) -> Check:

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from quorate.errors import BadMessage, QuorateError
 from quorate.service.api.codec import Context, Resolution
 from quorate.service.recipes.replicated.decoded_items import does_not_fit
+from quorate.service.recipes.replicated.item_cache import ItemCaches
 from quorate.service.recipes.replicated.object_change import ObjectChange
 from quorate.service.recipes.replicated.object_copy import ObjectCopy
 from quorate.service.recipes.replicated.runner import WriteNeeded
@@ -132,7 +133,8 @@ class ChangeFeed:
             # Nothing may be awaited from reading the state until the feed listens. A transaction
             # that committed in between would be in neither the state nor the changes after it.
             try:
-                state = self.copy.runner.read(self._document, _whole, (), {})
+                # Following the changes must not keep all items of each mapping decoded.
+                state = self.copy.runner.read(self._document, _whole, (), {}, ItemCaches())
             except WriteNeeded:
                 await self.copy.read(_whole, (), {})
                 continue
