@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorate import AsyncClient
+from quorate import AsyncClient, IncompatibleVersion
 from quorate._util.cpu_limit import call_with_cpu_limit
 from quorate.service.admin.doctor.objects import diagnose_objects, read_usages
 from quorate.service.admin.object_check import CheckStatus, check_object
@@ -129,3 +129,15 @@ async def test_a_deeply_nested_state_is_not_indented_as_a_whole(site: Site) -> N
     with memory_below(4 << 20):
         text, is_truncated = await control.state_preview(site.log, 20_000)
     assert (len(text), is_truncated) == (20_000, True)
+
+
+@on_site
+async def test_the_commands_of_a_log_are_not_in_memory_together(site: Site) -> None:
+    await site.open(client=(writer := site.new_client()))
+    await writer.close()
+    entry = msgspec.msgpack.encode([1.0, 0, [b"ab"] * 2000])
+    for number in range(40):
+        await site.client.put(b"%s0000000000/%d" % (site.log.entries, number), entry)
+    items = await site.log.read_items(site.log.prefix)
+    with memory_below(1 << 20), pytest.raises(IncompatibleVersion, match="Request"):
+        control.contents_of(site.log, items)

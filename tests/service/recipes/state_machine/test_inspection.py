@@ -42,7 +42,7 @@ async def test_a_summary_separates_the_snapshot_the_log_and_an_unfinished_snapsh
     assert summary_of(site.log, items) == await read_summary(site.log) == expected
     assert summary_of(site.log, items, omitted_entries=2).log_bytes == 2 * log_bytes
     stored = StoredObject.from_items(site.log, items)
-    assert (stored.snapshot, stored.commands) == (b"100", [b"1", b"2"])
+    assert (stored.snapshot, list(stored.commands())) == (b"100", [b"1", b"2"])
 
 
 @on_site

@@ -65,7 +65,7 @@ class ObjectContents(NamedTuple):
             return cls(stored, Document(), {})
         document = Document()
         document.restore(stored.snapshot)
-        for command in stored.commands:
+        for command in stored.commands():
             document.apply(command)
         fields = {
             name: _checked(name, as_json(field.value)) for name, field in document.fields.items()

@@ -67,8 +67,13 @@ class StoredObject(NamedTuple):
 
     manifest: Manifest
     snapshot: bytes
-    commands: list[bytes]
+    log: LogContents
     position: LogPosition
+
+    def commands(self) -> Iterator[bytes]:
+        """Yield the commands. A list of many tiny ones would be 15 times as large as the log."""
+        for entry, _ in _entries(self.log, self.manifest):
+            yield from entry.commands
 
     @classmethod
     def from_items(cls, keys: ObjectKeys, items: Sequence[Item]) -> StoredObject | None:
@@ -79,11 +84,10 @@ class StoredObject(NamedTuple):
         manifest, snapshot = keys.parse_snapshot(items)
         if manifest != contents.manifest:
             raise BadMessage("its manifest was changed or deleted")
-        position, commands = manifest.position, []
-        for entry, after in _entries(contents, manifest):
-            commands += entry.commands
+        position = manifest.position
+        for _, after in _entries(contents, manifest):
             position = after
-        return cls(manifest, snapshot, commands, position)
+        return cls(manifest, snapshot, contents, position)
 
 
 def summary_of(
