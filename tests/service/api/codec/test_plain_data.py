@@ -46,6 +46,8 @@ PLACES = {
     "limited deque": (lambda kind: deque[kind], lambda it: deque([it], 3)),
     "key like a tag": (lambda kind: dict[str, kind], lambda it: {"$dict": it}),
     "dict in a union": (lambda kind: dict[str, kind] | int, lambda it: {"$a": it}),
+    "key like a tag in a union": (lambda kind: dict[str, kind] | int, lambda it: {"$dict": it}),
+    "key like the tag of a set": (lambda kind: dict[str, kind] | set[int], lambda it: {"$set": it}),
     "beside a mapping": (lambda kind: Counter[str] | tuple[kind], lambda it: (it,)),
     "ordered dict": (lambda kind: OrderedDict[str, kind], lambda it: OrderedDict(a=it)),
     "any": (lambda kind: Any | kind, lambda it: {"a": [(it,)]}),

@@ -196,8 +196,9 @@ def _container_of(members: Type, data: Any) -> tuple[Member | None, Any]:
     }
     if type(data) is dict and len(data) == 1 and is_union(members):
         ((tag, content),) = data.items()
-        if str(tag).startswith("$") and tag[1:] in containers:
-            return containers[tag[1:]], content
+        for name, member in containers.items():
+            if tag == f"${name}" and _can_have_tag(member, members):
+                return member, content
     # As in `unions`, JSON's own class needs no tag, and nor does the only member of its shape.
     if (own := containers.get(type(data).__name__)) is not None:
         return own, data
@@ -205,3 +206,12 @@ def _container_of(members: Type, data: Any) -> tuple[Member | None, Any]:
         if name == "deque" or isinstance(member, Pairs) == (type(data) is dict):
             return member, data
     return None, data
+
+
+def _can_have_tag(container: Member, members: Type) -> bool:
+    """Check whether a union tags a container. Otherwise, "$set" is an ordinary key of a mapping."""
+    names = list(map(_name_of, members))
+    if _name_of(container) in ("list", "dict"):
+        return False
+    rivals = (Pairs, ClassRef) if isinstance(container, Pairs) else (Elements, Tuple)
+    return "deque" in names or sum(isinstance(member, rivals) for member in members) > 1
