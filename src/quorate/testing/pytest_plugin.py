@@ -1,6 +1,7 @@
 """The fixtures `quorate_store` and `quorate_cluster`, which pytest finds when Quorate is installed.
 
 pytest imports this module at each start, so all else is imported only when a test needs it.
+For the same reason, the module must load with old versions: `wrapper=True` needs pluggy 1.1.
 """
 
 from __future__ import annotations
@@ -16,8 +17,8 @@ if TYPE_CHECKING:
     from quorate.testing.cluster import FaultyCluster
 
 
-@pytest.hookimpl(wrapper=True)
-def pytest_load_initial_conftests(early_config: pytest.Config) -> Generator[None, object, object]:
+@pytest.hookimpl(hookwrapper=True)
+def pytest_load_initial_conftests(early_config: pytest.Config) -> Generator[None, object, None]:
     """If all tests use `quorate_store`, also isolate the code that runs when they are imported.
 
     As a wrapper, this precedes plugins that import the application, such as pytest-django.
@@ -26,7 +27,7 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> Generator[None
         from quorate.testing.isolation import isolate_process
 
         isolate_process()
-    return (yield)
+    yield
 
 
 @pytest.fixture
