@@ -4,7 +4,8 @@ It refuses a tag that differs from the version of the package or from the change
 
 PyPI shows the README without the files around it, so its links must be absolute there. The address
 of the project is known only to the workflow that publishes it. This script therefore builds from a
-copy of the repository, in which it has completed the README and pyproject.toml.
+copy of the repository, in which it has completed the README and pyproject.toml. That README
+installs the package by its name, even if the one in the repository still installs a clone.
 """
 
 from __future__ import annotations
@@ -23,6 +24,13 @@ ROOT = Path(__file__).parents[1]
 RELATIVE_LINK = re.compile(r"(?<=\]\()(?!\w+:|#)[^)#\s]+")
 """The path in a link or picture of Markdown, without its anchor."""
 PICTURES = (".gif", ".jpg", ".png", ".svg")
+BY_NAME = {
+    r"Quorate is not on PyPI yet, so install it from your clone": "Install Quorate from PyPI",
+    r"Quorate is not on PyPI yet, so run": "Run",
+    r"(pip install [^`]+`) in (?:the clone|a clone of\s+(?:the|Quorate's)\s+repository)": r"\1",
+    r"(pip install '?)\.(?=[\s`\[])": r"\1quorate",
+}
+"""Patterns for the instructions to install a clone, and their replacements."""
 
 
 @dataclass(frozen=True)
@@ -58,14 +66,15 @@ class Release:
         """Build the sdist, and the wheel from the sdist, each in an environment of its own."""
         with tempfile.TemporaryDirectory() as folder:
             copy_repository(Path(folder))
-            self._add_addresses(Path(folder))
+            self._adapt_to_pypi(Path(folder))
             command = [sys.executable, "-m", "uv", "build", "--quiet", "--no-create-gitignore"]
             locked = ["--build-constraint", "requirements-run.lock", "--require-hashes"]
             subprocess.run([*command, *locked, "--out-dir", output], cwd=folder, check=True)
 
-    def _add_addresses(self, source: Path) -> None:
+    def _adapt_to_pypi(self, source: Path) -> None:
         readme = source / "README.md"
-        readme.write_text(RELATIVE_LINK.sub(lambda link: self.url(link[0]), readme.read_text()))
+        text = install_by_name(readme.read_text())
+        readme.write_text(RELATIVE_LINK.sub(lambda link: self.url(link[0]), text))
         urls = {
             "Documentation": self.site,
             "Source": f"https://github.com/{self.repository}",
@@ -75,6 +84,18 @@ class Release:
         with (source / "pyproject.toml").open("a") as project:
             project.write("\n[project.urls]\n")
             project.writelines(f'{name} = "{url}"\n' for name, url in urls.items())
+
+
+def install_by_name(page: str) -> str:
+    """Change a page so that it installs the package from PyPI, and not from a clone."""
+    for pattern, replacement in BY_NAME.items():
+        page = re.sub(pattern, replacement, page)
+    return page
+
+
+def pages() -> list[Path]:
+    """List the pages that may have installation instructions."""
+    return [ROOT / "README.md", *ROOT.glob("docs/**/*.md"), *ROOT.glob("examples/**/*.md")]
 
 
 def copy_repository(destination: Path) -> None:
@@ -91,8 +112,16 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("tag", help="such as v1.2.3")
     parser.add_argument("repository", help="OWNER/NAME on GitHub")
+    parser.add_argument(
+        "--update-pages",
+        action="store_true",
+        help="also change the README and the guides in the repository to install from PyPI",
+    )
     arguments = parser.parse_args()
     release = Release(arguments.tag, arguments.repository)
     version = runpy.run_path(str(ROOT / "src/quorate/_version.py"))["__version__"]
     release.check(version, (ROOT / "CHANGELOG.md").read_text())
+    if arguments.update_pages:
+        for path in pages():
+            path.write_text(install_by_name(path.read_text()))
     release.build(ROOT / "dist")

@@ -35,7 +35,8 @@ from support.workbench.playground.player import Player
 
 pytestmark = pytest.mark.slow
 
-README = (ROOT / "README.md").read_text()
+# The tests install this working tree, and not a version that has already been published.
+README = re.sub(r"(pip install '?)quorate\b", r"\1.", (ROOT / "README.md").read_text())
 # If the README gains a command that no test runs, this fails, already in `make test-all`.
 TICKETS, PROGRAM, DJANGO_SETTINGS = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
 (

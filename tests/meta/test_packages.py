@@ -28,7 +28,7 @@ from packaging.requirements import Requirement
 
 from quorate import __version__
 from quorate.cli.commands import EXTRAS
-from release import Release
+from release import Release, install_by_name, pages
 from support.meta.source import PACKAGE, ROOT, tracked
 from support.paths import SUPPORT
 from support.prerequisites import program
@@ -39,6 +39,7 @@ from support.servers.postgres import Postgres, role_url
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 PYTHONS = re.findall(r"Python :: (3\.\d+)", " ".join(PROJECT["classifiers"]))
 OLDEST, *BETWEEN, NEWEST = PYTHONS
+FROM_A_CLONE = re.compile(r"""not (?:yet )?on PyPI|pip install ['"]?\.|pip install.*\bclone""")
 RELEASE = Release(f"v{__version__}", "Owner/name")
 UV = (sys.executable, "-m", "uv", "--quiet")
 HANG_S = 900
@@ -156,6 +157,28 @@ def check_links(wheel: Path) -> None:
     } < set(links)
 
 
+def check_instructions(wheel: Path) -> None:
+    """The description on PyPI installs the package from there."""
+    with zipfile.ZipFile(wheel) as archive:
+        text = archive.read(f"quorate-{__version__}.dist-info/METADATA").decode()
+    assert "\npip install quorate\n" in text
+    assert FROM_A_CLONE.findall(text) == []
+
+
+def test_no_page_installs_a_clone_after_a_release() -> None:
+    remains = {page: FROM_A_CLONE.findall(install_by_name(page.read_text())) for page in pages()}
+    assert {page: found for page, found in remains.items() if found} == {}
+
+
+def check_old_pytest(python: Path, directory: Path) -> None:
+    """Our plugin does not stop the pytest and pluggy of Debian 12."""
+    run(*UV, "pip", "install", "--python", python, "pytest==7.2.1", "pluggy==1.0.0")
+    (directory / "test_sum.py").write_text("def test_sum():\n    assert 1 + 1 == 2\n")
+    # This pytest cannot rewrite assertions on newer versions of Python.
+    output = run(python, "-m", "pytest", "--assert=plain", "test_sum.py", cwd=directory)
+    assert "plugins: quorate" in output
+
+
 def install(python: str, directory: Path, *arguments: str | Path) -> Path:
     """Create a virtual environment, install into it without a compiler, and return its Python."""
     run(*UV, "venv", "--python", python, directory / "venv")
@@ -175,8 +198,10 @@ def test_the_package_is_complete_and_works_alone(wheel: Path, tmp_path: Path) ->
     locked versions, so that a release of another project cannot fail a change of ours."""
     check_files(wheel)
     check_links(wheel)
+    check_instructions(wheel)
     python = install(sys.executable, tmp_path, "--constraint", ROOT / "requirements.lock", wheel)
     use(python, tmp_path, "basics")
+    check_old_pytest(python, tmp_path)
 
 
 @pytest.mark.nightly
