@@ -20,9 +20,11 @@ from collections.abc import Callable
 from enum import Enum
 from pathlib import Path
 from types import NoneType, UnionType
-from typing import Any, Literal, Union, get_args, get_origin, get_type_hints
+from typing import Any, Literal, Union, get_args, get_origin
 
 import click
+
+from quorate._util.introspection import annotations_of, signature_of
 
 METAVARS = {int: "N", Path: "PATH"}
 
@@ -76,10 +78,10 @@ class FunctionCommand(click.Command):
     """The command that calls a function. The function's docstring is its description."""
 
     def __init__(self, name: str, function: Callable[..., object], **settings: Any) -> None:
-        hints = get_type_hints(function, include_extras=True)
+        hints = annotations_of(function, include_extras=True)
         self._argument_help: list[tuple[str, str]] = []
         parameters: list[click.Parameter] = []
-        for parameter in inspect.signature(function).parameters.values():
+        for parameter in signature_of(function).parameters.values():
             annotation, declaration = get_args(hints[parameter.name])
             values = _ParameterValues(annotation, parameter.default)
             if isinstance(declaration, Argument):

@@ -14,6 +14,7 @@ from typing import Any, Self
 
 import msgspec
 
+from quorate._util.introspection import annotations_of, methods_of, signature_of
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel.effects import (
     CancelTimer,
@@ -473,7 +474,7 @@ def hints_of(kind: Any) -> dict[str, Any]:
     given = _type_arguments(cls) | dict(zip(variables, typing.get_args(kind), strict=False))
     return {
         name: _substituted(hint, given)
-        for name, hint in typing.get_type_hints(cls, include_extras=True).items()
+        for name, hint in annotations_of(cls, include_extras=True).items()
     }
 
 
@@ -489,10 +490,10 @@ def _make_plan(cls: type[Actor]) -> Plan:
     arguments = _type_arguments(cls)
     handlers: dict[type[Message], Callable[[Any, Context, NodeId, Any], None]] = {}
     messages: list[Any] = []
-    for name, function in inspect.getmembers(cls, inspect.isfunction):
+    for name, function in methods_of(cls).items():
         if not _is_handler(cls, name, function):
             continue
-        annotation = typing.get_type_hints(function).get("m")
+        annotation = annotations_of(function, only={"m"}).get("m")
         is_union = typing.get_origin(annotation) in (typing.Union, types.UnionType)
         for hint in typing.get_args(annotation) if is_union else (annotation,):
             kind = typing.get_origin(hint) or hint
@@ -552,7 +553,7 @@ def _is_handler(cls: type[Actor], name: str, function: Any) -> bool:
         raise UsageError(
             f"handler {cls.__name__}.{name} must be a plain function: remove `async` or `yield`"
         )
-    if hasattr(Actor, name) and "m" not in inspect.signature(function).parameters:
+    if hasattr(Actor, name) and "m" not in signature_of(function).parameters:
         return False  # on_timer, for example
     if name == "on_start":  # called at every start; the others only if asked for
         raise UsageError(
@@ -574,6 +575,6 @@ def _type_arguments(cls: type) -> dict[Any, Any]:
 
 
 def _check_message(kind: type[Message]) -> None:
-    hints = typing.get_type_hints(kind, include_extras=True)
+    hints = annotations_of(kind, include_extras=True)
     for field in kind.__struct_fields__:
         refuse_mutable(kind, field, hints[field], (Message,))

@@ -13,6 +13,7 @@ from typing import Annotated, Any, TypeVar
 
 import msgspec
 
+from quorate._util.introspection import annotations_of
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
@@ -118,7 +119,7 @@ def refuse_mutable(owner: type, field: str, hint: Any, extra: tuple[type, ...] =
         if issubclass(kind, (enum.Enum, *extra)):
             return
         if is_frozen_record(kind):
-            hints = typing.get_type_hints(kind, include_extras=True)
+            hints = annotations_of(kind, include_extras=True)
             for name in fields_of(kind):
                 if (inner := hints.get(name, Any)) is not hint:
                     refuse_mutable(kind, name, inner, (*extra, kind))

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import enum
-import typing
 from collections.abc import Callable
 
 import msgspec
 
+from quorate._util.introspection import annotations_of
 from quorate.errors import UsageError
 from quorate.kernel.actor import Actor
 from quorate.kernel.process import roles_of, runner_of
@@ -160,7 +160,7 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
                     "dot makes it an instance of that role: rename it"
                 )
         for kind in {type(observer) for observer in self.observers}:
-            for field, hint in typing.get_type_hints(kind, include_extras=True).items():
+            for field, hint in annotations_of(kind, include_extras=True).items():
                 refuse_mutable(kind, field, hint)
 
     def hosts(self) -> dict[NodeId, int]:

@@ -18,7 +18,6 @@ import inspect
 import pkgutil
 import sys
 import traceback
-import typing
 from collections.abc import Iterable, Mapping, Sequence
 from operator import attrgetter
 from pathlib import Path
@@ -28,6 +27,7 @@ from typing import Any
 import msgspec
 
 from quorate._platform import shell
+from quorate._util.introspection import annotations_of, signature_of
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Message, Property, World, WorldMaker, plan_of
 from quorate.kernel.cost import Pricing
@@ -184,7 +184,7 @@ def configured(maker: WorldMaker, settings: Mapping[str, object]) -> World:
 
     Raises UsageError for an unknown setting, or for a value of another type.
     """
-    hints = typing.get_type_hints(maker)
+    hints = annotations_of(maker, only=settings)
     defaults = settings_of(maker)
     values: dict[str, Any] = {}
     for name, value in settings.items():
@@ -345,9 +345,7 @@ def _module_at(source: str, imports: Sequence[str]) -> ModuleType:
 
 def settings_of(maker: WorldMaker) -> dict[str, Any]:
     """Return the settings of a world, with their defaults."""
-    return {
-        name: parameter.default for name, parameter in inspect.signature(maker).parameters.items()
-    }
+    return {name: parameter.default for name, parameter in signature_of(maker).parameters.items()}
 
 
 def unknown(what: str, name: str, known: Iterable[str]) -> UsageError:

@@ -5,12 +5,12 @@ from __future__ import annotations
 import contextlib
 import functools
 import gc
-import inspect
 import os
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, TypeVar, overload
 
+from quorate._util.introspection import signature_of
 from quorate.errors import UsageError
 from quorate.testing.event_queue import SimulationError
 from quorate.testing.programs import Program
@@ -116,7 +116,7 @@ def _as_test(scenario: Program[T], **options: Any) -> Callable[..., None]:
     def test(*self: Any, **fixtures: Any) -> None:
         simulate(functools.partial(scenario, *self, **fixtures), **options)
 
-    signature = inspect.signature(scenario)
+    signature = signature_of(scenario)
     names = getattr(getattr(scenario, "__code__", None), "co_names", ())
     if "caplog" in signature.parameters and "set_level" not in names:  # set_level has an effect
         raise UsageError("caplog cannot capture a simulation's log; use world.events instead")

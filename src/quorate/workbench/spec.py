@@ -28,7 +28,7 @@ import enum
 import sys
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from functools import partial
-from inspect import CO_OPTIMIZED, Parameter, Signature, get_annotations, signature
+from inspect import CO_OPTIMIZED, Parameter, Signature
 from itertools import product
 from types import MethodType
 from typing import (
@@ -45,6 +45,7 @@ from typing import (
 
 from quorate import kernel
 from quorate._util.comparison import first_difference
+from quorate._util.introspection import declared_annotations, signature_of
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
 from quorate.workbench.equal_values import SortedSet, with_sets_as
@@ -259,7 +260,7 @@ def _require_arguments(function: Function, states: int, domains: dict[str, Any])
             f"an action or a property must be made from a function, got {type(function).__name__}"
         )
     try:
-        signature(function).bind(*[None] * states, **domains)
+        signature_of(function).bind(*[None] * states, **domains)
     except TypeError as error:
         raise UsageError(
             f"the declaration of {getattr(function, '__name__', function)} must list the values "
@@ -723,7 +724,7 @@ def _collect_variables(spec: type[Spec]) -> dict[str, Any]:
     found: dict[str, Any] = {}
     for parent in reversed(spec.__mro__[1:]):
         found |= vars(parent).get("__variables__", {})
-    own = [name for name, hint in get_annotations(spec).items() if "ClassVar" not in str(hint)]
+    own = [name for name, hint in declared_annotations(spec).items() if "ClassVar" not in str(hint)]
     for name in (*found, *own):
         if name in ("_changed", "_read_set"):
             raise UsageError(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import functools
-import inspect
 import os
 from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -11,6 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
+from quorate._util.introspection import signature_of
 from quorate.contrib.django.database_url import url_of_alias
 from quorate.errors import InvalidValue, UsageError
 from quorate.service.client.async_client import core_of
@@ -33,7 +33,7 @@ def create_client() -> Client:
     ) -> Client:
         return Client(_store(endpoints, database, schema), **options)
 
-    known = ["database", "schema", *inspect.signature(Client).parameters]
+    known = ["database", "schema", *signature_of(Client).parameters]
     return _create("QUORATE", create, known, '{"DATABASE": "default"}')
 
 
@@ -100,7 +100,7 @@ def create_coordinator(client: Client) -> Coordinator:
             raise InvalidValue(f"alias {min(unknown)!r} is not in Django's DATABASES setting")
         return Coordinator(client, {alias: alias for alias in databases}, **options)
 
-    known = inspect.signature(create).parameters
+    known = signature_of(create).parameters
     return _create("QUORATE_COORDINATOR", create, known, '{"DATABASES": ["default", "ledger"]}')
 
 

@@ -12,6 +12,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple, dataclass_transform
 
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 
+from quorate._util.introspection import annotations_of
+
 if TYPE_CHECKING:
     from google.protobuf.message import Message as Base
 else:
@@ -63,7 +65,7 @@ def build(declarations: Iterable[type[Message]]) -> dict[str, type[Any]]:
     file = descriptor_pb2.FileDescriptorProto(name="schema", package=_PACKAGE, syntax="proto3")
     for declaration in declarations:
         message = file.message_type.add(name=declaration.__name__)
-        for name, annotation in typing.get_type_hints(declaration).items():
+        for name, annotation in annotations_of(declaration).items():
             _add_field(message, name, annotation, getattr(declaration, name))
     pool = descriptor_pool.DescriptorPool()
     pool.Add(file)

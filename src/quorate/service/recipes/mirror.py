@@ -5,11 +5,12 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections.abc import Callable, Coroutine
-from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, is_typeddict
+from typing import Any, Generic, TypeVar, get_args, get_origin, is_typeddict
 from weakref import WeakSet
 
 from quorate._util import clock
 from quorate._util.fork import this_process
+from quorate._util.introspection import annotations_of
 from quorate.errors import InvalidType, UsageError
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.api.items import Change
@@ -141,7 +142,7 @@ class Decoder(Generic[T]):
         self._field_types: dict[str, Any] = {}
         if isinstance(kind, type) and not self._is_dict:
             # Keep constraints such as Annotated[int, Meta(ge=1)], but not a TypedDict's Required.
-            self._field_types = get_type_hints(kind, include_extras=not is_typeddict(kind))
+            self._field_types = annotations_of(kind, include_extras=not is_typeddict(kind))
         if not (self._is_dict or self._field_types):
             raise InvalidType(f"expected a class with fields or dict[str, ...], got {kind}")
         self._raw: dict[str, bytes] = {}

@@ -14,6 +14,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.introspection import signature_of
 from quorate.kernel import (
     Actor,
     Crash,
@@ -103,7 +104,7 @@ def _replaced_lines(broken: type, name: str, inherited: list[str], new: list[str
     call = re.search(rf"\b({bases}|super\(.*?\))\.{name}\(", "\n".join(new))
     if call is None or not inherited:
         return inherited
-    parameters = [*inspect.signature(getattr(broken, name)).parameters.values()]
+    parameters = [*signature_of(getattr(broken, name)).parameters.values()]
     bare = (
         parameter.replace(annotation=parameter.empty, default=parameter.empty)
         for parameter in parameters

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import functools
-import inspect
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
 import msgspec
 
+from quorate._util.introspection import signature_of
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, World, WorldMaker
 from quorate.protocols import load_module, unknown
@@ -131,7 +131,7 @@ def _bound(build: Callable[..., World], roles: Roles) -> WorldMaker:
     def world(**settings: Any) -> World:
         return build(roles, **settings)
 
-    signature = inspect.signature(functools.partial(build, roles))
+    signature = signature_of(functools.partial(build, roles))
     world.__signature__ = signature  # type: ignore[attr-defined]
     return world
 

@@ -9,6 +9,7 @@ from contextlib import contextmanager, suppress
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
+from quorate._util.introspection import declared_annotations
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import World, roles_of
 from quorate.workbench.lint.introspection import is_user_module, looked_up
@@ -73,7 +74,7 @@ def _snapshot(value: Any) -> str:
 
 def _is_typed(kind: Any, name: str) -> bool:
     """Whether a class attribute has a type; if it is not a field, it is then a ClassVar."""
-    return name in inspect.get_annotations(kind)
+    return name in declared_annotations(kind)
 
 
 def shared_state_warnings(world: World) -> Iterator[str]:

@@ -16,6 +16,7 @@ from pathlib import Path
 from types import BuiltinFunctionType, CodeType, FunctionType, ModuleType
 from typing import Any, cast
 
+from quorate._util.introspection import methods_of
 from quorate.kernel import (
     Actor,
     GlobalState,
@@ -109,7 +110,7 @@ def _counted_outputs(world: World, noted: Collection[Noted]) -> Iterator[str]:
 
 def _clock_reads(roles: Iterable[type[Actor]]) -> Iterator[str]:
     for role in roles:
-        methods = dict(inspect.getmembers(role, inspect.isfunction))
+        methods = methods_of(role)
         called = [name for name in methods if name.startswith("on_")]
         for name in called:  # others may be for the program that runs the actor
             names = looked_up(methods[name].__code__, *LOOKUPS)
@@ -223,7 +224,7 @@ def _timer_mistakes(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> I
 
 def _misspelled_cancels(role: type[Actor]) -> Iterator[str]:
     """Find timers that are cancelled by a name that no timer has, if all names are known."""
-    codes = [method.__code__ for _, method in inspect.getmembers(role, inspect.isfunction)]
+    codes = [method.__code__ for method in methods_of(role).values()]
     armed, cancelled = (
         {name for code in codes for name in first_arguments(code, method)}
         for method in ("set_timer", "cancel_timer")

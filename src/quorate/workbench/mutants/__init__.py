@@ -9,7 +9,6 @@ from __future__ import annotations
 import functools
 import importlib
 import importlib.util
-import inspect
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
@@ -18,6 +17,7 @@ from typing import Any, Literal, TypeVar
 import msgspec
 
 from quorate import protocols
+from quorate._util.introspection import signature_of
 from quorate.errors import UsageError
 from quorate.kernel import World, WorldMaker
 from quorate.protocols import delivering, worlds_of
@@ -126,7 +126,7 @@ def mutant(
 
 def _configured(maker: WorldMaker, settings: Mapping[str, Any], *new: type) -> WorldMaker:
     """`maker` with `settings` as defaults, and the classes `new` in place of their bases."""
-    taken = inspect.signature(maker).parameters
+    taken = signature_of(maker).parameters
     defaults = {name: value for name, value in settings.items() if name in taken}
     fields = {name: value for name, value in settings.items() if name not in taken}
     for name in sorted(fields.keys() - World.__struct_fields__):
@@ -137,7 +137,7 @@ def _configured(maker: WorldMaker, settings: Mapping[str, Any], *new: type) -> W
         return swapped(made, *new)
 
     functools.update_wrapper(world, maker)
-    signature = inspect.signature(functools.partial(maker, **defaults))
+    signature = signature_of(functools.partial(maker, **defaults))
     world.__signature__ = signature  # type: ignore[attr-defined]
     return world
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import enum
-import typing
 from typing import Any
 
 import msgspec
 
+from quorate._util.introspection import annotations_of
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import World
@@ -248,7 +248,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
             if name in ENUMS:
                 _reject_unknown(name, value)
             if isinstance(value, str):
-                given[name] = typed(name, value, typing.get_type_hints(Faults)[name])
+                given[name] = typed(name, value, annotations_of(Faults)[name])
         try:
             return msgspec.convert(
                 msgspec.structs.asdict(self) | given, prepared(Faults), strict=False

@@ -11,13 +11,13 @@ Command: `quorate bench cost`.
 from __future__ import annotations
 
 import itertools
-import typing
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Annotated, Any
 
 import msgspec
 
 from quorate._util import terminal
+from quorate._util.introspection import annotations_of
 from quorate._util.parameters import Argument, Option
 from quorate._util.sizes import format_count
 from quorate.errors import UsageError
@@ -108,7 +108,7 @@ def size_rows(protocol: Protocol, settings: dict[str, Any]) -> Iterator[CostFigu
 
 def sizes(protocol: Protocol) -> dict[str, Any]:
     """The settings that the formula depends on, with their types."""
-    hints = typing.get_type_hints(protocol.cost)
+    hints = annotations_of(protocol.cost)
     return {name: kind for name, kind in hints.items() if name != "return"}
 
 

@@ -18,7 +18,6 @@ Import this package only where it is needed, because most programs never use it.
 from quorate.service.api.codec.codecs import NO_KEY, Codec, KeyCodec
 from quorate.service.api.codec.compiler import Compiler
 from quorate.service.api.codec.converter import Context, Resolution
-from quorate.service.api.codec.hints import annotations_of
 from quorate.service.api.codec.record_classes import (
     check_attributes,
     check_class_attributes,
@@ -34,7 +33,6 @@ __all__ = [
     "Context",
     "KeyCodec",
     "Resolution",
-    "annotations_of",
     "check_attributes",
     "check_class_attributes",
     "field_annotations",

@@ -12,6 +12,7 @@ from decimal import Decimal
 from types import NoneType
 from typing import Any, get_args
 
+from quorate._util.introspection import annotations_of
 from quorate.errors import InvalidType
 from quorate.service.api.codec import containers, leaves
 from quorate.service.api.codec.converter import Converter
@@ -198,7 +199,7 @@ def _leaf(kind: type) -> Converter | None:
 
 def _required_keys(kind: Any) -> frozenset[str]:
     # `__required_keys__` overlooks Required and NotRequired in annotations that are strings.
-    hints = typing.get_type_hints(kind, localns={kind.__name__: kind}, include_extras=True)
+    hints = annotations_of(kind, include_extras=True)
     return frozenset(
         name
         for name, hint in hints.items()

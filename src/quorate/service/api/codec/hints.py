@@ -7,23 +7,9 @@ from collections.abc import Iterator
 from types import NoneType, UnionType
 from typing import Any, get_args, get_origin
 
-from quorate.errors import InvalidType
+from quorate._util.introspection import annotations_of, declared_annotations
 
 _QUALIFIERS = typing.Annotated, typing.Final, typing.Required, typing.NotRequired
-
-
-def annotations_of(owner: Any) -> dict[str, Any]:
-    """Return the evaluated annotations of a class or function. Raises InvalidType."""
-    try:
-        try:
-            return typing.get_type_hints(owner)
-        except NameError:  # A class that is defined in a function may still refer to itself.
-            return typing.get_type_hints(owner, localns={owner.__name__: owner})
-    except NameError as error:
-        raise InvalidType(
-            f"cannot evaluate the annotations of {owner.__qualname__}: {error}; define or import "
-            "that name at the top level of its module"
-        ) from None
 
 
 def class_of(annotation: Any) -> Any:
@@ -84,7 +70,7 @@ def class_annotations(annotation: Any) -> dict[str, Any]:
     for name, hint in annotations_of(kind).items():
         # A base and its subclass may use the same variable for different types. The annotations of
         # a TypedDict include those of its bases, so the most basic class that has the name counts.
-        owners = [base for base in variables if name in getattr(base, "__annotations__", ())]
+        owners = [base for base in variables if name in declared_annotations(base)]
         owner = (owners or [kind])[-1 if is_typed_dict(kind) else 0]
         resolved[name] = substitute(hint, variables[owner])
     return resolved

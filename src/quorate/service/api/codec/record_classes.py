@@ -24,9 +24,10 @@ from typing import Any, ClassVar, Final, NamedTuple
 
 import msgspec
 
+from quorate._util.introspection import annotations_of
 from quorate.errors import InvalidType
 from quorate.service.api.codec.converter import Mismatch
-from quorate.service.api.codec.hints import annotations_of, class_annotations, class_of, substitute
+from quorate.service.api.codec.hints import class_annotations, class_of, substitute
 
 Values = dict[str, Any]
 """The values of a record's fields, by name."""

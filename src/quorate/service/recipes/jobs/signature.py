@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import functools
-import inspect
 import re
 from collections.abc import Callable
 from inspect import Parameter
 
+from quorate._util.introspection import signature_of
 from quorate.errors import InvalidType
 
 # Annotations are matched as text, because evaluating them fails for names under TYPE_CHECKING.
@@ -19,7 +19,7 @@ def run_parameter(job: str, function: Callable[..., object]) -> Parameter | None
     """The parameter that receives the run, if any. Raises InvalidType if there cannot be a call."""
     parameters = [
         parameter
-        for parameter in inspect.signature(function).parameters.values()
+        for parameter in signature_of(function).parameters.values()
         if parameter.kind not in (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
     ]
     # An optional parameter gets the run only if it asks for it. Given `def purge(dry_run=False)`,
@@ -57,7 +57,7 @@ def bind_run(
     """The function with `run` bound to the result of `run_parameter`."""
     if parameter is None:
         return function
-    if parameter.name == next(iter(inspect.signature(function).parameters)) and (
+    if parameter.name == next(iter(signature_of(function).parameters)) and (
         parameter.kind is not Parameter.KEYWORD_ONLY
     ):
         return functools.partial(function, run)  # a decorator may not forward keywords
@@ -67,7 +67,7 @@ def bind_run(
 def accepts(function: Callable[..., object], count: int) -> bool:
     """Whether `function` can be called with `count` positional arguments."""
     try:
-        inspect.signature(function).bind(*[None] * count)
+        signature_of(function).bind(*[None] * count)
     except TypeError:
         return False
     return True

@@ -8,6 +8,7 @@ import typing
 from collections.abc import Callable, MutableMapping
 from typing import Any, NamedTuple
 
+from quorate._util.introspection import annotations_of, signature_of
 from quorate.errors import BadMessage, InvalidType, UsageError
 from quorate.service.api.codec import (
     Codec,
@@ -15,7 +16,6 @@ from quorate.service.api.codec import (
     Context,
     KeyCodec,
     Resolution,
-    annotations_of,
     check_attributes,
     check_class_attributes,
     field_annotations,
@@ -89,7 +89,7 @@ class CommandDefinition:
         self.name = name
         self.method = method
         self._label = f"{owner}.{name}()"
-        parameters = list(inspect.signature(method).parameters.values())[1:]
+        parameters = list(signature_of(method).parameters.values())[1:]
         self._signature = inspect.Signature(parameters)
 
     def bind(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> inspect.BoundArguments:
@@ -102,11 +102,12 @@ class CommandDefinition:
     @functools.cached_property
     def result_codec(self) -> Codec:
         """The encoding of the result. Raises InvalidType."""
-        return Codec(annotations_of(self.method).get("return", Any), f"{self._label} result")
+        hints = annotations_of(self.method, only={"return"})
+        return Codec(hints.get("return", Any), f"{self._label} result")
 
     @functools.cached_property
     def _argument_codecs(self) -> dict[str, ArgumentCodec]:
-        hints, codecs = annotations_of(self.method), {}
+        hints, codecs = annotations_of(self.method, only=self._signature.parameters), {}
         for name, parameter in self._signature.parameters.items():
             hint = hints.get(name, Any)
             if parameter.kind is parameter.VAR_POSITIONAL:

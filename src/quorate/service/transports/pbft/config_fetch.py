@@ -33,8 +33,8 @@ async def fetch_config(
     configs: list[Members] = []
     errors: list[Exception] = []
     try:
-        for task in asyncio.as_completed(tasks):
-            response = await task
+        for completed in asyncio.as_completed(tasks):
+            response = await completed
             if isinstance(response, Exception):
                 errors.append(response)
                 continue
