@@ -552,6 +552,9 @@ def coverage(session: Session) -> None:
 def lock(session: Session) -> None:
     """After changing a dependency, as `make lock`."""
     options = ("-q", "--universal", "--generate-hashes", "--no-emit-index-url", "--no-header")
+    # Otherwise, uv leaves out the packages for each Python that is older than the one in .venv.
+    oldest = nox.project.load_toml("pyproject.toml")["project"]["requires-python"]
+    options += ("--python-version", oldest.removeprefix(">="))
     for sources in (
         "--group dev --all-extras pyproject.toml -o requirements.lock",
         "--group test --extra lab --extra server --extra etcd --extra postgres pyproject.toml"
