@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import dataclasses
+import importlib.util
 import io
 import json
 import os
@@ -118,6 +119,7 @@ def use_service(where: str | Path) -> None:
 
 
 def basics() -> None:
+    assert importlib.util.find_spec("uvloop") is None  # uvicorn would switch to it
     use_service("./folder")
     run("simulate", "paxos", "--seed", "1")
     assert "pip install 'quorate[lab]'" in run("check", "paxos", code=254)
