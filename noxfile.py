@@ -213,6 +213,7 @@ def nightly_objects(session: Session) -> None:
     if not session.posargs:
         record(session, "objects-seeds", "-m", "campaigns.objects.seeded", "0", "1000")
         record(session, "objects-scale", "-m", "campaigns.objects.scale")
+        record(session, "objects-longevity", "-m", "campaigns.objects.longevity")
         record(session, "objects-deployment", "-m", "campaigns.objects.deployment", "60", *SEED)
 
 

@@ -162,7 +162,7 @@ async def _probe(shop: AsyncReplicated[Shop], is_done: Callable[[], bool]) -> li
 
 def _is_snapshot_due(follower: ObjectFollower) -> bool:
     log_bytes = follower.position.size - follower.manifest.position.size
-    return log_bytes >= snapshotter.allowed_log_bytes(follower.machine.size, is_busy=True)
+    return log_bytes >= snapshotter.allowed_log_bytes(follower.manifest.size, is_busy=True)
 
 
 async def _await_compaction(follower: ObjectFollower) -> None:

@@ -25,7 +25,7 @@ from campaigns.objects.subjects import (
     View,
 )
 from quorate import AsyncClient, OutcomeUnknown, Unavailable, WritesLost
-from quorate.service.recipes.replicated import instance, mapping_field
+from quorate.service.recipes.replicated import instance, mapping_field, turns
 from quorate.service.recipes.replicated.turns import Turns
 from quorate.service.recipes.state_machine import appender, log, snapshotter
 from quorate.service.recipes.state_machine.follower import ObjectFollower
@@ -66,6 +66,8 @@ def small_scale(value_bytes: int, count: Callable[[str], None]) -> Iterator[None
         mock.patch.multiple(
             snapshotter, LOG_BYTES_MIN=LOG_BYTES, BUSY_LOG_BYTES_MIN=LOG_BYTES, WRITER_S=0.8
         ),
+        mock.patch.multiple(snapshotter, QUIET_LOG_BYTES_MIN=LOG_BYTES // 2, QUIET_S=0.5),
+        mock.patch.object(turns, "ABANDONED_S", 1.0),
         counting(ObjectFollower, "_load", "jumps to a snapshot", lambda it, *_: it.is_loaded),
         counting(log.ObjectLog, "abandon_snapshot", "snapshots taken over", always),
         counting(log.ObjectLog, "write_snapshot", "snapshots begun", always),

@@ -50,6 +50,18 @@ def test_an_object_is_listed_shown_and_deleted(quorate: Quorate, name: str) -> N
         assert quorate("objects", *words)[0] == BAD_ARGUMENTS
 
 
+def test_show_and_doctor_report_the_size_of_the_idempotency_keys(quorate: Quorate) -> None:
+    with Client(timeout=HANG_S) as client, client.replicated("bank", Bank) as bank:
+        for letter in "abcd":
+            bank.call_idempotent(letter * 250, Bank.deposit, "a", 1)
+        size = json.loads(quorate("objects", "show", "bank", "--json")[1])["idempotency_bytes"]
+        assert 1000 < size < 1200
+        assert f"{size:,}" in quorate("objects", "show", "bank")[1]
+        for factor, is_reported in ((11, False), (9, True)):
+            client.set_limits(quota_bytes=factor * size)
+            assert ("object_keys_large" in quorate("doctor", "--json")[1]) == is_reported
+
+
 def test_a_state_machine_is_shown_without_its_state(quorate: Quorate) -> None:
     with Client(timeout=HANG_S) as client, client.state_machine("visits", Counter()) as visits:
         visits.submit(b"5")

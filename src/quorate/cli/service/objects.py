@@ -114,6 +114,8 @@ def _print_summary(summary: ObjectSummary) -> None:
         "snapshot": f"{summary.snapshot_bytes:,} bytes",
         "log": f"{summary.log_bytes:,} bytes",
     }
+    if summary.idempotency_bytes:
+        facts["idempotency keys"] = f"{summary.idempotency_bytes:,} bytes of the state"
     if summary.unfinished_bytes:
         facts["unfinished snapshot"] = f"{summary.unfinished_bytes:,} bytes"
     if summary.damage:

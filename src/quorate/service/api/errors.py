@@ -278,6 +278,7 @@ class Diverged(RequestFailed):
 
     Its `apply` has raised an exception or is not deterministic, or a read has changed the machine.
     Correct that, and open the machine again: the new copy starts from the stored snapshot.
+    A replicated object raises this error if two copies have committed different calls.
     """
 
     code = Code.DIVERGED

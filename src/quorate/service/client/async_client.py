@@ -918,6 +918,7 @@ class AsyncClient:
         kind: type[T],
         *,
         directory: str | os.PathLike[str] | None = None,
+        key_retention: Duration = 600.0,
         timeout: Duration | None = None,
     ) -> AsyncReplicated[T]:
         """Replicate an instance of your own class among all processes that open it by this name.
@@ -933,6 +934,8 @@ class AsyncClient:
                 are declared on the class, with `quorate.schema_changes`.
             directory: A local directory for this copy alone, which allows tentative calls. Once it
                 has been opened with the store, it can also be opened without.
+            key_retention: Seconds for which the object remembers the keys that this copy passes to
+                `call_idempotent`, by the callers' clocks. A key may last half as long again.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
 
         Returns:
@@ -940,6 +943,7 @@ class AsyncClient:
 
         Raises:
             InvalidType: If a field has no default, or has a type that cannot be stored.
+            InvalidValue: If `key_retention` is less than one second.
 
         Example:
             >>> import dataclasses, quorate
@@ -963,7 +967,10 @@ class AsyncClient:
         if not isinstance(directory, str | os.PathLike | None):
             raise InvalidType(f"directory must be a path, got {type(directory).__name__}")
         path = None if directory is None else Path(directory).absolute()
-        return AsyncReplicated(self._core, name, kind, path, optional_seconds(timeout))
+        retention_s = seconds(key_retention, "key_retention")
+        if retention_s < 1:
+            raise InvalidValue(f"key_retention must be at least 1 second, got {key_retention}")
+        return AsyncReplicated(self._core, name, kind, path, retention_s, optional_seconds(timeout))
 
     def state_machine(
         self, name: str, machine: S, *, timeout: Duration | None = None

@@ -47,6 +47,7 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         name: str,
         kind: type[T],
         directory: Path | None,
+        key_retention_s: float,
         timeout: float | None,
     ) -> None:
         # A program that only takes a lock should not pay for these imports.
@@ -57,7 +58,7 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
 
         log = ObjectLog(core, name, timeout)
         self._definition = definition_of(kind)
-        new_copy = functools.partial(ObjectCopy, log, self._definition, directory)
+        new_copy = functools.partial(ObjectCopy, log, self._definition, directory, key_retention_s)
         self._handle = CopyHandle(log, new_copy)
 
     def __repr__(self) -> str:
@@ -124,8 +125,9 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         """Run a command like `call`, but only once for each key, so that you can retry safely.
 
         If a call with this key has committed, in any process, the command does not run, and the
-        first result is returned, whatever the arguments are. A key is remembered for at least one
-        hour, and at most two, by the callers' clocks. A call that raises does not use up its key.
+        first result is returned, whatever the arguments are. A key is remembered for the object's
+        `key_retention`, which is ten minutes by default. A call that raises does not use up its
+        key.
 
         Args:
             idempotency_key: Identifies the request, such as a UUID that its sender has chosen. A

@@ -35,6 +35,7 @@ class AsyncReplicatedMachine(AssignmentGuard, Generic[S]):
 
     def __init__(self, core: ClientCore, name: str, machine: S, timeout: float | None) -> None:
         # A program that only takes a lock should not pay for these imports.
+        from quorate.service.recipes.replicated.reclamation import reclaim_space
         from quorate.service.recipes.state_machine.handle import CopyHandle
         from quorate.service.recipes.state_machine.log import ObjectLog
         from quorate.service.recipes.state_machine.machine import UserMachine
@@ -43,7 +44,7 @@ class AsyncReplicatedMachine(AssignmentGuard, Generic[S]):
         log = ObjectLog(core, name, timeout)
         adapter = UserMachine(name, machine)
         self._machine = machine
-        self._handle = CopyHandle(log, lambda: MachineCopy(log, adapter))
+        self._handle = CopyHandle(log, lambda: MachineCopy(log, adapter, reclaim_space))
 
     def __repr__(self) -> str:
         return (

@@ -1,5 +1,6 @@
 """What operators see of objects that are missing or damaged."""
 
+import msgspec
 import pytest
 
 from quorate import IncompatibleVersion, UsageError
@@ -40,7 +41,8 @@ async def test_the_size_includes_the_log_and_an_unfinished_snapshot(site: Site) 
     await (await site.open()).call(Bank.deposit, "a" * 5000, 1)
     await site.client.put(site.log.snapshots + b"0000000000000001/00000000", bytes(VALUE_BYTES))
     summary = await control.summarize(site.log)
-    assert await control.list_objects(site.log.core) == [summary]
+    listed = msgspec.structs.replace(summary, idempotency_bytes=None)
+    assert await control.list_objects(site.log.core) == [listed]
     assert (summary.unfinished_bytes, summary.damage) == (VALUE_BYTES, "")
     assert summary.log_bytes > 5000
     assert summary.size_bytes == summary.snapshot_bytes + summary.log_bytes + VALUE_BYTES

@@ -1,5 +1,7 @@
 """The check for conflicts, the queue of writers, large transactions and snapshots."""
 
+import hashlib
+import random
 from collections.abc import Callable
 from typing import Any
 from unittest import mock
@@ -20,6 +22,7 @@ from quorate.service.recipes.replicated.transactions import (
     TransactionPart,
     UpdateTable,
 )
+from quorate.service.recipes.state_machine.log import OBJECT_FORMAT
 from support.service.recipes.documents import Script, commit, prepare, run_on
 
 
@@ -88,13 +91,29 @@ def test_a_rejected_writer_keeps_later_ones_from_its_items_until_it_commits() ->
     assert not state.queue
 
 
-def test_a_place_expires_on_request_or_after_many_requests(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(document, "PLACE_REQUESTS_MAX", 3)
+def test_a_place_counts_towards_the_size_until_a_request_removes_it() -> None:
     state = filled()
-    commit(state, None, writer=1, claim={"items": None})
+    size = state.size
+    for index in range(3):
+        commit(state, TransactionPart(1, index, False, bytes(1000)), 1, claim={"items": None})
+    assert 3000 < state.size - size < 3300
     assert commit(state, prepare(state, setting("a")), expired=[1])
-    commit(state, None, writer=1, claim={"items": None})
-    assert [commit(state, prepare(state, setting("b"))) for _ in range(4)] == [False] * 3 + [True]
+    assert state.size == size
+
+
+def test_the_meaning_of_the_log_is_that_of_its_format() -> None:
+    """If this fails, two versions of Quorate would diverge. See docs/project/formats.md."""
+    state, draw = Document(), random.Random(1)
+    for stamp in range(1, 300):
+        key, writer = draw.choice("abé"), draw.randint(1, 3)
+        seen = state.item("items", draw.choice([key, "a"])) or b""
+        if len(seen) >= 16:
+            seen = hashlib.blake2b(seen, digest_size=16).digest()
+        reads = {"items": FieldRead(items={key: seen})}
+        writes = {"items": UpdateTable({key: b"1" * draw.randint(14, 18)})}
+        options = {"queues_again": stamp % 5 == 0, "expired": [draw.randint(1, 9)]}
+        commit(state, ObjectTransaction(stamp, reads, writes), writer, **options)
+    assert (OBJECT_FORMAT, state.state_stamp().hex()) == (1, "54e839aff617f753")
 
 
 def parts_of(transaction: ObjectTransaction) -> list[TransactionPart]:
@@ -128,10 +147,10 @@ def test_a_snapshot_has_the_state_and_the_queue_from_when_it_began(
     loaded.restore(b"".join(chunks))
     assert loaded.item("items", "a") == b"1"
     assert all(commit(loaded, part, writer=1) for part in rest)
-    assert (loaded.fields, loaded.size, loaded.requests) == (
+    assert (loaded.fields, loaded.size, loaded.history) == (
         state.fields,
         state.size,
-        state.requests,
+        state.history,
     )
     with pytest.raises(BadMessage):
         loaded.restore(b"".join(state.snapshot())[:-1])

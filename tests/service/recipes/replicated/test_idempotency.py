@@ -12,9 +12,8 @@ from quorate.errors import BadMessage
 from quorate.service.recipes.replicated import idempotency
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
-from quorate.service.recipes.replicated.idempotency import PERIOD_S
 from quorate.service.recipes.replicated.runner import Runner
-from quorate.service.recipes.replicated.transactions import ObjectTransaction, UpdateTable
+from quorate.service.recipes.replicated.transactions import ObjectTransaction, SetValue, UpdateTable
 from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.log import ObjectLog
 from support.service.recipes.bank import Bank
@@ -28,7 +27,7 @@ from support.service.recipes.object_faults import (
 from support.service.recipes.objects import Site, copy_of, on_site
 from support.service.recipes.releases import migrated
 
-NOON = 500_000 * PERIOD_S
+NOON = 500_000 * 3600
 
 
 @dataclass
@@ -98,15 +97,15 @@ async def test_concurrent_duplicates_take_effect_once(site: Site) -> None:
 
 
 @on_site
-async def test_a_key_lasts_one_to_two_hours_and_is_then_deleted(site: Site) -> None:
+async def test_a_key_lasts_ten_to_fifteen_minutes_and_is_then_deleted(site: Site) -> None:
     bank = await site.open()
     set_clock(site, NOON - 1)
     await pay(bank)
-    set_clock(site, NOON - 1 + PERIOD_S)
+    set_clock(site, NOON - 1 + 600)
     assert [await pay(bank, "other"), await pay(bank)] == [2, 1]
-    set_clock(site, NOON + PERIOD_S)
+    set_clock(site, NOON + 600)
     assert [await pay(bank, "other"), await pay(bank)] == [2, 3]
-    set_clock(site, NOON + 5 * PERIOD_S)
+    set_clock(site, NOON + 5 * 600)
     await pay(bank)
     fields = copy_of(bank).document.fields
     assert sum(name.startswith(idempotency.TABLE_PREFIX) for name in fields) == 1
@@ -117,7 +116,7 @@ async def test_a_retry_from_a_host_whose_clock_is_behind_finds_the_key(site: Sit
     bank = await site.open()
     set_clock(site, NOON)
     await pay(bank)
-    set_clock(site, NOON - PERIOD_S)
+    set_clock(site, NOON - 600)
     assert await pay(bank) == 1
 
 
@@ -161,15 +160,41 @@ async def test_an_invalid_key_does_not_fail_the_calls_beside_it(site: Site) -> N
 def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record() -> None:
     def call(workspace: Workspace) -> bytes:
         command = definition.commands["deposit"]
-        return idempotency.call_once(runner, state, workspace, "key", command, ("a", 1), {})
+        return idempotency.call_once(runner, 600, workspace, "key", command, ("a", 1), {})
 
     state, definition = Document(), definition_of(Bank)
     runner = Runner("bank", definition)
-    writes = {"$directories": UpdateTable({"id": b"1"}), "$keys/00000001": UpdateTable({"a": b"1"})}
-    commit(state, ObjectTransaction(1, {}, writes))
+    writes = {"$directories": UpdateTable({"id": b"1"}), "$keys/1": UpdateTable({"a": b"1"})}
+    commit(state, ObjectTransaction(1, {}, {**writes, "$keys": SetValue(b"[1]")}))
     call(workspace := Workspace(state))
     assert [workspace.json(name) for name in writes] == [b'{"id":1}', None]
     (table,) = (name for name in workspace._patches if name.startswith(idempotency.TABLE_PREFIX))
     workspace.set_item(table, "key", b"1")
     with pytest.raises(BadMessage, match="damaged"):
         call(workspace)
+    workspace.set_field(idempotency.INDEX_FIELD, b"1")
+    with pytest.raises(BadMessage, match="index"):
+        call(workspace)
+
+
+@on_site
+async def test_a_key_keeps_the_retention_of_its_first_call(site: Site) -> None:
+    short, long = await site.open(key_retention=10), await site.open(key_retention=3600)
+    set_clock(site, NOON)
+    assert [await pay(long, "long"), await pay(short, "short")] == [1, 2]
+    set_clock(site, NOON + 3599)
+    assert [await pay(short), await pay(short, "long"), await pay(long, "short")] == [3, 1, 4]
+    with pytest.raises(quorate.InvalidValue, match="key_retention"):
+        await site.open(key_retention=0)
+
+
+@on_site
+async def test_concurrent_duplicates_with_different_retentions_take_effect_once(site: Site) -> None:
+    banks = {amount: await site.open(key_retention=10**amount) for amount in (1, 2, 3)}
+    for bank in banks.values():
+        await bank.call(Bank.deposit, "a", 1)
+    calls = (
+        bank.call_idempotent("key", Bank.deposit, str(amount), amount)
+        for amount, bank in banks.items()
+    )
+    assert len(set(await asyncio.gather(*calls))) == 1

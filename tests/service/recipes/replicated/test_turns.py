@@ -1,7 +1,9 @@
 """Processes that conflict take turns, and nobody waits long for one that has stopped."""
 
 import asyncio
+import contextlib
 import itertools
+import time
 from collections.abc import Callable
 from typing import Any
 from unittest import mock
@@ -11,7 +13,9 @@ import pytest
 from msgspec import msgpack
 
 from quorate import (
+    AsyncClient,
     OutcomeUnknown,
+    Unavailable,
 )
 from quorate.service.recipes.replicated import (
     committer,
@@ -25,7 +29,9 @@ from quorate.service.recipes.replicated.transactions import (
     ObjectTransaction,
     Request,
 )
+from quorate.service.recipes.state_machine import log
 from quorate.service.recipes.state_machine.log import ObjectLog
+from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank
 from support.service.recipes.documents import Script
 from support.service.recipes.object_faults import (
@@ -34,7 +40,7 @@ from support.service.recipes.object_faults import (
     deposit,
     make_distant,
 )
-from support.service.recipes.objects import Site, copy_of, on_site
+from support.service.recipes.objects import Site, append_request, copy_of, on_site
 
 
 async def keep_calling(bank: Any, count: int) -> list[int]:
@@ -146,7 +152,7 @@ def test_a_writer_claims_more_after_repeated_conflicts() -> None:
 
 
 def test_a_writer_that_has_read_much_makes_a_short_claim(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(turns, "CLAIM_KEYS_MAX", 2)
+    monkeypatch.setattr(turns, "CLAIM_BYTES_MAX", 10)
     mine = new_turns(Document())
     reads = {name: FieldRead(items=dict.fromkeys(name, b"")) for name in ("ab", "abc")}
     assert mine.request(None, reads).claim == {"ab": {"a", "b"}, "abc": None}
@@ -223,3 +229,101 @@ def test_a_field_is_reported_if_most_transactions_wait(
     for number in range(4):
         meter.note_commit(has_waited=number < delayed_commits)
     assert fields == reported
+
+
+async def add_dead_writer(bank: Any, writer: int, timeout_s: int, clock_error_s: int = 0) -> None:
+    request = Request(writer, None, {WHOLE_OBJECT: None}, 1000 * timeout_s)
+    request.sent_at = time.time() + clock_error_s
+    await append_request(bank, request)
+
+
+async def seconds_for_a_call(site: Site, bank: Any) -> int:
+    began_at = site.world.now
+    await deposit(bank)
+    return round(site.world.now - began_at)
+
+
+@on_site
+async def test_dead_writers_expire_together(site: Site) -> None:
+    bank = await site.open()
+    for writer in range(1, 6):
+        await add_dead_writer(bank, writer, 2)
+    assert await seconds_for_a_call(site, bank) == 2
+
+
+@on_site
+async def test_a_writer_that_had_to_wait_still_gets_its_own_time(site: Site) -> None:
+    bank, other = await site.open(timeout=8), await site.open()
+    for writer in (1, 2):
+        await add_dead_writer(other, writer, 5)
+    call = asyncio.create_task(seconds_for_a_call(site, bank))
+    await asyncio.sleep(2)
+    await append_request(other, Request(1, None))
+    assert await call == 7
+
+
+@on_site
+async def test_the_wait_for_a_dead_writer_has_a_limit_and_ignores_its_clock(site: Site) -> None:
+    site.patch(turns, "TIMEOUT_MAX_S", 8)
+    await deposit(bank := await site.open(timeout=10))
+    for clock_error_s in (-3600, 3600):
+        await add_dead_writer(bank, 1, 100_000, clock_error_s)
+        assert await seconds_for_a_call(site, bank) == 8
+
+
+@on_site
+async def test_short_programs_alone_expire_a_dead_writer(site: Site) -> None:
+    async def run_program() -> int:
+        async with site.client.replicated("bank", Bank) as bank:
+            return await deposit(bank)
+
+    await add_dead_writer(await site.open(), 1, 8)
+    with pytest.raises(Unavailable):
+        await run_program()
+    assert await run_program() == 1
+
+
+async def call_slowly_beside_a_writer(site: Site, runs: list[int], data: str = "") -> None:
+    def work(state: Script) -> None:
+        runs.append(state.count)
+        time.sleep(6)
+        state.items["slow"] = data
+
+    async def keep_counting() -> None:
+        async with AsyncClient() as client, client.replicated("bank", Script) as script:
+            while not call.done():
+                with contextlib.suppress(Unavailable):
+                    await script.call(Script.run, lambda it: setattr(it, "count", it.count + 1))
+                await asyncio.sleep(0.5)
+
+    slow = await site.open(Script)
+    call = asyncio.create_task(delayed(1)(lambda: slow.call(Script.run, work)))
+    await site.world.host("other").run(keep_counting)
+    await call
+
+
+@on_site
+async def test_a_call_that_runs_longer_than_all_timeouts_commits_in_its_turn(site: Site) -> None:
+    await call_slowly_beside_a_writer(site, runs := [])
+    assert len(runs) == 2
+
+
+@on_site
+async def test_a_large_call_with_a_conflict_sends_only_its_first_part(site: Site) -> None:
+    site.patch(log, "VALUE_BYTES", 1000)
+    with spy(Document, "_add_part") as add_part:
+        await call_slowly_beside_a_writer(site, [], "x" * 1500)
+    parts = {(call.args[2].stamp, call.args[2].index) for call in add_part.call_args_list}
+    assert sorted(index for _, index in parts) == [0, 0, 1]
+
+
+@on_site
+async def test_a_call_for_which_the_others_do_not_wait_times_out(site: Site) -> None:
+    site.patch(turns, "TIMEOUT_MAX_S", 1)
+    with pytest.raises(Unavailable, match=f"{committer.UNTIMED_RUNS + 1} times"):
+        await call_slowly_beside_a_writer(site, [])
+
+
+def test_the_size_of_a_claim_does_not_depend_on_the_length_of_the_keys() -> None:
+    reads = {str(field): FieldRead(items={"é" * 10_000: b""}) for field in range(100)}
+    assert len(msgpack.encode(new_turns(Document()).request(None, reads))) < turns.CLAIM_BYTES_MAX

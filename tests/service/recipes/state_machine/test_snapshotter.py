@@ -3,7 +3,9 @@
 import asyncio
 import contextlib
 from typing import Any
+from unittest import mock
 
+import msgspec
 import pytest
 
 import quorate
@@ -46,7 +48,7 @@ async def test_a_snapshot_is_stored_each_time_that_the_log_has_grown_long(site: 
 
 
 @on_site
-async def test_neither_time_nor_closing_nor_a_reader_causes_a_snapshot(site: Site) -> None:
+async def test_a_short_log_stays_and_a_reader_stores_no_snapshot(site: Site) -> None:
     reader, writer = await site.open(), await site.open()
     await deposit(writer)
     await asyncio.sleep(60)
@@ -371,3 +373,81 @@ async def test_no_snapshot_is_written_to_another_store_that_lacks_the_object(sit
     site.intercept_once(ObjectLog, "append", lose_object)
     await store_snapshot(bank)
     assert await site.count() == 0
+
+
+async def make_calls(bank: Any, interval_s: float = 0) -> None:
+    for _ in range(12):
+        await deposit(bank)
+        await asyncio.sleep(interval_s)
+
+
+@on_site
+async def test_the_log_of_an_open_object_is_trimmed_once_it_is_quiet(site: Site) -> None:
+    await make_calls(await site.open(), snapshotter.QUIET_S / 2)
+    assert await covered_entries(site) == 0
+    await asyncio.sleep(3 * snapshotter.QUIET_S)
+    assert await site.count("log/entries/") == 0
+
+
+@on_site
+async def test_closing_trims_the_log_but_not_for_each_short_program(site: Site) -> None:
+    for delay_s, entries in ((0, 0), (0, 12), (snapshotter.QUIET_S, 0)):
+        await asyncio.sleep(delay_s)
+        async with site.client.replicated("bank", Bank) as bank:
+            await make_calls(bank)
+        assert await site.count("log/entries/") == entries
+
+
+@on_site
+async def test_trimming_deletes_entries_that_a_snapshot_has_only_covered(site: Site) -> None:
+    await make_calls(bank := await site.open())
+    await store_snapshot(bank, ends_segment=False)
+    await bank.close()
+    assert await site.count("log/entries/") == 0
+
+
+@on_site
+async def test_a_failed_trim_is_repeated_only_after_another_entry(site: Site) -> None:
+    await make_calls(bank := await site.open())
+    site.intercept_once(ObjectLog, "append", raising(quorate.PermissionDenied("denied")))
+    for entries in (12, 0):
+        await asyncio.sleep(5 * snapshotter.QUIET_S)
+        assert await site.count("log/entries/") == entries
+        await deposit(bank)
+
+
+@on_site
+async def test_a_wrong_estimate_of_the_size_causes_no_snapshots(site: Site) -> None:
+    bank = await site.open()
+    await bank.call(Bank.deposit, "\N{GRINNING FACE}" * 50_000, 1)  # four bytes count as one
+    await store_snapshot(bank)
+    covered = await covered_entries(site)
+    await make_calls(bank, 1)
+    await bank.close()
+    assert await covered_entries(site) == covered
+
+
+@on_site
+async def test_a_copy_that_has_missed_a_commit_stops_at_the_next_snapshot(site: Site) -> None:
+    writer, other = await site.open(), await site.open()
+    await deposit(writer)
+    await other.read(balance)
+    with mock.patch.object(copy_of(other).document, "_may_commit", return_value=False):
+        await deposit(writer)
+        assert await other.read(balance) == 1
+    await writer.call(Bank.deposit, "b", 1)
+    await store_snapshot(writer)
+    await asyncio.sleep(0.1)
+    with pytest.raises(quorate.Diverged):
+        await other.read(balance)
+
+
+@on_site
+async def test_a_manifest_of_another_format_stops_open_and_new_copies(site: Site) -> None:
+    bank = await site.open()
+    manifest = msgspec.structs.asdict(await site.manifest()) | {"format": 77}
+    await site.client.put(site.log.watched + b"manifest", msgspec.msgpack.encode(manifest))
+    await asyncio.sleep(0.1)
+    for attempt in (bank.read(balance), site.open()):
+        with pytest.raises(quorate.IncompatibleVersion, match="77"):
+            await attempt

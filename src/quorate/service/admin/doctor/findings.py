@@ -71,6 +71,7 @@ class FindingCode(enum.StrEnum):
     OBJECT_UNVERIFIED = enum.auto()
     OBJECT_NOT_COMPACTED = enum.auto()
     OBJECT_NEAR_LIMIT = enum.auto()
+    OBJECT_KEYS_LARGE = enum.auto()
     # Problems of jobs and databases.
     JOBS_UNAVAILABLE = enum.auto()
     RUN_OVERDUE = enum.auto()

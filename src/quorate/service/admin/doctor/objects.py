@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from quorate._util.sizes import format_size
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import PermissionDenied, RequestFailed, StoreRetired, Unsupported
 from quorate.service.client.async_client import AsyncClient, core_of
-from quorate.service.conditions import OBJECT_CONDITIONS, ObjectUsage
+from quorate.service.conditions import LARGE_OBJECT_SHARE, OBJECT_CONDITIONS, ObjectUsage
 from quorate.service.config.location import Where
 from quorate.service.recipes.replicated.control import list_objects
 
@@ -49,3 +50,12 @@ def diagnose_objects(usages: Iterable[ObjectUsage]) -> Iterator[Finding]:
         for condition in OBJECT_CONDITIONS:
             for problem in condition.problems(usage):
                 yield Finding(FindingCode(condition.name), problem, condition.advice)
+        key_bytes = usage.summary.idempotency_bytes or 0
+        if 0 < LARGE_OBJECT_SHARE * usage.quota_bytes <= key_bytes:
+            yield Finding(
+                FindingCode.OBJECT_KEYS_LARGE,
+                f"the idempotency keys of object {usage.summary.name!r} use "
+                f"{format_size(key_bytes)} of the quota of {format_size(usage.quota_bytes)}",
+                "pass a shorter key_retention to replicated(), let the commands return less, or "
+                "raise the quota with `quorate limits --quota`",
+            )

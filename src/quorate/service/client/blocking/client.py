@@ -938,6 +938,7 @@ class Client:
         kind: type[T],
         *,
         directory: str | os.PathLike[str] | None = None,
+        key_retention: Duration = 600.0,
         timeout: Duration | None = None,
     ) -> Replicated[T]:
         """Replicate an instance of your own class among all processes that open it by this name.
@@ -953,6 +954,8 @@ class Client:
                 are declared on the class, with `quorate.schema_changes`.
             directory: A local directory for this copy alone, which allows tentative calls. Once it
                 has been opened with the store, it can also be opened without.
+            key_retention: Seconds for which the object remembers the keys that this copy passes to
+                `call_idempotent`, by the callers' clocks. A key may last half as long again.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
 
         Returns:
@@ -960,6 +963,7 @@ class Client:
 
         Raises:
             InvalidType: If a field has no default, or has a type that cannot be stored.
+            InvalidValue: If `key_retention` is less than one second.
 
         Example:
             >>> import dataclasses, quorate
@@ -981,7 +985,10 @@ class Client:
             5
         """
         return Replicated(
-            self._loop, self._async.replicated(name, kind, directory=directory, timeout=timeout)
+            self._loop,
+            self._async.replicated(
+                name, kind, directory=directory, key_retention=key_retention, timeout=timeout
+            ),
         )
 
     def state_machine(

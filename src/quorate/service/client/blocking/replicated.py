@@ -101,8 +101,9 @@ class Replicated(AssignmentGuard, Generic[T]):
         """Run a command like `call`, but only once for each key, so that you can retry safely.
 
         If a call with this key has committed, in any process, the command does not run, and the
-        first result is returned, whatever the arguments are. A key is remembered for at least one
-        hour, and at most two, by the callers' clocks. A call that raises does not use up its key.
+        first result is returned, whatever the arguments are. A key is remembered for the object's
+        `key_retention`, which is ten minutes by default. A call that raises does not use up its
+        key.
 
         Args:
             idempotency_key: Identifies the request, such as a UUID that its sender has chosen. A

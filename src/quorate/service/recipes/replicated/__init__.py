@@ -26,6 +26,7 @@ Read `document` first.
 | `migrations` | runs the user's migrations |
 | `committer`, `turns` | batches calls into transactions, and retries them after a conflict |
 | `idempotency` | remembers results by their idempotency keys |
+| `reclamation` | removes expired keys and dead writers, and compacts objects in a full store |
 | `change_feed` | buffers committed changes for one reader |
 | `tentative`, `journal`, `outcomes` | Bayou: calls that are made offline, and committed later |
 | `object_copy` | combines the modules above into the copy of one process |

@@ -33,6 +33,9 @@ from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.machine import CommandOutcome
 
 BATCH_CALLS_MAX = 1000
+UNTIMED_RUNS = 4
+"""The time for running a call and for sending its parts is added to its timeout this many times.
+A slow call needs a second run in its own turn, and two more if it uses other items each time."""
 GRACE_S = 0.1
 """A call whose deadline is this close to that of its entry waits for the entry's exact outcome."""
 NEXT_CALL_S = 0.005
@@ -56,6 +59,7 @@ class _Call:
     outcome: asyncio.Future[CommandOutcome]
     stage: _Stage = _Stage.NEW
     runs_alone: bool = False
+    runs: int = 0
 
     def finish(self, outcome: CommandOutcome) -> None:
         if not self.outcome.done():
@@ -164,15 +168,22 @@ class Committer:
             elif is_sent:
                 call.finish(CommandOutcome(error=outcome_unknown(log, log.core.timeout_message)))
             elif log.core.is_connected:
-                why = "it timed out while it waited for the store or for other calls"
-                call.finish(
-                    CommandOutcome(error=Unavailable(f"the call of {log} had no effect: {why}"))
-                )
+                self._time_out(call)
             else:
                 call.finish(CommandOutcome(error=Unavailable(log.core.timeout_message)))
         if next_deadline < math.inf:
             delay_s = next_deadline - now if next_deadline > now else GRACE_S
             self._timer = self._loop.call_later(max(delay_s, 0.001), self._expire_calls)
+
+    def _time_out(self, call: _Call) -> None:
+        why = "it timed out while it waited for the store or for other calls"
+        if call.runs > UNTIMED_RUNS:
+            why = (
+                f"it timed out after its command or a migration had run {call.runs} times, because "
+                "other processes kept changing the object; retry when they are less busy"
+            )
+        error = Unavailable(f"the call of {self._copy.log} had no effect: {why}")
+        call.finish(CommandOutcome(error=error))
 
     async def run(self) -> None:
         """Commit calls until the task is cancelled."""
@@ -203,9 +214,17 @@ class Committer:
     async def leave_queue(self) -> None:
         """Remove this writer from the queue of writers, so that others do not wait for it."""
         if self._turns.has_place:
-            deadline = self._waiters.clock() + self._copy.log.timeout
-            request = msgpack.encode(self._turns.request(None, None))
-            await self._copy.submit(Command(request, deadline, has_caller=False, frees_space=True))
+            await self._send_empty_request()
+
+    async def remove_abandoned_places(self) -> None:
+        """Remove the places of dead writers, unless a call is about to do so."""
+        if not self._queue and self._turns.abandoned_places():
+            await self._send_empty_request()
+
+    async def _send_empty_request(self) -> None:
+        deadline = self._waiters.clock() + self._copy.log.timeout
+        request = msgpack.encode(self._turns.request(None, None))
+        await self._copy.submit(Command(request, deadline, has_caller=False, frees_space=True))
 
     def _next_call_s(self) -> float:
         return max(NEXT_CALL_S, self._turns.latency_s)
@@ -238,9 +257,14 @@ class Committer:
         workspace = Workspace(self._document)
         outcomes = self._run_calls(workspace)
         writes, growth = workspace.writes()
-        running_s = self._waiters.clock() - began_at
+        now = self._waiters.clock()
+        self._turns.running_s = running_s = now - began_at
         for call in outcomes:
-            call.deadline += running_s
+            call.runs += 1
+            if call.runs <= UNTIMED_RUNS:
+                call.deadline += running_s
+            elif call.deadline <= now:
+                self._time_out(call)
         transaction = ObjectTransaction(new_stamp(), workspace.reads, writes)
         return _CallBatch(outcomes, transaction, growth < 0, began_at)
 
@@ -334,14 +358,22 @@ class Committer:
 
     async def _send_parts(self, batch: _CallBatch, expired_writers: list[int]) -> bool:
         """Send a transaction in several entries. Returns whether it has committed."""
+        reads = batch.transaction.reads
         for part in _parts_of(batch.transaction):
-            request = self._turns.request(part, batch.transaction.reads)
+            request = self._turns.request(part, reads)
             if part.index == 0:
                 request.expired = expired_writers
             if not await self._send(batch, msgpack.encode(request), may_commit=part.is_last):
                 return False
-            for call in batch.outcomes:  # the timeout applies to each part
-                call.deadline = max(call.deadline, batch.step_began_at + self._copy.log.timeout)
+            deadline = batch.step_began_at + self._copy.log.timeout
+            for call in batch.outcomes:
+                if call.runs <= UNTIMED_RUNS:  # the timeout applies to each part
+                    call.deadline = max(call.deadline, deadline)
+            # The first part takes a place. If the state has changed before that, the others would
+            # wait for the rest of a transaction that cannot commit.
+            is_first_of_many = part.index == 0 and not part.is_last
+            if is_first_of_many and self._document.first_conflict(reads) is not None:
+                return False
         return True
 
     async def _send(self, batch: _CallBatch, request: bytes, *, may_commit: bool) -> bool:

@@ -21,6 +21,7 @@ from quorate.service.recipes.replicated.examination import (
     ExaminationAborted,
     examine,
 )
+from quorate.service.recipes.replicated.idempotency import size_of_keys
 from quorate.service.recipes.replicated.stored_schema import (
     SCHEMA_FIELD,
     StoredSchema,
@@ -156,7 +157,11 @@ async def _verify(log: ObjectLog, budget: CpuBudget | None = REPLAY_BUDGET) -> O
         except ExaminationAborted as error:
             return msgspec.structs.replace(summary, unverified=str(error))
         if contents is not None:
-            return msgspec.structs.replace(summary, class_name=contents.class_names[-1]).shortened()
+            return msgspec.structs.replace(
+                summary,
+                class_name=contents.class_names[-1],
+                idempotency_bytes=size_of_keys(contents.document),
+            ).shortened()
     return summary
 
 

@@ -3,6 +3,9 @@
 A transaction commits if all that it has read is unchanged, and if it changes nothing that an
 earlier writer in the queue has claimed. Safety depends only on the first rule. The queue is for
 fairness: without it, the process nearest to the store would win every conflict.
+
+All versions of Quorate must give a request the same effect. So no limit or timeout belongs here:
+a writer decides such things, and puts its decision into its request.
 """
 
 from __future__ import annotations
@@ -34,14 +37,18 @@ from quorate.service.recipes.replicated.transactions import (
     read_footprint,
     write_footprint,
 )
-from quorate.service.recipes.state_machine.log import Count, ObjectKind, decode
+from quorate.service.recipes.state_machine.log import (
+    Count,
+    ObjectKind,
+    Timestamp,
+    decode,
+    digest_of,
+)
 
-PLACE_REQUESTS_MAX = 20_000
-"""A place in the queue expires after this many requests of other writers. Usually the next writer
-that conflicts with a dead one removes it much sooner."""
 FRAME_ITEMS = 1000
 """How many items of a snapshot are encoded or decoded at once, while no other thread runs."""
 ITEM_OVERHEAD_BYTES = 4
+"""Snapshots contain the sizes of the fields, so this is part of `OBJECT_FORMAT`."""
 
 _FRAME_LENGTH = struct.Struct(">I")
 _NO_ITEMS: Table = {}
@@ -61,14 +68,16 @@ class Place(msgspec.Struct, array_like=True, gc=False):
     Attributes:
         claim: What later writers must not change.
         timeout_ms: How long later writers wait for this one.
-        renewed_at: The value of `Document.requests` after the writer's latest request.
+        renewed_at: The writer's clock at its latest request, in seconds since 1970.
+        size: The length of the requests from which the claim and the parts come.
         stamp: The stamp of the transaction to which `parts` belong.
         parts: The pieces of a large transaction that have arrived so far.
     """
 
     claim: Footprint
     timeout_ms: int
-    renewed_at: int
+    renewed_at: Timestamp
+    size: Count
     stamp: int = 0
     parts: list[bytes] = []
 
@@ -77,7 +86,7 @@ class _Header(msgspec.Struct, array_like=True):
     """The first frame of a snapshot. Its tables are empty, and the other frames fill them."""
 
     stamp: int
-    requests: Count
+    history: Count
     fields: dict[str, StoredField]
     queue: dict[int, Place]
 
@@ -101,8 +110,8 @@ class Document:
         fields: The data. The object counts as new while there are no fields.
         stamp: The stamp of the latest transaction, or 0.
         queue: The places of the writers that wait for their turn, in order.
-        requests: How many requests have been applied.
-        size: The approximate size of all fields, in bytes.
+        history: A checksum of the stamps of all transactions that have committed.
+        size: The approximate size of all fields and places, in bytes.
         sequence: A counter that is odd while `fields` is being changed. Another thread may use what
             it has read if the counter was even before, and is the same afterwards.
         listeners: Are told of each commit, for as long as something else refers to them.
@@ -116,7 +125,7 @@ class Document:
         self.fields: dict[str, StoredField] = {}
         self.stamp = 0
         self.queue: dict[int, Place] = {}
-        self.requests = 0
+        self.history = 0
         self.size = 0
         self.sequence = 0
         self.listeners = WeakSet[CommitListener]()
@@ -204,36 +213,40 @@ class Document:
         Raises BadMessage if the request is malformed.
         """
         request = decode(command, Request)
-        self.requests += 1
-        if self.queue:
-            self._expire_places(request)
+        for writer in request.expired:
+            self._remove_place(writer)
         transaction, claim = request.transaction, request.claim
         if isinstance(transaction, TransactionPart):
-            parts = self._add_part(request, transaction)
+            parts = self._add_part(request, transaction, len(command))
             if parts is None or not transaction.is_last:
                 return parts is not None
             transaction = decode(b"".join(parts), ObjectTransaction)
         is_accepted = transaction is not None and self._may_commit(request.writer, transaction)
         if transaction is not None and is_accepted:
             self._commit(transaction)
-            self.queue.pop(request.writer, None)
+            self._remove_place(request.writer)
             if not request.queues_again:
                 return True
         if claim is None and transaction is not None:
             claim = read_footprint(transaction.reads)
         if claim is None:
-            self.queue.pop(request.writer, None)
+            self._remove_place(request.writer)
         else:
-            self.queue[request.writer] = Place(claim, request.timeout_ms, self.requests)
+            place = Place(claim, request.timeout_ms, request.sent_at, len(command))
+            self._set_place(request.writer, place)
         return is_accepted
 
-    def _expire_places(self, request: Request) -> None:
-        oldest = self.requests - PLACE_REQUESTS_MAX
-        forgotten = [writer for writer, place in self.queue.items() if place.renewed_at < oldest]
-        for writer in (*request.expired, *forgotten):
-            self.queue.pop(writer, None)
+    def _set_place(self, writer: int, place: Place) -> None:
+        if (old := self.queue.get(writer)) is not None:
+            self.size -= old.size
+        self.queue[writer] = place
+        self.size += place.size
 
-    def _add_part(self, request: Request, part: TransactionPart) -> list[bytes] | None:
+    def _remove_place(self, writer: int) -> None:
+        if (place := self.queue.pop(writer, None)) is not None:
+            self.size -= place.size
+
+    def _add_part(self, request: Request, part: TransactionPart, size: int) -> list[bytes] | None:
         """Keep a part in its writer's place. Returns all parts, or None if some are missing."""
         # A part that was in doubt can arrive after its writer has begun another transaction, and a
         # slow writer can lose its place halfway. Parts must then not be joined with others.
@@ -242,13 +255,13 @@ class Document:
             parts = []
         elif place is not None and (place.stamp, len(place.parts)) == (part.stamp, part.index):
             parts = place.parts
+            size += place.size
         else:
             return None
-        parts = [*parts, part.data]  # a snapshot in progress shares the old list
+        parts.append(part.data)
         claim = request.claim or {}
-        self.queue[request.writer] = Place(
-            claim, request.timeout_ms, self.requests, part.stamp, parts
-        )
+        place = Place(claim, request.timeout_ms, request.sent_at, size, part.stamp, parts)
+        self._set_place(request.writer, place)
         return parts
 
     def _may_commit(self, writer: int, transaction: ObjectTransaction) -> bool:
@@ -275,15 +288,24 @@ class Document:
             self.fields[name] = new
             self.size += new.size
         self.stamp = transaction.stamp
+        self.history = (self.history + transaction.stamp) % (1 << 62)
         self.sequence += 1
         for listener in self.listeners or ():
             listener.on_commit(transaction)
 
+    def state_stamp(self) -> bytes:
+        """Return a hash of which transactions have committed, and of the sizes of the fields."""
+        # The latest stamp would not do. If only one of two copies has committed a transaction, the
+        # next transaction on another item gives both the same stamp again.
+        sizes = sorted((name, field.size) for name, field in self.fields.items())
+        return digest_of(msgpack.encode((self.history, sizes)))[:8]
+
     def clone(self) -> Document:
         """Return a copy that later requests do not affect. It shares the JSON of all items."""
         copy = Document(self.class_name)
-        copy.stamp, copy.requests, copy.size = self.stamp, self.requests, self.size
-        copy.queue = dict(self.queue)
+        copy.stamp, copy.history, copy.size = self.stamp, self.history, self.size
+        for writer, place in self.queue.copy().items():
+            copy.queue[writer] = msgspec.structs.replace(place, parts=place.parts.copy())
         for name, field in self.fields.copy().items():  # another thread may be adding a field
             value = field.value if isinstance(field.value, bytes) else field.value.copy()
             copy.fields[name] = StoredField(value, field.stamp, field.size)
@@ -300,7 +322,7 @@ class Document:
             else StoredField({}, field.stamp, field.size)
             for name, field in self.fields.items()
         }
-        yield _frame(_Header(self.stamp, self.requests, outline, self.queue))
+        yield _frame(_Header(self.stamp, self.history, outline, self.queue))
         for name in self.fields:
             items = iter(self.table(name).items())
             while some := dict(islice(items, FRAME_ITEMS)):
@@ -311,9 +333,10 @@ class Document:
         header = _Header(0, 0, {}, {}) if snapshot is None else _decode_snapshot(snapshot)
         self.reloads += header.stamp != self.stamp
         self.sequence += 1
-        self.stamp, self.requests = header.stamp, header.requests
+        self.stamp, self.history = header.stamp, header.history
         self.fields, self.queue = header.fields, header.queue
         self.size = sum(field.size for field in self.fields.values())
+        self.size += sum(place.size for place in self.queue.values())
         self.sequence += 1
 
 

@@ -1,11 +1,14 @@
 """Remembers the results of calls by their idempotency keys, in the same transaction as the calls.
 
-The keys of each hour are one table of the object. Two concurrent calls with the same key both read
-that key, so they conflict like any other calls, and the loser then finds the winner's result.
+The keys that expire at the same time are one table of the object, and an index lists those times.
+So any process can find all keys and delete the expired ones, whatever its own retention is. Two
+concurrent calls with the same key both read that key, so they conflict like any other calls, and
+the loser then finds the winner's result.
 """
 
 from __future__ import annotations
 
+import math
 import time
 from typing import Any
 
@@ -21,9 +24,11 @@ from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.type_checksums import TypeChecksums
 from quorate.service.recipes.replicated.workspace import Workspace
 
+INDEX_FIELD = "$keys"
 TABLE_PREFIX = "$keys/"
-PERIOD_S = 3600
-"""A key is remembered until the end of the next period, so for one to two hours."""
+PERIODS = 2
+"""A new table begins this many times within the retention. Each call reads its key in all tables,
+and a key outlives its retention by up to one period."""
 KEY_CHARACTERS_MAX = 255
 
 
@@ -43,7 +48,7 @@ def check_key(key: str) -> None:
 
 def call_once(
     runner: Runner,
-    document: Document,
+    retention_s: float,
     workspace: Workspace,
     key: str,
     command: CommandDefinition,
@@ -51,24 +56,58 @@ def call_once(
     kwargs: dict[str, Any],
 ) -> StoredOutcome:
     """Run a command, unless a call with this key has committed. Returns the first result."""
-    period = int(time.time() // PERIOD_S)
-    # The next period counts too. At the turn of the hour, the first attempt may come from a host
-    # whose clock is a little ahead, and the retry would otherwise miss its key.
-    for table in (_table(period - 1), _table(period), _table(period + 1)):
-        if (record := workspace.item(table, key)) is not None:
+    # Every call reads the index. Two calls with the same key may choose different new tables,
+    # because their clocks or retentions differ. Without a conflict on the index, both would commit.
+    now = time.time()
+    for expiry in _expiries(workspace):
+        if expiry > now and (record := workspace.item(_table(expiry), key)) is not None:
             return _first_result(key, command, record)
     result = runner.call_for_json(workspace, command, args, kwargs)
     outcome = outcome_of_result(command.result_codec, result)
     record = msgspec.json.encode(_KeyRecord(command.name, msgspec.Raw(result), outcome.types))
-    workspace.set_item(_table(period), key, record)
-    for name in document.fields:
-        if name.startswith(TABLE_PREFIX) and name < _table(period - 1):
-            workspace.set_field(name, None)
+    delete_expired_keys(workspace)
+    period_s = retention_s / PERIODS
+    expiry = math.ceil(period_s * math.ceil((time.time() + retention_s) / period_s))
+    if expiry not in (expiries := _expiries(workspace)):
+        workspace.set_field(INDEX_FIELD, msgspec.json.encode([*expiries, expiry]))
+    workspace.set_item(_table(expiry), key, record)
     return outcome
 
 
-def _table(period: int) -> str:
-    return f"{TABLE_PREFIX}{period:08d}"
+def has_expired_keys(document: Document) -> bool:
+    """Check whether `delete_expired_keys` would change an object. Raises BadMessage."""
+    return any(expiry <= time.time() for expiry in _expiries(document))
+
+
+def delete_expired_keys(workspace: Workspace) -> None:
+    """Delete the keys whose retention has ended. Raises BadMessage."""
+    now, expiries = time.time(), _expiries(workspace)
+    remaining = [expiry for expiry in expiries if expiry > now]
+    if remaining != expiries:
+        workspace.set_field(INDEX_FIELD, msgspec.json.encode(remaining))
+    for expiry in expiries:
+        if expiry <= now:
+            workspace.set_field(_table(expiry), None)
+
+
+def size_of_keys(document: Document) -> int:
+    """Return the approximate size of an object's keys and their results, in bytes."""
+    fields = document.fields
+    return sum(field.size for name, field in fields.items() if name.startswith(TABLE_PREFIX))
+
+
+_decode_index = msgspec.json.Decoder(list[int]).decode
+
+
+def _expiries(source: Document | Workspace) -> list[int]:
+    try:
+        return _decode_index(source.json(INDEX_FIELD) or b"[]")
+    except DECODE_ERRORS as error:
+        raise BadMessage(f"the index of the idempotency keys is damaged: {error}") from None
+
+
+def _table(expiry: int) -> str:
+    return f"{TABLE_PREFIX}{expiry}"
 
 
 def _first_result(key: str, command: CommandDefinition, record: bytes) -> StoredOutcome:

@@ -13,7 +13,7 @@ from typing import Any
 from quorate.errors import QuorateError, StorageError, UsageError
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.values import qualified_name
-from quorate.service.recipes.replicated import idempotency
+from quorate.service.recipes.replicated import idempotency, reclamation
 from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.definition import CommandDefinition, ObjectDefinition
 from quorate.service.recipes.replicated.document import Document
@@ -42,13 +42,15 @@ class ObjectCopy(LocalCopy):
         log: ObjectLog,
         definition: ObjectDefinition,
         directory: Path | None,
+        key_retention_s: float,
     ) -> None:
         log.core.when_closed()  # a closed client must fail before the directory is locked
         name = qualified_name(log.core.namespace, log.name)
         self._journal = journal = None if directory is None else CallJournal(directory, name)
         self.document = Document(definition.name)
         self.runner = Runner(log.name, definition)
-        super().__init__(log, self.document, journal)
+        super().__init__(log, self.document, journal, reclamation.reclaim_space)
+        self._key_retention_s = key_retention_s
         self._is_checked = False
         self._thread_reader = ThreadReader(self.runner, self.document)
         self._committer = Committer(self, self.document, self._warn_about_contention)
@@ -78,6 +80,10 @@ class ObjectCopy(LocalCopy):
             await self._journal.flush()
         self._is_checked = True
 
+    def _start_writer_tasks(self) -> None:
+        super()._start_writer_tasks()
+        self.spawn(reclamation.keep_collecting(self, self.document, self._committer))
+
     @property
     def tentative(self) -> TentativeLog:
         """The tentative calls. Raises UsageError without a directory."""
@@ -99,7 +105,7 @@ class ObjectCopy(LocalCopy):
         idempotency.check_key(key)
         codec = command.result_codec
         run = functools.partial(
-            idempotency.call_once, self.runner, self.document, key=key, command=command
+            idempotency.call_once, self.runner, self._key_retention_s, key=key, command=command
         )
         return decode_result(codec, await self._commit(_work_of(command, run, args, kwargs)))
 

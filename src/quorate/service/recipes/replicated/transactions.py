@@ -16,6 +16,7 @@ import msgspec
 from msgspec import Raw
 
 from quorate.service.recipes.replicated.deltas import Delta
+from quorate.service.recipes.state_machine.log import Timestamp
 
 Table = dict[str, bytes]
 Footprint = dict[str, set[str] | None]
@@ -25,6 +26,7 @@ WHOLE_OBJECT = ""
 """The name under which a transaction reads or claims all fields, including absent ones."""
 INTERNAL_PREFIX = "$"
 DIGEST_BYTES = 16
+"""The length of a fingerprint. It decides what commits, so it is part of `OBJECT_FORMAT`."""
 
 
 class _Record(msgspec.Struct, array_like=True, forbid_unknown_fields=True, gc=False):
@@ -103,6 +105,7 @@ class Request(_Record):
         timeout_ms: How long others should wait for the writer to use its turn.
         queues_again: Whether the writer goes to the end of the queue after a commit.
         expired: Writers that have not used their turn in time, and lose their places.
+        sent_at: The writer's clock, in seconds since 1970. It has no effect on what commits.
     """
 
     writer: int
@@ -111,6 +114,7 @@ class Request(_Record):
     timeout_ms: Annotated[int, msgspec.Meta(ge=0, le=1 << 31)] = 0
     queues_again: bool = False
     expired: list[int] = []
+    sent_at: Timestamp = 0.0
 
 
 def new_stamp() -> int:

@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
-from quorate.service.recipes.replicated.document import Document
+import time
+from typing import NamedTuple
+
+from msgspec import msgpack
+
+from quorate.service.recipes.replicated.document import Document, Place
 from quorate.service.recipes.replicated.transactions import (
     WHOLE_OBJECT,
     FieldRead,
@@ -18,13 +23,34 @@ from quorate.service.recipes.state_machine.waiters import Waiters
 
 TIMEOUT_MIN_S = 0.2
 TIMEOUT_LATENCIES = 4
-"""Others wait for this writer for TIMEOUT_MIN_S, plus this many times its recent latency."""
+"""Others wait for this writer for TIMEOUT_MIN_S, plus this many times its recent latency, but for
+at most half the timeout of its calls."""
+TIMEOUT_RUNS = 2
+"""In addition, they wait this many times as long as its commands have just run."""
+TIMEOUT_MAX_S = 120.0
+"""The longest wait for a silent writer, whatever that writer has asked for."""
+ABANDONED_S = 10.0
+"""This long after its timeout, a place is removed even by writers that do not conflict with it."""
+ABANDONED_PLACES_MAX = 1000
+"""How many such places one request removes."""
 DOUBLINGS_MAX = 5
 NEAR_S = 0.05
 """A writer with a higher latency never takes a place in advance, which would hold up the others."""
 EXACT_CLAIMS = 2
 """After this many conflicts during its own turn, a writer claims whole fields."""
-CLAIM_KEYS_MAX = 1000
+CLAIM_BYTES_MAX = 32 << 10
+"""The room for the keys of a claim, which shares an entry with a part of a transaction."""
+
+
+class _Sighting(NamedTuple):
+    """A place of another writer, and since when it has been unchanged, on the copy's clock."""
+
+    place: Place
+    since: float
+
+    @property
+    def timeout_s(self) -> float:
+        return min(self.place.timeout_ms / 1000, TIMEOUT_MAX_S)
 
 
 class Turns:
@@ -32,13 +58,16 @@ class Turns:
 
     Attributes:
         latency_s: The recent time for running a batch and appending its entry.
+        running_s: How long the commands of the latest batch have run.
     """
 
     def __init__(self, document: Document, waiters: Waiters, timeout_s: float) -> None:
         self.latency_s = 0.0
+        self.running_s = 0.0
         self._document = document
         self._waiters = waiters
-        self._wait_max_s = timeout_s / 2
+        self._half_timeout_s = timeout_s / 2
+        self._sightings: dict[int, _Sighting] | None = None
         self._writer = new_stamp()
         self._written: Footprint = {}
         self._expired: list[int] = []
@@ -53,17 +82,53 @@ class Turns:
 
     async def wait(self) -> None:
         """Wait until each earlier writer that conflicts has finished, or has run out of time."""
+        if not self.has_place:
+            return
+        # All timeouts count from the same moment, so that several dead writers expire together.
+        # They start again when a writer moves, because those behind it had to wait for it, too.
+        began_at, has_queue_moved = self._waiters.clock(), False
+        sightings = self._observe_queue()
         while self.has_place and (other := self._first_ahead()) is not None:
-            place = self._document.queue[other]
+            sighting = sightings.get(other) or _Sighting(self._document.queue[other], began_at)
 
-            def has_moved(other: int = other, place: object = place) -> bool:
+            def has_moved(other: int = other, place: Place = sighting.place) -> bool:
                 return self._document.queue.get(other) is not place
 
-            # A wait beyond the timeout of the calls would end with them, and start again with the
-            # next call, so that a dead writer would never lose its place.
-            wait_s = min(place.timeout_ms / 1000, self._wait_max_s)
-            if not await self._waiters.wait(has_moved, self._waiters.clock() + wait_s):
+            deadline = began_at + sighting.timeout_s
+            if not has_queue_moved:
+                # A wait that is longer than a call would start again with each short program, and
+                # a dead writer would never lose its place. So the age of the place counts, too.
+                expires_at = sighting.since + sighting.timeout_s
+                deadline = min(deadline, max(expires_at, began_at + self._half_timeout_s))
+            if await self._waiters.wait(has_moved, deadline):
+                began_at, has_queue_moved, sightings = self._waiters.clock(), True, {}
+            else:
                 self._expired.append(other)
+
+    def _observe_queue(self) -> dict[int, _Sighting]:
+        """Note which places of other writers are new, and return all of them."""
+        # Only the first look at the queue relies on the clocks of other hosts. Otherwise a busy
+        # process whose clock is ahead would never let a slow writer finish.
+        now, sightings = self._waiters.clock(), {}
+        for other, place in self._document.queue.items():
+            if self._sightings is None:
+                sightings[other] = _Sighting(place, now - max(time.time() - place.renewed_at, 0))
+            elif (known := self._sightings.get(other)) is not None and known.place is place:
+                sightings[other] = known
+            else:
+                sightings[other] = _Sighting(place, now)
+        sightings.pop(self._writer, None)
+        self._sightings = sightings
+        return sightings
+
+    def abandoned_places(self) -> list[int]:
+        """Return the writers that have long been silent. Their places may hold large parts."""
+        overdue_at = self._waiters.clock() - ABANDONED_S
+        return [
+            other
+            for other, sighting in self._observe_queue().items()
+            if sighting.since + sighting.timeout_s < overdue_at
+        ][:ABANDONED_PLACES_MAX]
 
     def _first_ahead(self) -> int | None:
         ahead = self._document.ahead_of(self._writer, self._written)
@@ -101,23 +166,31 @@ class Turns:
             not isinstance(transaction, ObjectTransaction) or self._conflicts >= EXACT_CLAIMS
         ):
             claim = self._claim(reads)
-        timeout_s = TIMEOUT_MIN_S + TIMEOUT_LATENCIES * self.latency_s
-        timeout_ms = int(1000 * timeout_s) << min(self._lost_places, DOUBLINGS_MAX)
-        expired, self._expired = self._expired, []
+        expired, self._expired = self._expired + self.abandoned_places(), []
         return Request(
-            self._writer, transaction, claim, min(timeout_ms, 1 << 31), queues_again, expired
+            self._writer, transaction, claim, self._timeout_ms(), queues_again, expired, time.time()
         )
+
+    def _timeout_ms(self) -> int:
+        factor = 1 << min(self._lost_places, DOUBLINGS_MAX)
+        sending_s = factor * (TIMEOUT_MIN_S + TIMEOUT_LATENCIES * self.latency_s)
+        timeout_s = min(sending_s, self._half_timeout_s) + factor * TIMEOUT_RUNS * self.running_s
+        return int(1000 * min(max(timeout_s, 0), TIMEOUT_MAX_S))
 
     def _claim(self, reads: dict[str, FieldRead]) -> Footprint:
         # A command that uses other items in each run, for example random ones, is not protected by
         # a claim of the items that it used last time.
         if WHOLE_OBJECT in reads:
             return {WHOLE_OBJECT: None}
-        is_exact = self._conflicts < EXACT_CLAIMS
-        return {
-            name: keys if is_exact and len(keys or ()) <= CLAIM_KEYS_MAX else None
-            for name, keys in read_footprint(reads).items()
-        }
+        room = CLAIM_BYTES_MAX if self._conflicts < EXACT_CLAIMS else 0
+        claim = read_footprint(reads)
+        for name, keys in claim.items():
+            size = len(msgpack.encode(keys))
+            if size > room:
+                claim[name] = None
+            else:
+                room -= size
+        return claim
 
     def note_response(self, elapsed_s: float) -> None:
         """Record how long a request has taken, including the commands that led to it."""

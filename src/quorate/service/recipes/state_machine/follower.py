@@ -92,6 +92,7 @@ class Checkpoint(NamedTuple):
         digest: The digest of this copy's state, if this copy has computed one.
         error: Why the user's machine could not be encoded.
         state_bytes: The size of the state at the checkpoint.
+        stamp: The `state_stamp` of this copy at the checkpoint.
         did_not_fit: Whether the writer has abandoned the snapshot, because the store was full.
     """
 
@@ -102,6 +103,7 @@ class Checkpoint(NamedTuple):
     digest: bytes | None
     error: Exception | None
     state_bytes: int
+    stamp: bytes
     did_not_fit: bool = False
 
 
@@ -115,6 +117,7 @@ class ObjectFollower:
     Attributes:
         machine: The state, once `is_loaded`.
         manifest: The description of the latest snapshot; None if the object does not exist.
+        size_at_snapshot: What `machine.size` was at that snapshot.
         position: The point in the log that the machine has reached.
         store_id: The store whose log the copy follows.
         revision: The revision of that store that the copy has reached.
@@ -128,6 +131,7 @@ class ObjectFollower:
         self.machine = machine
         self.is_loaded = False
         self.manifest: Manifest | None = None
+        self.size_at_snapshot = 0
         self.position = LogPosition.first()
         self.store_id = 0
         self.revision = 0
@@ -385,6 +389,7 @@ class ObjectFollower:
             self._local_log.save_snapshot(manifest, [snapshot])
         self.submissions.lose_track()
         self.manifest = manifest
+        self.size_at_snapshot = self.machine.size
         self.position = manifest.position if manifest else LogPosition.first()
         self.checkpoint, self.segment_began_at, self._large_entries = None, None, {}
 
@@ -455,6 +460,7 @@ class ObjectFollower:
         assert self.manifest is not None
         began_at = self.waiters.clock() - max(time.time() - entry.timestamp, 0)
         attempt = self.checkpoint.attempt + 1 if self.checkpoint else 1
+        stamp = self.machine.state_stamp()
         chunks = digest = error = None
         if self.machine.kind is ObjectKind.STATE_MACHINE:
             try:
@@ -464,12 +470,12 @@ class ObjectFollower:
         elif own is not None:
             chunks = self.machine.snapshot()
         if own is not None and chunks is not None:
-            own.state = CapturedState(self.position, chunks, list(self._large_entries))
+            own.state = CapturedState(self.position, chunks, list(self._large_entries), stamp)
         if self._local_log is not None:
             manifest = msgspec.structs.replace(self.manifest, position=self.position)
             self._local_log.save_snapshot(manifest, self.machine.snapshot())
         self.checkpoint = Checkpoint(
-            entry_id, self.position, began_at, attempt, digest, error, self.machine.size
+            entry_id, self.position, began_at, attempt, digest, error, self.machine.size, stamp
         )
 
     def _snapshot_with_digest(self) -> tuple[Iterable[bytes], bytes]:
@@ -487,6 +493,14 @@ class ObjectFollower:
                     "clock, random numbers, I/O or the order of a set; a read changes the state; "
                     "or two releases differ in apply() or snapshot()"
                 )
+            if checkpoint.stamp != manifest.stamp:
+                raise Diverged(
+                    f"this copy of {self._log} differs from another after "
+                    f"{manifest.position.entries:,} entries, so calls may have been lost. Run the "
+                    "same version of Quorate in all processes, check the object's data, and "
+                    "report this as a bug in Quorate"
+                )
+            self.size_at_snapshot = checkpoint.state_bytes
             self.checkpoint = None
         # A copy that has just loaded the latest snapshot may still be sent the manifests before it.
         if self.manifest is None or manifest.position.entries >= self.manifest.position.entries:

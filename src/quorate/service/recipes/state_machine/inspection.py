@@ -41,6 +41,8 @@ class ObjectSummary(msgspec.Struct, frozen=True):
         unfinished_bytes: The size of a snapshot that is being written, or whose writer has died.
         damage: Why the object cannot be loaded, or "" if no damage was found.
         unverified: Why a verification was aborted, or "" if none was.
+        idempotency_bytes: How much of the state consists of idempotency keys and their results;
+            None if the log was not replayed.
     """
 
     name: str
@@ -52,6 +54,7 @@ class ObjectSummary(msgspec.Struct, frozen=True):
     unfinished_bytes: int
     damage: str = ""
     unverified: str = ""
+    idempotency_bytes: int | None = None
 
     def shortened(self) -> ObjectSummary:
         """Limit the texts that the object's writer has chosen, which could have megabytes."""

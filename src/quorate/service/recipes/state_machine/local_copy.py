@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import Callable, Coroutine
+from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any
 
 from quorate._util.tasks import TaskSet
 from quorate.errors import QuorateError
 from quorate.service.api.errors import OutcomeUnknown, StoreFull, Unavailable
 from quorate.service.health.problems import HealthReason
+from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.outages import OutageMonitor
 from quorate.service.recipes.state_machine.appender import Appender, Command, PendingCommand
 from quorate.service.recipes.state_machine.follower import LocalLog, ObjectFollower
@@ -20,6 +21,9 @@ from quorate.service.recipes.state_machine.snapshotter import Snapshotter
 
 COMPACTIONS_MAX = 3
 """How often a command waits for a snapshot in a full store. Other writers may take the new room."""
+
+ReclaimSpace = Callable[[ClientCore, float], Awaitable[bool]]
+"""Tries for some seconds to free space anywhere in a store, and returns whether it has."""
 
 
 class LocalCopy:
@@ -32,13 +36,18 @@ class LocalCopy:
     """
 
     def __init__(
-        self, log: ObjectLog, machine: DrivenMachine, local_log: LocalLog | None = None
+        self,
+        log: ObjectLog,
+        machine: DrivenMachine,
+        local_log: LocalLog | None = None,
+        reclaim_space: ReclaimSpace | None = None,
     ) -> None:
         self.log = log
         self.follower = ObjectFollower(log, machine, local_log)
         self.is_writer = False
         self._transport_closed = log.core.when_closed()
         self._snapshotter = Snapshotter(log, self.follower)
+        self._reclaim_space = reclaim_space
         self._is_stopped = False
         self._on_stop: list[Callable[[QuorateError], None]] = []
         self._tasks = TaskSet()
@@ -104,15 +113,37 @@ class LocalCopy:
         # fill the store. The copy has just loaded the state, which costs about as much.
         if not self.is_writer:
             self.is_writer = True
-            self.spawn(self._snapshotter.run())
+            self._start_writer_tasks()
             if self.log.core.is_connected:
                 await self._snapshotter.store_if_due()
 
+    def _start_writer_tasks(self) -> None:
+        self.spawn(self._snapshotter.run())
+
+    async def compact(self) -> bool:
+        """Store a snapshot if that helps a full store. Returns whether there is a new one."""
+        deadline = self.follower.waiters.clock() + self.log.timeout
+        return self._snapshotter.has_garbage() and await self._snapshotter.make_room(deadline)
+
     async def submit(self, command: Command) -> CommandOutcome:
         """Append a command to the log, and return its outcome once this copy has applied it."""
+        outcome = await self._append_or_compact(command)
+        while isinstance(outcome.error, StoreFull) and await self._reclaim(command.deadline):
+            deadline = self.follower.waiters.clock() + self.log.timeout
+            outcome = await self._append_or_compact(command._replace(deadline=deadline))
+        return outcome
+
+    async def _reclaim(self, deadline: float) -> bool:
+        """Free space in any object, because the store is full. Returns whether that worked."""
+        if self._reclaim_space is None or not self.is_current:
+            return False
+        return await self._reclaim_space(self.log.core, deadline - self.follower.waiters.clock())
+
+    async def _append_or_compact(self, command: Command) -> CommandOutcome:
+        """Append a command. If the store is full, compact this object's log, and retry."""
         if self.follower.manifest is None:
             try:
-                await self.create(command.deadline)
+                await self._create(command.deadline)
             except QuorateError as error:
                 return CommandOutcome(error=error)
         outcome = await self._append(command)
@@ -137,6 +168,16 @@ class LocalCopy:
 
     async def create(self, deadline: float) -> None:
         """Create the object with the initial state, unless it exists, and wait for its log."""
+        attempt_deadline = deadline
+        while True:
+            try:
+                return await self._create(attempt_deadline)
+            except StoreFull:
+                if not await self._reclaim(deadline):
+                    raise
+            attempt_deadline = self.follower.waiters.clock() + self.log.timeout
+
+    async def _create(self, deadline: float) -> None:
         follower, waiters, machine = self.follower, self.follower.waiters, self.follower.machine
         await waiters.wait(waiters.is_readable)
         while follower.manifest is None:
@@ -174,6 +215,7 @@ class LocalCopy:
 
     async def _finish(self) -> None:
         if self.is_writer and not self._is_stopped and self.log.core.is_connected:
+            await self._snapshotter.trim()
             await self._snapshotter.store_if_due()
 
     def _stop(self, _closed: object = None) -> None:

@@ -53,6 +53,9 @@ from quorate.service.transports.watch import WatchBuffer
 
 T = TypeVar("T")
 
+OBJECT_FORMAT = 1
+"""The version of an object's records, and of their effect on its state. A copy stops at a manifest
+with any other version. `docs/project/formats.md` says when to raise it."""
 VALUE_BYTES = 256 << 10
 """The size of a part of a snapshot, and the limit for the commands of an entry. It suits every kind
 of store, and a lease's renewal never queues behind more than this."""
@@ -64,6 +67,7 @@ TIMESTAMP_MAX = 1 << 34
 """A time in the year 2514. Some systems cannot convert much later ones to a `datetime`."""
 
 Count = Annotated[int, msgspec.Meta(ge=0, le=1 << 62)]
+Timestamp = Annotated[float, msgspec.Meta(ge=0, le=TIMESTAMP_MAX)]
 
 
 class ObjectKind(enum.StrEnum):
@@ -84,7 +88,7 @@ class ObjectEntry(msgspec.Struct, array_like=True, gc=False, forbid_unknown_fiel
         is_checkpoint: Whether the writer stores a snapshot of the state after this entry.
     """
 
-    timestamp: Annotated[float, msgspec.Meta(ge=0, le=TIMESTAMP_MAX)]
+    timestamp: Timestamp
     applied: Count
     commands: list[bytes]
     ends_segment: bool = False
@@ -170,6 +174,9 @@ class Manifest(msgspec.Struct, frozen=True):
         position: The point in the log at which the snapshot was taken.
         size: The length of the snapshot, in bytes.
         digest: The SHA-256 hash of the snapshot.
+        stamp: The `state_stamp` of the writer's machine, which other copies compare with theirs.
+        trimmed_at: When the log was last trimmed, in seconds since 1970.
+        format: The `OBJECT_FORMAT` of the snapshot, and of the entries after it.
     """
 
     object_id: str
@@ -178,6 +185,13 @@ class Manifest(msgspec.Struct, frozen=True):
     position: LogPosition
     size: Count = 0
     digest: bytes = b""
+    stamp: bytes = b""
+    trimmed_at: Timestamp = 0.0
+    format: int = OBJECT_FORMAT
+
+    def __post_init__(self) -> None:
+        if self.format != OBJECT_FORMAT:  # `decode` turns this error into BadMessage
+            raise ValueError(f"the object's format must be {OBJECT_FORMAT}, got {self.format}")
 
 
 class LogContents(NamedTuple):

@@ -48,6 +48,9 @@ class DrivenMachine(Protocol):
     def snapshot(self) -> Iterable[bytes]:
         """Return the present state in pieces, which later commands do not affect."""
 
+    def state_stamp(self) -> bytes:
+        """Return a value that is cheap to compute, and equal in all copies with the same log."""
+
     def restore(self, snapshot: bytes | None) -> None:
         """Replace the state with a snapshot, or with the initial state. This runs in a thread."""
 
@@ -102,6 +105,10 @@ class UserMachine:
             )
         self.size = len(snapshot)
         return [snapshot]
+
+    def state_stamp(self) -> bytes:
+        """Return no stamp, because the copies compare the digests of their whole snapshots."""
+        return b""
 
     def restore(self, snapshot: bytes | None) -> None:
         """Replace the state. Raises Diverged if the user's code raises."""

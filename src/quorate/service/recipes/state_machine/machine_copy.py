@@ -9,7 +9,7 @@ from typing import Any
 from quorate.errors import InvalidValue, QuorateError
 from quorate.service.recipes.state_machine import log as log_format
 from quorate.service.recipes.state_machine.appender import Appender, Command, PendingCommand
-from quorate.service.recipes.state_machine.local_copy import LocalCopy
+from quorate.service.recipes.state_machine.local_copy import LocalCopy, ReclaimSpace
 from quorate.service.recipes.state_machine.log import VALUE_BYTES, ObjectLog
 from quorate.service.recipes.state_machine.machine import CommandOutcome, UserMachine
 
@@ -23,8 +23,8 @@ class MachineCopy(LocalCopy):
     object needs no such queue, because its `Committer` batches and orders the calls.
     """
 
-    def __init__(self, log: ObjectLog, machine: UserMachine) -> None:
-        super().__init__(log, machine)
+    def __init__(self, log: ObjectLog, machine: UserMachine, reclaim_space: ReclaimSpace) -> None:
+        super().__init__(log, machine, reclaim_space=reclaim_space)
         self._queue = deque[PendingCommand]()
         self._has_commands = asyncio.Event()
         self._in_flight = Appender(log, self.follower, [])

@@ -3,6 +3,9 @@
 A snapshot is due when it would free half the size of the state. That bounds the log, and keeps the
 cost of a command independent of the state. Whether a snapshot is due depends on the log alone, and
 any process that writes to the object may store it.
+
+A small object may have a longer log while it is in use. A writer *trims* that log, with a snapshot
+that also ends the segment, when the object has become quiet or when the writer closes its copy.
 """
 
 from __future__ import annotations
@@ -11,6 +14,7 @@ import asyncio
 import contextlib
 import math
 import random
+import time
 
 import msgspec
 
@@ -21,11 +25,22 @@ from quorate.service.api.messages import RESERVE_ENTRY_MARK
 from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.state_machine.appender import is_segment_old, next_entry
 from quorate.service.recipes.state_machine.follower import ObjectFollower
-from quorate.service.recipes.state_machine.log import ObjectLog, new_id
+from quorate.service.recipes.state_machine.log import (
+    ENTRY_OVERHEAD_BYTES,
+    LogPosition,
+    ObjectLog,
+    new_id,
+)
 from quorate.service.recipes.state_machine.submissions import Submission
 
 LOG_BYTES_MIN = 64 << 10
-"""The log may always grow to this size."""
+"""The log may grow to this size while the object is in use."""
+QUIET_LOG_BYTES_MIN = 4 << 10
+"""A shorter log is not trimmed."""
+QUIET_S = 5.0
+"""An object is quiet after this time without an entry. Its log is trimmed at most that often."""
+GARBAGE_SHARE = 8
+"""For the sake of another object, a snapshot must free at least one part in this many."""
 BUSY_LOG_BYTES_MIN = 512 << 10
 """The log may grow to this size while its segment is new, so that a busy object is not slowed."""
 START_DELAY_S = 0.1
@@ -54,6 +69,7 @@ class Snapshotter:
         self._follower = follower
         self._health = log.core.health.indicator(str(log))
         self._writing = asyncio.Lock()
+        self._trimmed_position: LogPosition | None = None
 
     async def run(self) -> None:
         """Store snapshots until the task is cancelled."""
@@ -65,7 +81,7 @@ class Snapshotter:
                     self._health.recover()
                     backoff.reset()
                 try:
-                    await waiters.wait(self._is_due)
+                    await self._trim_until_due()
                     await asyncio.sleep(random.uniform(0.5, 1) * START_DELAY_S)
                     await self._await_next_attempt()
                     await self._store_if_due()
@@ -73,6 +89,34 @@ class Snapshotter:
                     if waiters.error is None and not self._log.core.closed:
                         self._health.report_error(error, "cannot store a snapshot")
                     await backoff.wait()
+
+    async def _trim_until_due(self) -> None:
+        """Wait until a snapshot is due, and trim the log whenever the object is quiet."""
+        follower, waiters = self._follower, self._follower.waiters
+        while True:
+            await waiters.wait(lambda: self._is_due() or self._needs_trimming())
+            position = follower.position
+            if await waiters.wait(self._is_due, waiters.clock() + random.uniform(1, 1.2) * QUIET_S):
+                return
+            if follower.position == position and self._log.core.is_connected:
+                await self.trim()
+
+    async def trim(self) -> None:
+        """Replace a log that is too long for a quiet object. Errors of the store are ignored."""
+        async with self._writing:
+            # Short programs close their copies all the time. If each of them ended the segment, a
+            # distant process could never append, and each program would pay for a snapshot.
+            manifest = self._follower.manifest
+            if manifest is None or abs(time.time() - manifest.trimmed_at) < QUIET_S:
+                return
+            if self._needs_trimming() and self._may_begin():
+                with contextlib.suppress(ServiceError):
+                    await self._store(ends_segment=True, is_trim=True)
+                self._trimmed_position = self._follower.position
+
+    def has_garbage(self) -> bool:
+        """Check whether a snapshot would free enough to be worth storing for another object."""
+        return self._garbage_bytes() > self._retained_bytes() // GARBAGE_SHARE
 
     async def store_if_due(self) -> None:
         """Finish this process's snapshot, or store a due one that no other process is writing.
@@ -99,19 +143,43 @@ class Snapshotter:
                 await self._log.delete_covered_segments(follower.manifest)
         return follower.manifest is not manifest
 
+    def _retained_bytes(self) -> int:
+        """Return the size of the latest snapshot, less the share by which the state has shrunk."""
+        # The machine's estimate is compared only with its own earlier value. If it were compared
+        # with the snapshot's real size, its error would look like garbage that no snapshot frees,
+        # and every call would store another snapshot.
+        follower = self._follower
+        if follower.manifest is None:
+            return 0
+        size = max(follower.machine.size, 0)
+        if size >= follower.size_at_snapshot:
+            return follower.manifest.size
+        return follower.manifest.size * size // follower.size_at_snapshot
+
     def _reclaimable_bytes(self) -> int:
+        """Return how much any snapshot would free."""
         follower = self._follower
         if follower.manifest is None:
             return 0
         log_bytes = follower.position.size - follower.manifest.position.size
-        return log_bytes and log_bytes + max(follower.manifest.size - follower.machine.size, 0)
+        return log_bytes and log_bytes + follower.manifest.size - self._retained_bytes()
+
+    def _garbage_bytes(self) -> int:
+        """Return how much a snapshot would free that also ends the segment."""
+        manifest = self._follower.manifest
+        covered_entries = 0 if manifest is None else manifest.position.offset
+        return self._reclaimable_bytes() + covered_entries * ENTRY_OVERHEAD_BYTES
 
     def _is_due(self) -> bool:
-        follower = self._follower
         reclaimable = self._reclaimable_bytes()
         return reclaimable >= LOG_BYTES_MIN and reclaimable >= allowed_log_bytes(
-            follower.machine.size, is_busy=not is_segment_old(follower)
+            self._retained_bytes(), is_busy=not is_segment_old(self._follower)
         )
+
+    def _needs_trimming(self) -> bool:
+        if self._follower.position == self._trimmed_position:  # a failed attempt is not repeated
+            return False
+        return self._garbage_bytes() >= max(self._retained_bytes() // 2, QUIET_LOG_BYTES_MIN)
 
     def _next_attempt_at(self) -> float:
         """Return the time before which the latest checkpoint must not be replaced."""
@@ -156,7 +224,7 @@ class Snapshotter:
             if self._is_due() and self._may_begin():
                 await self._store()
 
-    async def _store(self, *, ends_segment: bool = False) -> None:
+    async def _store(self, *, ends_segment: bool = False, is_trim: bool = False) -> None:
         log, follower, waiters = self._log, self._follower, self._follower.waiters
         waiters.raise_error()
         if follower.checkpoint is not None:
@@ -184,10 +252,15 @@ class Snapshotter:
             if follower.checkpoint is not checkpoint:
                 self._report_machine_error()
             return
-        position, chunks, covered = submission.state
+        position, chunks, covered, stamp = submission.state
+        trimmed_at = entry.timestamp if is_trim else follower.manifest.trimmed_at
         class_name = follower.machine.class_name or follower.manifest.class_name
         described = msgspec.structs.replace(
-            follower.manifest, class_name=class_name, position=position
+            follower.manifest,
+            class_name=class_name,
+            position=position,
+            stamp=stamp,
+            trimmed_at=trimmed_at,
         )
         try:
             await log.write_snapshot(submission.id, described, chunks, covered, origin)

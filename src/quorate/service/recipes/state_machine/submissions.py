@@ -16,6 +16,7 @@ class CapturedState(NamedTuple):
     position: LogPosition
     chunks: Iterable[bytes]
     covered: list[str]
+    stamp: bytes
 
 
 @dataclass(slots=True)

@@ -1,0 +1,138 @@
+"""The store holds the state of its objects, and little else."""
+
+import asyncio
+import time
+from pathlib import Path
+
+import pytest
+
+import quorate
+from campaigns.objects import longevity
+from campaigns.objects.longevity import Room
+from quorate.service.recipes.replicated import reclamation, turns
+from quorate.service.recipes.replicated.transactions import Request, TransactionPart
+from quorate.service.recipes.state_machine import appender
+from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.transports.postgres.snapshots import QUOTA_BYTES
+from support.service.client.helpers import spy
+from support.service.recipes.bank import Bank, Counter
+from support.service.recipes.object_faults import delayed, deposit, store_snapshot
+from support.service.recipes.objects import Site, append_request, copy_of, on_site
+
+
+async def stored_bytes(site: Site) -> int:
+    return sum(len(item.value) for item in await site.client.range(prefix="quorate/objects/"))
+
+
+async def lower_quota(site: Site, missing_bytes: int) -> None:
+    await site.client.set_limits(quota_bytes=(await site.client.info()).used_bytes - missing_bytes)
+
+
+async def leave_log(site: Site, name: str) -> None:
+    """Make calls in a process that is then killed."""
+    client = site.new_client()
+    bank = client.replicated(name, Bank)
+    for _ in range(30):
+        await deposit(bank)
+    await client.close()
+
+
+async def leave_parts(site: Site) -> None:
+    """Store a snapshot with the beginning of a large call, whose process is then killed."""
+    bank = await site.open()
+    part = TransactionPart(1, 0, False, bytes(100_000))
+    await append_request(bank, Request(1, part, {"other": None}, 200, sent_at=time.time()))
+    await store_snapshot(bank)
+    await bank.close()
+
+
+@on_site
+async def test_a_call_without_a_conflict_removes_the_parts_of_a_killed_call(site: Site) -> None:
+    await leave_parts(site)
+    for are_kept in (True, False):
+        await asyncio.sleep(0.6 * turns.ABANDONED_S)
+        async with site.client.replicated("bank", Bank) as bank:
+            await deposit(bank)
+        assert (await stored_bytes(site) > 5000) == are_kept
+
+
+@on_site
+async def test_an_idle_writer_removes_expired_keys_and_abandoned_parts(site: Site) -> None:
+    await leave_parts(site)
+    room = await site.open(Room, key_retention=5)
+    await asyncio.gather(*(room.call_idempotent(str(key), Room.move, "a") for key in range(20)))
+    await asyncio.sleep(2 * reclamation.COLLECTION_INTERVAL_S)
+    assert await stored_bytes(site) < 2000
+    assert not copy_of(room).document.queue
+
+
+@on_site
+async def test_a_full_store_reclaims_the_logs_of_other_objects(site: Site) -> None:
+    await deposit(bank := await site.open())
+    directory = site.world.host("app").directory / "calls"
+    for write in (
+        lambda: deposit(bank),
+        lambda: deposit(site.client.replicated("new", Bank)),
+        lambda: site.client.state_machine("machine", Counter()).submit(b"1"),
+        lambda: site.client.replicated("offline", Bank, directory=directory).read(repr),
+    ):
+        await site.client.set_limits(quota_bytes=QUOTA_BYTES)
+        await leave_log(site, "quiet")
+        await lower_quota(site, 5000)
+        await write()
+    assert await site.client.replicated("quiet", Bank).read(Bank.balance, "a") == 120
+
+
+@on_site
+async def test_a_full_store_reclaims_keys_only_once_they_have_expired(site: Site) -> None:
+    async with site.client.replicated("shop", Room, key_retention=10) as shop:
+        await asyncio.gather(*(shop.call_idempotent(str(key), Room.move, "a") for key in range(30)))
+    bank = await site.open()
+    await lower_quota(site, 10_000)
+    with pytest.raises(quorate.StoreFull):
+        await deposit(bank)
+    await asyncio.sleep(16)
+    assert await deposit(bank) == 1
+
+
+@on_site
+async def test_a_damaged_object_is_skipped_and_not_visited_for_each_call(site: Site) -> None:
+    await leave_log(site, "damaged")
+    await site.client.delete("quorate/objects/damaged/snapshots/manifest")
+    bank = await site.open(Bank, site.client)
+    await lower_quota(site, 5000)
+    with spy(ObjectLog, "read_snapshot") as read_snapshot:
+        for _ in range(3):
+            with pytest.raises(quorate.StoreFull):
+                await deposit(bank)
+    assert read_snapshot.call_count == 2
+    assert site.client.health().ok
+
+
+@on_site
+async def test_a_sweep_ends_at_the_timeout_and_the_next_call_continues_it(site: Site) -> None:
+    for name in "abc":
+        await leave_log(site, name)
+    for remaining in (2, 1, 0):
+        site.intercept_once(ObjectLog, "read_snapshot", delayed(0.3))
+        assert await reclamation.reclaim_space(site.log.core, 0.2)
+        assert await site.client.count(prefix="quorate/objects/") == 15 + 30 * remaining
+
+
+@on_site
+async def test_five_thousand_rooms_would_fit_the_default_quota(site: Site) -> None:
+    assert (await longevity.rooms(site.client, 2))["bytes"] / 2 < QUOTA_BYTES / 5000
+
+
+@on_site
+async def test_the_store_stays_level_under_idempotent_calls(site: Site) -> None:
+    site.patch(appender, "SEGMENT_S", 0)
+    assert max(await longevity.day(site.client, 4, 3)) < 150 * longevity.RECEIPT_BYTES
+
+
+@pytest.mark.slow
+def test_a_real_process_migrates_beside_workers_of_the_old_release(tmp_path: Path) -> None:
+    where = str(tmp_path / "store")
+    asyncio.run(longevity.migration(where, 100, is_killed=False))
+    with quorate.Client(where) as client, pytest.raises(quorate.IncompatibleVersion):
+        client.replicated("ledger", longevity.Ledger).read(repr)
