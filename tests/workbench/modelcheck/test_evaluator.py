@@ -248,7 +248,7 @@ def test_a_violation_found_before_a_limit_counts() -> None:
 
 
 def test_unknown_engines_and_invalid_limits_are_rejected() -> None:
-    with pytest.raises(UsageError, match=r"auto, numpy, plain.*'steam'"):
+    with pytest.raises(UsageError, match=r"numpy, plain.*'steam'"):
         check(counting(), engine="steam")
     with pytest.raises(UsageError, match=r"crashes.*255.*256"):
         check(counting(), crashes=256)

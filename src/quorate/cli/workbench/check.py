@@ -49,7 +49,7 @@ Engine = Annotated[
     str,
     Option(
         metavar="NAME",
-        help="The search engine: numpy is faster, plain is simpler, and auto selects one.",
+        help="The search engine: numpy is faster, and plain is simpler.",
     ),
 ]
 
@@ -79,7 +79,7 @@ def check_command(
     keep_going: Annotated[
         bool, Option("--keep-going", help="Continue after the first violation.")
     ] = False,
-    engine: Engine = "auto",
+    engine: Engine = "numpy",
     states_max: StatesMax = STATES_MAX,
     depth_max: DepthMax = 0,
     memory_max: MemoryMax = MEMORY_MAX_BYTES,
@@ -105,7 +105,7 @@ def check_command(
                 "--network": network,
                 "--crashes": crashes is not None,
                 "--reduce": reduce,
-                "--engine": engine != "auto",
+                "--engine": engine != "numpy",
             }
         )
         target = SpecTarget(protocol, spec, given, mutant)

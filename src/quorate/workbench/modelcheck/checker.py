@@ -35,7 +35,7 @@ from quorate.workbench.modelcheck.world_model import Model
 
 FIRST_REDUCED_STATES = 4_096
 """The size of the first reduced search, in states; each further one is four times as large."""
-ENGINES = ("auto", "numpy", "plain")
+ENGINES = ("numpy", "plain")
 HEADER = Header(protocol="", executor="check")
 CRASHES_MAX = 255
 
@@ -44,7 +44,7 @@ CRASHES_MAX = 255
 def check(
     world: World,
     *,
-    engine: str = "auto",
+    engine: str = "numpy",
     network: Network | None = None,
     crashes: int | None = None,
     symmetry: bool = False,
@@ -63,8 +63,8 @@ def check(
 
     Args:
         world: The processes, and the properties that they must satisfy.
-        engine: "numpy" is fast, "plain" is a simple search in pure Python, and "auto" means
-            "numpy". All give the same counts and verdicts.
+        engine: "numpy" is fast, and "plain" is a simple search in pure Python. Both give the same
+            counts and verdicts.
         network: How messages may be lost, duplicated and reordered; None for the world's own.
         crashes: The most crashes in one run, from 0 to 255; None for the world's own.
         symmetry: Explore only one of all states that differ by a permutation of the nodes in
@@ -112,7 +112,6 @@ def check(
     network = network or world.network
     crashes = world.crashes if crashes is None else crashes
     _validate(world, engine, network, crashes, symmetry, reduce)
-    engine = "numpy" if engine == "auto" else engine
     header = header or HEADER
     began = time.perf_counter()
     forget()  # the warnings are about this world only
