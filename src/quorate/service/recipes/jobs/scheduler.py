@@ -133,7 +133,7 @@ class Scheduler:
             raise UsageError(
                 f"cannot add job {spec.name!r} while jobs are running; decorate the function "
                 "before calling run() or start(). For schedules that come and go at run time, "
-                "use the tasks of a quorate.sql.Outbox"
+                "send scheduled messages with quorate.sql.Outbox.send()"
             )
         if spec.name in self._specs:
             raise InvalidValue(f"a job named {spec.name!r} already exists; pass a different name=")
