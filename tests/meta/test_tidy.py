@@ -114,14 +114,3 @@ def test_a_class_name_occurs_once_in_the_service() -> None:
                     places[node.name].append(label(path))
     assert len(places.pop("StateMachine")) == 2  # the store's, and the interface for users
     assert {name: paths for name, paths in places.items() if len(paths) > 1} == {}
-
-
-def test_a_loop_variable_is_named_after_what_it_holds() -> None:
-    """Write `for worker in workers`."""
-    assert [
-        f"{label(path)}:{name.lineno} {name.id}"
-        for path in files()
-        if re.search(r"\bfor [\w, ()*]*\b(each|it)\b[\w, ()*]* in\b", path.read_text("utf-8"))
-        for name in ast.walk(tree(path))
-        if isinstance(name, ast.Name) and name.id in ("each", "it")
-    ] == []

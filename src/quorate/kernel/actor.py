@@ -135,7 +135,7 @@ class Context(msgspec.Struct, eq=False, gc=False):
                 f"options of {self.me}'s choice {key!r} must be one or more of int or str, got "
                 f"{options}"
             )
-        if any(type(base) is Choose and base.key == key for base in self._effects):
+        if any(type(effect) is Choose and effect.key == key for effect in self._effects):
             raise UsageError(
                 f"choices in one step must have different keys, but {self.me} uses {key!r} twice"
             )
@@ -566,8 +566,8 @@ def _is_handler(cls: type[Actor], name: str, function: Any) -> bool:
 def _type_arguments(cls: type) -> dict[Any, Any]:
     """What a class and its bases give for type variables; one without an argument stays itself."""
     given: dict[Any, Any] = {}
-    for table in cls.__mro__:
-        for base in table.__dict__.get("__orig_bases__", ()):
+    for ancestor in cls.__mro__:
+        for base in ancestor.__dict__.get("__orig_bases__", ()):
             variables = getattr(typing.get_origin(base), "__parameters__", typing.get_args(base))
             for variable, argument in zip(variables, typing.get_args(base), strict=True):
                 given.setdefault(variable, given.get(argument, argument))

@@ -117,7 +117,7 @@ def invariants(faults: int) -> tuple[Property, ...]:
         sequence number, so that every quorum of a view change would include one of them."""
         prepared = [output for _, output in set(state.outputs(Prepared))]
         executed = (Prepared(out.seq, out.operation) for _, out in state.outputs(Executed))
-        return all(prepared.count(operation) > faults for operation in executed)
+        return all(prepared.count(required) > faults for required in executed)
 
     prepared_first = always("prepared before it is executed", is_prepared_first)
     return prepared_agreement, prepared_first, one_order, at_most_once, validity, true_results

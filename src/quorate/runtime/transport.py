@@ -285,9 +285,9 @@ class Transport:
         if own is None:
             return False
         by_account: dict[str | None, list[NodeId]] = {own: []}
-        for queue in self._queues:
-            if queue not in self.peers:
-                by_account.setdefault(self.clients.account_of(queue), []).append(queue)
+        for node in self._queues:
+            if node not in self.peers:
+                by_account.setdefault(self.clients.account_of(node), []).append(node)
         largest = max(by_account.values(), key=len)
         if None in by_account:
             self._remove(by_account[None][0])

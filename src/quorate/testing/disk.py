@@ -80,7 +80,7 @@ class HostDisk:
         paths = sorted(path for path in self._directory.rglob("*") if path.is_file())
         # Trailing zeros are usually preallocated space, where damage would not matter.
         written = [(path, len(path.read_bytes().rstrip(b"\0"))) for path in paths]
-        path, length = self._draw.choice([write for write in written if write[1]] or [(None, 0)])
+        path, length = self._draw.choice([file for file in written if file[1]] or [(None, 0)])
         if path is not None:
             data = bytearray(path.read_bytes())
             data[self._draw.randrange(length)] ^= 0xFF

@@ -43,7 +43,7 @@ class NativeResources:
                 for candidate in gc.get_objects()
                 if issubclass(type(candidate), _socket.socket)
             )
-            known = {resource.fileno() for resource in objects}
+            known = {sock.fileno() for sock in objects}
             if any(fd not in known for fd, _ in new & _sockets()):
                 yield "a C library has opened a real socket"
 

@@ -171,7 +171,7 @@ def observed(world: World, run: Callable[[World], object]) -> set[Observation]:
     seen: set[Observation] = set()
 
     def record(state: Any) -> bool:
-        if type(state.actors) is not dict:  # as in the made-up views of the search for warnings
+        if type(state.actors) is not dict:  # as in the made-up states of the search for warnings
             seen.add(tuple(sorted(state.emitted, key=lambda each: each[0])))
         return True
 

@@ -203,7 +203,7 @@ def _change(
 
     changes = _in_transaction(database, outbox, change_all, is_write=True)
     if json:
-        terminal.print_json([made._asdict() for made in changes])
+        terminal.print_json([outcome._asdict() for outcome in changes])
     elif not changes:
         terminal.say(f"This database has no dead messages for the outbox {outbox!r}.")
     for id, is_done, result in changes:
@@ -211,7 +211,7 @@ def _change(
             fail(f"{_shown(id)} {result}", NOT_FOUND)
         elif not json:
             print(f"{_shown(id)}: {result}")
-    return 0 if all(made.is_done for made in changes) else NOT_FOUND
+    return 0 if all(outcome.is_done for outcome in changes) else NOT_FOUND
 
 
 def _in_transaction(

@@ -93,7 +93,7 @@ def _import_client(target: str) -> Client | AsyncClient:
     if not clients and "quorate.contrib.django" in sys.modules:
         raise UsageError(IN_DJANGO)
     if name not in clients:
-        found = " or ".join(f"{module.__name__}:{client}" for client in clients)
+        found = " or ".join(f"{module.__name__}:{attribute}" for attribute in clients)
         advice = f"try {found}" if found else "create one at the top level of the module"
         raise UsageError(f"{target} must be a quorate.Client or AsyncClient; {advice}")
     client: Client | AsyncClient = clients[name]

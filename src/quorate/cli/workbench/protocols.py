@@ -82,7 +82,8 @@ def show(
     _entries("Properties", _properties(found))
     worlds = {name: settings_of(maker).items() for name, maker in found.worlds.items()}
     _entries(
-        "Worlds", {name: " ".join(f"{k}={v}" for k, v in maker) for name, maker in worlds.items()}
+        "Worlds",
+        {name: " ".join(f"{k}={v}" for k, v in settings) for name, settings in worlds.items()},
     )
     _entries("Mutants", {mutant.name: mutant.summary for mutant in find_mutants(protocol)})
     print("A failure-free run")

@@ -78,9 +78,7 @@ def _by_walks(seeds: range, steps_max: int, spec: Spec, breaks: str) -> Findings
 def _named(verdicts: Iterable[SpecVerdict], name: str) -> list[SpecVerdict]:
     """The verdicts on a property, for any arguments."""
     return [
-        connection
-        for connection in verdicts
-        if name in (connection.name, connection.name.partition("(")[0])
+        verdict for verdict in verdicts if name in (verdict.name, verdict.name.partition("(")[0])
     ]
 
 

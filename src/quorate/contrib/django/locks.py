@@ -36,7 +36,7 @@ class TransactionScope:
     def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
         """Call `release` when the caller's transactions have ended; False if none is open."""
         waiting_for = [
-            acquisition for acquisition in _own_connections() if _is_in_transaction(acquisition)
+            connection for connection in _own_connections() if _is_in_transaction(connection)
         ]
         for connection in waiting_for:
             self._deferred.setdefault(connection, {})[contender] = release
@@ -48,7 +48,7 @@ class TransactionScope:
         Without this, a view that calls a locked function twice would wait for its own commit.
         """
         entries = self._own_entries()
-        for contender in [outbox for entry in entries for outbox in entry]:
+        for contender in [contender for entry in entries for contender in entry]:
             own = contender.spec
             # The lease may have expired since the first block, and another process may hold the
             # lock now. The second block must then queue, or it would run beside that holder.
@@ -79,9 +79,7 @@ class TransactionScope:
 
     def _own_entries(self) -> list[dict[Contender, Callable[[], None]]]:
         return [
-            entry
-            for acquisition in _own_connections()
-            if (entry := self._deferred.get(acquisition))
+            entry for connection in _own_connections() if (entry := self._deferred.get(connection))
         ]
 
 

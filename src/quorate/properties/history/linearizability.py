@@ -135,7 +135,7 @@ def _round_robin(searches: Iterable[Search]) -> Counterexample | None:
             return None
         if turn == TURN:
             unfinished = [
-                simplified for operation in unfinished if (simplified := operation.simplified())
+                simplified for search in unfinished if (simplified := search.simplified())
             ]
         searches = unfinished
         turn = 4 * turn

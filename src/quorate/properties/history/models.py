@@ -703,7 +703,7 @@ def _moved(
 def _listed(values: Iterable[Any], late: Iterable[Any]) -> str:
     """Format marked values for people, with others that may be present."""
     some, others = (
-        format_value(tuple(sorted([name for name, _ in which], key=repr)))
+        format_value(tuple(sorted([value for value, _ in which], key=repr)))
         for which in (values, late)
     )
     return some if others == "()" else f"{some}, perhaps with some of {others}"

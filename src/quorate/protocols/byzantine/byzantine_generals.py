@@ -166,7 +166,7 @@ def lies(
         paths: list[Path] = [(commander,)]
     else:
         between = (p for length in range(faults) for p in permutations(others, length))
-        paths = [(commander, *relay, traitor) for relay in between]
+        paths = [(commander, *relays, traitor) for relays in between]
     return tuple(
         (to, Says(order, path))
         for path in paths

@@ -123,7 +123,9 @@ class Node(Actor):
         for round, _, values in self.heard:
             if round == self.round:
                 self.known |= values
-        self.heard = frozenset(senders for senders in self.heard if senders[0] > self.round)
+        self.heard = frozenset(
+            (round, sender, values) for round, sender, values in self.heard if round > self.round
+        )
         if self.round == self.rounds:
             self.decide(ctx)
         else:
@@ -153,7 +155,9 @@ class Node(Actor):
         """Treat nodes as failed, in this round and all later ones."""
         self.failed |= nodes
         self.heard = frozenset(
-            senders for senders in self.heard if senders[1] not in nodes or senders[0] == self.round
+            (round, sender, values)
+            for round, sender, values in self.heard
+            if sender not in nodes or round == self.round
         )
         self.listen(ctx)
 

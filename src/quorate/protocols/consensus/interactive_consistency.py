@@ -117,7 +117,9 @@ def world(nodes: int = 4, faults: int = 0, suspect_ms: int = SUSPECT_MS) -> Worl
     """Nodes n1…, each of which proposes a value of its own. `faults`: the failures to tolerate; 0:
     all but one node."""
     wishes = [f"v{i}" for i in range(1, nodes + 1)]
-    processes = [Process(me, role) for me, role in _roles(wishes, faults or nodes - 2, suspect_ms)]
+    processes = [
+        Process(me, roles) for me, roles in _roles(wishes, faults or nodes - 2, suspect_ms)
+    ]
     return World(processes=tuple(processes), properties=PROPERTIES, synchronous=True)
 
 
@@ -125,7 +127,7 @@ def small(nodes: int = 3, faults: int = 1, crashes: int = 1) -> World:
     """There are no timeouts: failures are known only from restarted nodes."""
     wishes = [f"v{i}" for i in range(1, nodes + 1)]
     return World(
-        processes=tuple(Process(me, role) for me, role in _roles(wishes, faults, 0)),
+        processes=tuple(Process(me, roles) for me, roles in _roles(wishes, faults, 0)),
         properties=PROPERTIES,
         network=Network.FIFO,
         crashes=crashes,
@@ -135,8 +137,8 @@ def small(nodes: int = 3, faults: int = 1, crashes: int = 1) -> World:
 def consensus(wishes: str = "abb", faults: int = 1, crashes: int = 1, suspect_ms: int = 0) -> World:
     """Consensus by interactive consistency. `wishes`: the proposed value of each node, a letter."""
     processes = (
-        Process(me, (Selector(me, initial_value), *role))
-        for initial_value, (me, role) in zip(
+        Process(me, (Selector(me, initial_value), *roles))
+        for initial_value, (me, roles) in zip(
             wishes, _roles(wishes, faults, suspect_ms, IC), strict=True
         )
     )

@@ -89,7 +89,7 @@ class Handler:
         secrets = self._replicator.config.secrets()
         found = (Principal.from_forwarded(identity, secret, address) for secret in secrets)
         anonymous = Principal(address=address)
-        return next((item for item in found if item != anonymous), anonymous)
+        return next((principal for principal in found if principal != anonymous), anonymous)
 
     def identify(self, principal: Principal, client: Requester) -> None:
         """Note a client's token and address, for the audit log."""

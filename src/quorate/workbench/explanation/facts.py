@@ -84,20 +84,20 @@ def find_facts(
     asked = tuple(experiment.asked)
     needed = experiment.minimize()
     outputs = sorted(
-        (emission for emission in needed if isinstance(emission, _Emitted)), key=lambda e: e.step
+        (candidate for candidate in needed if isinstance(candidate, _Emitted)), key=lambda e: e.step
     )
     facts = [(emission.role, _output_fact(emission, notation)) for emission in outputs]
-    for emission in needed:
-        if isinstance(emission, _Field):
-            value = getattr(actors[emission.role], emission.name)
-            text = f"{emission.role} has {emission.name} = {notation(value)}"
-            facts.append((emission.role, Fact(text, _last_change(steps, emission))))
+    for candidate in needed:
+        if isinstance(candidate, _Field):
+            value = getattr(actors[candidate.role], candidate.name)
+            text = f"{candidate.role} has {candidate.name} = {notation(value)}"
+            facts.append((candidate.role, Fact(text, _last_change(steps, candidate))))
     mentioned = {role for role, _ in facts}
     with_few_roles = {c for c in experiment.candidates() if c in needed or type(c) is not _Presence}
-    for emission in needed:
-        is_new = isinstance(emission, _Presence) and emission.role not in mentioned
-        if is_new and experiment.is_violated(with_few_roles - {emission}) is False:
-            facts.append((emission.role, _role_fact(emission.role, experiment.emitted, notation)))
+    for candidate in needed:
+        is_new = isinstance(candidate, _Presence) and candidate.role not in mentioned
+        if is_new and experiment.is_violated(with_few_roles - {candidate}) is False:
+            facts.append((candidate.role, _role_fact(candidate.role, experiment.emitted, notation)))
     facts.sort(key=lambda pair: (pair[1].step is None, pair[1].step))
     shown = [fact for _, fact in facts[-FACTS_MAX:]]
     if len(facts) > FACTS_MAX:
@@ -191,7 +191,7 @@ class _Experiment:
                 ):
                     kept -= block
             has_shrunk = len(kept) < len(needed)
-            needed = [emission for emission in needed if emission in kept]
+            needed = [candidate for candidate in needed if candidate in kept]
             if size == 1 or not has_shrunk:
                 return needed
 
@@ -269,8 +269,6 @@ def _context(
         yield emission.role, _output_fact(emission, notation)
     if len(shown) < 2:  # otherwise the outputs contradict each other, and nothing is missing
         outputs = [emission.output for emission in experiment.emitted]
-        absent = [
-            kind for kind in asked if not any(isinstance(emission, kind) for emission in outputs)
-        ]
+        absent = [kind for kind in asked if not any(isinstance(output, kind) for output in outputs)]
         if names := [kind.__name__ for kind in absent if experiment.protocol_knows(kind)]:
             yield None, Fact(f"no node has output {' or '.join(names)}")

@@ -21,7 +21,7 @@ def operations(code: CodeType) -> tuple[tuple[str, object], ...]:
     found = [(instruction.opname, instruction.argval) for instruction in dis.get_instructions(code)]
     for constant in code.co_consts:
         found += operations(constant) if isinstance(constant, CodeType) else ()
-    return tuple(candidate for candidate in found if candidate[0] != "EXTENDED_ARG")
+    return tuple(operation for operation in found if operation[0] != "EXTENDED_ARG")
 
 
 def looked_up(code: CodeType, *kinds: str) -> dict[str, None]:

@@ -95,7 +95,7 @@ class _Predicate:
     def _key(self, outputs: Locals, locals: Locals) -> tuple[int, ...]:
         try:
             return tuple(
-                [seen[output] for seen, output in zip(self._relevant, outputs, strict=True)]
+                [seen[number] for seen, number in zip(self._relevant, outputs, strict=True)]
             )
         except KeyError:
             kinds = tuple(self._kinds)

@@ -161,7 +161,7 @@ class Successors:
                 mine.tolist(), columns[process].tolist(), several.tolist(), strict=True
             )
         ]
-        repeats = [len(end) for end in ends]
+        repeats = [len(options) for options in ends]
         columns = [np.repeat(column, repeats) for column in columns]
         columns[process] = np.array([end for options in ends for end in options], np.int64)
         return columns, np.repeat(places, repeats)

@@ -146,8 +146,8 @@ class ReducedProcessStates(ProcessStates):
         process_states = Invisible(self, process, process_state).process_states
         return [
             end
-            for local in process_states
-            for end in super(ReducedProcessStates, self).ends(process, local)
+            for reached in process_states
+            for end in super(ReducedProcessStates, self).ends(process, reached)
         ]
 
     def alike(self, process: int, process_state: int, transition: Transition) -> list[Transition]:

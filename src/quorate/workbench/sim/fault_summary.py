@@ -116,7 +116,7 @@ def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bo
 def _on_its_clock(event: Event, node: NodeId, near: CausalTrace) -> Event:
     """`event` with the approximate time on the node's clock, if it has one."""
     events = (entry.event for entry in near if entry.node == node)
-    known = next((moment.at_ms for moment in events if isinstance(moment, At)), None)
+    known = next((timed.at_ms for timed in events if isinstance(timed, At)), None)
     return event if known is None else At(known, event)
 
 

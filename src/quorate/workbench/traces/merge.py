@@ -227,7 +227,7 @@ def starts_of(recordings: Sequence[tuple[Actor, Trace]]) -> list[Actor]:
         for recording in recordings
         if recording[1].records or recording[0].me not in recorded
     ]
-    kept.sort(key=lambda candidate: (names.index(candidate[0].me), _began_us(candidate[1])))
+    kept.sort(key=lambda recording: (names.index(recording[0].me), _began_us(recording[1])))
     return [initial for initial, _ in kept]
 
 

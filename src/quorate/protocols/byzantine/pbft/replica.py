@@ -655,7 +655,11 @@ class Replica(Actor):
         # Once the log is gone, the checkpoint is the only way to catch up, and a replica fetches
         # only a checkpoint that f + 1 others announce. A quorum includes that many correct ones.
         own = checkpoint_ids(self.checkpoints)
-        shared = [message[0] for message in own[1:] if self.group.strong.won(self.holders(message))]
+        shared = [
+            checkpoint[0]
+            for checkpoint in own[1:]
+            if self.group.strong.won(self.holders(checkpoint))
+        ]
         seq = max(shared, default=0)
         if seq > self.stable_seq:
             self.collect_garbage(seq)

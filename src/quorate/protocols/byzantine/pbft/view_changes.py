@@ -111,4 +111,4 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         # every batch that was committed before. The starts must be equal, not just the view
         # numbers: otherwise r3's true report would lend its weight to a start from the faulty r2
         # that omits a committed batch.
-        return group.weak.won(frozenset(n for n, change in self.started.items() if change == m))
+        return group.weak.won(frozenset(n for n, start in self.started.items() if start == m))

@@ -155,7 +155,7 @@ def store(
         turned = names[index % replicas :] + names[: index % replicas]
         processes.append(Session(f"c{index + 1}", turned[: near or None], mine, guarantees))
     asked = zip(SESSIONS, msgspec.structs.astuple(guarantees), strict=True)
-    promises = tuple(write if is_asked else anomaly(write) for write, is_asked in asked)
+    promises = tuple(guarantee if is_asked else anomaly(guarantee) for guarantee, is_asked in asked)
     return World(
         processes=tuple(processes),
         observers=(History("history"), Sessions("sessions")),

@@ -102,5 +102,5 @@ class Roster:
     def clear(self, prefix: bytes) -> None:
         """Forget the registrations with a prefix."""
         self._workers = {
-            key: worker for key, worker in self._workers.items() if not key.startswith(prefix)
+            key: workers for key, workers in self._workers.items() if not key.startswith(prefix)
         }

@@ -68,12 +68,12 @@ class JobVersions:
     @property
     def modules(self) -> set[str]:
         """The modules in which the job's live workers define its function."""
-        return {worker.module for worker in self._live()}
+        return {version.module for version in self._live()}
 
     @property
     def has_mixed_code(self) -> bool:
         """Whether the live workers with this worker's definition have different source code."""
-        peers = [worker for worker in self._live() if worker.definition == self._mine.definition]
+        peers = [version for version in self._live() if version.definition == self._mine.definition]
         return len({peer.source_checksum for peer in peers} - {0}) > 1
 
     def peers(self) -> set[str]:
@@ -136,7 +136,9 @@ class JobVersions:
 
     def _generation_of_peers(self, known: list[tuple[Definition, int]]) -> int:
         """The generation of this worker's definition; 0 if the definition is new."""
-        return max((rank for version, rank in known if version == self._mine.definition), default=0)
+        return max(
+            (rank for definition, rank in known if definition == self._mine.definition), default=0
+        )
 
     def writes(self, now: float) -> list[ConditionalWrite]:
         """The writes that store this worker's version, create the job, and remove dead versions."""

@@ -159,7 +159,9 @@ async def _blocking_sessions(table: SqlTable) -> list[BlockingSession]:
         "WHERE pg_blocking_pids(pid) = '{}' "
         "    OR application_name <> current_setting('application_name') ORDER BY pid"
     )
-    return [BlockingSession(int(pid or 0), *(row or "" for row in rest)) for pid, *rest in rows]
+    return [
+        BlockingSession(int(pid or 0), *(column or "" for column in rest)) for pid, *rest in rows
+    ]
 
 
 def _tables(table: SqlTable) -> str:

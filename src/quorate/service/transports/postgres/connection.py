@@ -377,8 +377,8 @@ async def _attempts(url: PostgresUrl, first: str | None) -> list[tuple[str, dict
     except (psycopg.Error, UnicodeError) as error:
         raise Unavailable(f"cannot connect to {url}: {_first_line(str(error))}") from None
     attempts = []
-    for page in found:
-        attempt = {name: str(value) for name, value in page.items()}
+    for host_settings in found:
+        attempt = {name: str(value) for name, value in host_settings.items()}
         is_named = len(url.endpoints) > 1
         named = endpoint(attempt.get("host", ""), attempt.get("port", ""))
         attempts.append((named if is_named else url.endpoints[0], attempt))

@@ -61,11 +61,15 @@ class StateGraph:
         self._resends = [self._arrivals(transition) for _, transition in self.process_states.taken]
         # By label: whether it is the delivery of a message that may be lost; False for NOT_FAIR.
         lossy = self._lossy
-        losable = [lossy and isinstance(core(member[-1]), Receive) for member in self._classes]
+        losable = [
+            lossy and isinstance(core(event_class[-1]), Receive) for event_class in self._classes
+        ]
         self.losable = np.array([*losable, False], bool)
         # By label: whether a state has at most one transition of it, unlike choices; False for
         # NOT_FAIR.
-        self.is_single = np.array([*(len(member) == 2 for member in self._classes), False])
+        self.is_single = np.array(
+            [*(len(event_class) == 2 for event_class in self._classes), False]
+        )
         # Events that only wait for a choice of their node: states, in order, and labels.
         self.waiting = self._waiting()
 
@@ -213,7 +217,9 @@ class StateGraph:
         ]
         events += [address(before.actor, role, Timeout(timer)) for role, timer in before.armed()]
         classes = [(process, event) for event in events if not before.takes(event)]
-        return [self._classes[member] for member in classes if member in self._classes]
+        return [
+            self._classes[event_class] for event_class in classes if event_class in self._classes
+        ]
 
     def sent_within(self, of: Int32s) -> Numbers:
         """Return the messages that are sent over and over by runs that stay in one component.

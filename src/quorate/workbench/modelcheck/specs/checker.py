@@ -85,8 +85,8 @@ def check_spec(
     whole: frozenset[str] = frozenset()
     while True:
         try:
-            process_states = _process_states(spec, whole)
-            result = _check(spec, process_states, limits, keep_going, symmetry, progress, graph_max)
+            spec_states = _spec_states(spec, whole)
+            result = _check(spec, spec_states, limits, keep_going, symmetry, progress, graph_max)
         except MustBeKeptWhole as restart:
             whole |= {restart.name}
         else:
@@ -95,7 +95,7 @@ def check_spec(
 
 def _check(
     spec: Spec,
-    process_states: SpecStates,
+    spec_states: SpecStates,
     limits: Limits,
     keep_going: bool,
     symmetry: bool,
@@ -103,18 +103,18 @@ def _check(
     graph_max: int,
 ) -> SpecResult:
     if symmetry:
-        process_states.use_symmetry()
-    properties = properties_of(type(spec), process_states.actions.constants())
+        spec_states.use_symmetry()
+    properties = properties_of(type(spec), spec_states.actions.constants())
     checked = [prop for prop in properties if not (symmetry and prop.kind in STEP_KINDS)]
-    evaluator = SpecEvaluator(spec, process_states.actions, checked)
+    evaluator = SpecEvaluator(spec, spec_states.actions, checked)
     keeps_graph = not symmetry and any(needs_runs(prop, evaluator) for prop in checked)
     keep_max = graph_max if keeps_graph else 0
     search = SpecSearch(
-        cast("Any", process_states), cast("Any", evaluator), keep_going, keep_max=keep_max
+        cast("Any", spec_states), cast("Any", evaluator), keep_going, keep_max=keep_max
     )
     with gc_disabled():
         stats = search.run(limits, progress)
-        process_states.actions.require_constant_arguments()
+        spec_states.actions.require_constant_arguments()
         if search.failure is None:
             search.require_deterministic()
         judge = Judge(search, properties, stats.ending)
@@ -133,7 +133,7 @@ def _check(
     )
 
 
-def _process_states(spec: Spec, whole: frozenset[str]) -> SpecStates:
+def _spec_states(spec: Spec, whole: frozenset[str]) -> SpecStates:
     kind = type(spec)
     if not kind.__variables__:
         raise UsageError(

@@ -26,15 +26,17 @@ def require_all_declared(spec: type[Spec]) -> None:
             for candidate in (*spec.__mro__, *names.values())
             if isinstance(candidate, type)
         ]
-        outside = {value: at for name in names for at, value in _globals(name, names[name])}
+        outside = {
+            declaration: at for name in names for at, declaration in _globals(name, names[name])
+        }
         if outside:
             inside = {
                 declaration
                 for kind in classes
                 for _, declaration in declarations_in("", vars(kind))
             }
-            for value, name in outside.items():
-                if value not in inside:
+            for declaration, name in outside.items():
+                if declaration not in inside:
                     raise UsageError(
                         f"{name} must be declared in a specification, or it is ignored: move it "
                         f"into {spec.__name__}"
@@ -93,7 +95,7 @@ def find_warnings(
         elif name not in taken:
             near = difflib.get_close_matches(name, sorted(taken), 1, 0.5)
             yield f"{name!r} is declared fair, but no step has that name" + "".join(
-                f"; did you mean {neighbour}?" for neighbour in near
+                f"; did you mean {suggestion}?" for suggestion in near
             )
     for name in vacuous:
         yield f"{name!r} reads no variable, so it checks nothing"

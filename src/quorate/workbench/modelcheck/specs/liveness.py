@@ -109,7 +109,7 @@ class SpecGraph:
         )
         rows = self._search.rows(examples.tolist())
         steps = [refinement.explore(*pair) for pair in zip(images.tolist(), rows, strict=True)]
-        enabled = [{member for some in step.values() for member in some} for step in steps]
+        enabled = [{condition for some in step.values() for condition in some} for step in steps]
         pairs, pair = np.unique(
             image.take(self._source) * images.size + image.take(self._target), return_inverse=True
         )
@@ -117,7 +117,7 @@ class SpecGraph:
             steps[before].get(int(images[after]), ())
             for before, after in zip(*np.divmod(pairs, images.size), strict=True)
         ]
-        for condition in sorted({member for some in enabled for member in some}):
+        for condition in sorted({condition for some in enabled for condition in some}):
             able = np.array([condition in some for some in enabled], bool).take(image)
             others = np.array([condition not in some for some in satisfied], bool).take(pair)
             reason = f"{condition.name} of {refinement.abstract.__name__} is fair, but not taken"

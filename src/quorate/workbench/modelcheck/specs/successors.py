@@ -351,7 +351,7 @@ class Successors:
         inside = self._within.of(self.rows(moves.after)) == 1
         self._learn()
         self.beyond = np.flatnonzero(~inside)
-        return Moves(*(move.compress(inside, axis=-1) for move in moves))
+        return Moves(*(array.compress(inside, axis=-1) for array in moves))
 
     def check_overflow(self) -> None:
         """Raise ColumnOverflow if there are columns or values that do not fit."""

@@ -181,10 +181,10 @@ class Judge:
 
     def _steps(self, rows: list[Row]) -> tuple[Step, ...]:
         """The states of a run, each with the action that led to it."""
-        process_states = self._search.process_states
-        rows = process_states.run_through(rows)
+        spec_states = self._search.process_states
+        rows = spec_states.run_through(rows)
         names = ["", *(self._action_between(before, after) for before, after in pairwise(rows))]
-        states = [process_states.variables.state(process_states.spec, row) for row in rows]
+        states = [spec_states.variables.state(spec_states.spec, row) for row in rows]
         return tuple(map(Step, names, states))
 
     def _action_between(self, before: Row, after: Row) -> str:

@@ -570,7 +570,7 @@ class ComparesNoStart(ViewChanges, frozen=True):
     starts."""
 
     def is_confirmed(self, group: Group, m: ViewStarted) -> bool:
-        entered = frozenset(node for node, change in self.started.items() if change.view == m.view)
+        entered = frozenset(node for node, start in self.started.items() if start.view == m.view)
         return group.weak.won(entered)
 
 

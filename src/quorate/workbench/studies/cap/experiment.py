@@ -189,7 +189,7 @@ def _keep_what_they_saw(transcript: Transcript) -> bool:
             key = called[node].key
             written = called[node].argument
             mine = saw.setdefault(node, set())
-            if written is None and any(operation[0] == key for operation in mine & lost):
+            if written is None and any(observed[0] == key for observed in mine & lost):
                 return False
             mine.add((key, output.result if written is None else written))
     return True

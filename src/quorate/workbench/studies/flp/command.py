@@ -154,6 +154,6 @@ def _headers(
             raise UsageError(f"--inputs must be NAME=A,B,…, got {inputs!r}")
         given = {value: {**base, name: value} for value in values.split(",")}
     return {
-        name: Header(protocol=protocol, world=world, settings=dict(setting), executor="check")
-        for name, setting in given.items()
+        name: Header(protocol=protocol, world=world, settings=dict(settings), executor="check")
+        for name, settings in given.items()
     }
