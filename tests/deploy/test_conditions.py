@@ -116,7 +116,7 @@ def test_the_doctor_the_metrics_and_an_alert_name_an_object(
             AsyncClient(replica.connection_string, timeout=60) as client,
         ):
             if condition == "object_not_compacted":
-                monkeypatch.setattr(Snapshotter, "_is_due", lambda _: False)
+                monkeypatch.setattr(Snapshotter, "_reclaimable_bytes", lambda _: 0)
             for name, accounts in (("healthy", 1), ("savings", 6)):
                 async with client.replicated(name, Bank) as bank:
                     for account in range(accounts):
