@@ -561,7 +561,7 @@ def request_to_an_object(data: bytes, _: Path) -> None:
 
 @fuzzed(
     "service/recipes/state_machine/log.py",
-    lambda _: [msgspec.msgpack.encode(object_log.ObjectEntry(1.5, 0, [b"command"]))],
+    lambda _: [msgspec.msgpack.encode(object_log.MachineEntry(1.5, 0, [b"command"]))],
     BadMessage,
 )
 def entry_of_an_object(data: bytes, _: Path) -> None:

@@ -14,7 +14,7 @@ from quorate import AsyncClient, Key, PermissionDenied
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.messages import PROPOSALS_PREFIX
 from quorate.service.recipes.names import key_prefix
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from quorate.service.recipes.state_machine.snapshotter import BUSY_LOG_BYTES_MIN
 from quorate.service.sql.two_phase.decision_log import log_prefix
 from quorate.testing import World, run_seed
@@ -71,7 +71,7 @@ async def follow_machine(client: AsyncClient, name: str) -> None:
 
 
 async def compact(client: AsyncClient, name: str) -> None:
-    log = ObjectLog(client._core, name, None)
+    log = MachineLog(client._core, name, None)
     before, _ = await log.read_snapshot()
     async with client.state_machine(name, Tape()) as machine:
         for command in *[bytes(BUSY_LOG_BYTES_MIN // 3)] * 4, b"command":

@@ -161,7 +161,7 @@ REQUESTS = [
 ]
 POSITION = log.LogPosition(log.Segment(0, "a" * 16), 0, 0, 0, bytes(8))
 MANIFEST = log.Manifest("b" * 16, log.ObjectKind.OBJECT, "Bank", POSITION)
-OBJECT_LOG = log.ObjectLog(cast("Any", SimpleNamespace(timeout_s=lambda _: 1.0)), "bank", None)
+OBJECT_LOG = log.MachineLog(cast("Any", SimpleNamespace(timeout_s=lambda _: 1.0)), "bank", None)
 
 
 def _document() -> Document:
@@ -258,7 +258,7 @@ def _exports() -> list[bytes]:
     manifest = msgspec.structs.replace(MANIFEST, kind=log.ObjectKind.STATE_MACHINE)
     puts = OBJECT_LOG.first_puts(manifest, [b"state"])
     keys = {put.key.removeprefix(OBJECT_LOG.prefix).decode(): put.value for put in puts}
-    keys["log/entries/0000000000/c"] = msgpack.encode(log.ObjectEntry(1.5, 0, [b"command"]))
+    keys["log/entries/0000000000/c"] = msgpack.encode(log.MachineEntry(1.5, 0, [b"command"]))
     return [
         encode_export(ObjectExport(1, "bank", "Bank", "1", "b" * 16, "1", state, schema, internal)),
         encode_export(MachineExport(1, "bank", "Bank", keys)),
@@ -303,7 +303,7 @@ def all_targets(directory: Path) -> dict[str, list[Target]]:
     frames = [frame[4:] for frame in _document().snapshot()]
     errors = KeyError("a"), OSError(2, "b"), ExceptionGroup("c", [KeyError()])
     stored = [outcomes.StoredOutcome(b"[1]"), *map(outcomes.outcome_of_error, errors)]
-    entry = log.ObjectEntry(1.5, 0, REQUESTS[:1], True, True)
+    entry = log.MachineEntry(1.5, 0, REQUESTS[:1], True, True)
     delta_type: Any = tuple[Delta]
     return {
         "values": [Target(partial(_decode_value, it), [it.encode(value)]) for it, value in values],

@@ -29,7 +29,7 @@ import psutil
 import quorate
 from quorate import AsyncClient, AsyncReplicated, LocalCluster
 from quorate.service.recipes.state_machine import snapshotter
-from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.follower import MachineFollower
 from support.service.recipes.bank import Bank
 from support.service.recipes.objects import copy_of
 from support.service.workload.setting import Violated
@@ -160,12 +160,12 @@ async def _probe(shop: AsyncReplicated[Shop], is_done: Callable[[], bool]) -> li
     return timings
 
 
-def _is_snapshot_due(follower: ObjectFollower) -> bool:
+def _is_snapshot_due(follower: MachineFollower) -> bool:
     log_bytes = follower.position.size - follower.manifest.position.size
     return log_bytes >= snapshotter.allowed_log_bytes(follower.manifest.size, is_busy=True)
 
 
-async def _await_compaction(follower: ObjectFollower) -> None:
+async def _await_compaction(follower: MachineFollower) -> None:
     if not await follower.waiters.wait(
         lambda: not _is_snapshot_due(follower), follower.waiters.clock() + HANG_S
     ):

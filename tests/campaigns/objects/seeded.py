@@ -27,7 +27,7 @@ from quorate.service.recipes.replicated.transactions import (
     write_footprint,
 )
 from quorate.service.recipes.state_machine import log
-from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.follower import MachineFollower
 from quorate.service.server.etcd import kv_commands
 from quorate.testing import FaultKind, World, run_seed, start_service
 from support.service.liars import adversaries, forgery, reads, watches
@@ -76,7 +76,7 @@ def _checking_only_what_is_written(may_commit: Any) -> Any:
     def patched_check(document: Document, writer: int, transaction: ObjectTransaction) -> bool:
         reads = dict(transaction.reads)
         for name, keys in write_footprint(transaction.writes).items():
-            if keys is not None and reads[name].stamp is None:
+            if keys is not None and reads[name].version is None:
                 reads[name] = FieldRead(items={key: reads[name].items[key] for key in keys})
         return may_commit(document, writer, ObjectTransaction(0, reads, transaction.writes))
 
@@ -86,7 +86,7 @@ def _checking_only_what_is_written(may_commit: Any) -> Any:
 def _taking_time(in_thread: Any) -> Any:
     """Let other tasks run while a state is encoded or decoded, as they do beside a real thread."""
 
-    async def slow(follower: ObjectFollower, work: Any) -> Any:
+    async def slow(follower: MachineFollower, work: Any) -> Any:
         with follower.waiters.paused():
             await asyncio.sleep(random.uniform(0, 2 * THREAD_S))
         return await in_thread(follower, work)
@@ -138,7 +138,7 @@ async def scenario(world: World, store: str = "", subject: Subject | None = None
 
     with (
         small_scale(world.draw.choice(VALUE_BYTES), lambda event: world.counts.update([event])),
-        patched((ObjectFollower, "_in_thread", _taking_time)),
+        patched((MachineFollower, "_in_thread", _taking_time)),
         mock.patch.object(forgery, "note_lie", note_lie),
         # A replica stands in for etcd here, which reserves no keys.
         mock.patch.multiple(kv_commands, _RESERVED_START=b"~a", _RESERVED_END=b"~b"),

@@ -28,7 +28,7 @@ from quorate import AsyncClient, OutcomeUnknown, Unavailable, WritesLost
 from quorate.service.recipes.replicated import instance, mapping_field, turns
 from quorate.service.recipes.replicated.turns import Turns
 from quorate.service.recipes.state_machine import appender, log, snapshotter
-from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.follower import MachineFollower
 from support.waiting import HANG_S
 
 CALLERS = 3
@@ -68,9 +68,9 @@ def small_scale(value_bytes: int, count: Callable[[str], None]) -> Iterator[None
         ),
         mock.patch.multiple(snapshotter, QUIET_LOG_BYTES_MIN=LOG_BYTES // 2, QUIET_S=0.5),
         mock.patch.object(turns, "ABANDONED_S", 1.0),
-        counting(ObjectFollower, "_load", "jumps to a snapshot", lambda it, *_: it.is_loaded),
-        counting(log.ObjectLog, "abandon_snapshot", "snapshots taken over", always),
-        counting(log.ObjectLog, "write_snapshot", "snapshots begun", always),
+        counting(MachineFollower, "_load", "jumps to a snapshot", lambda it, *_: it.is_loaded),
+        counting(log.MachineLog, "abandon_snapshot", "snapshots taken over", always),
+        counting(log.MachineLog, "write_snapshot", "snapshots begun", always),
         counting(Turns, "note_outcome", "transactions that ran again", is_rejected),
     ):
         yield

@@ -2,7 +2,7 @@ BEGIN TRANSACTION;
 CREATE TABLE quorate_fence (name VARCHAR(250) PRIMARY KEY, token BIGINT NOT NULL);
 INSERT INTO "quorate_fence" VALUES('invoices.491dabd42b00f84e105e30ac6ecb880ab590601ff36cc6d35c01b704dc61b88d',7);
 CREATE TABLE quorate_inbox (name VARCHAR(250) PRIMARY KEY, received BIGINT NOT NULL);
-INSERT INTO "quorate_inbox" VALUES('a-message.f53c09ca39717a45c62d9aca8f8113eddbfd5f81dcab0b33b1c1834075225e68',1798735208675);
+INSERT INTO "quorate_inbox" VALUES('a-message.f53c09ca39717a45c62d9aca8f8113eddbfd5f81dcab0b33b1c1834075225e68',1798736250758);
 CREATE TABLE quorate_outbox (
         number INTEGER PRIMARY KEY AUTOINCREMENT,
         id VARCHAR(36) NOT NULL UNIQUE,
@@ -20,11 +20,11 @@ CREATE TABLE quorate_outbox (
         error TEXT,
         UNIQUE (outbox, due, number)
     );
-INSERT INTO "quorate_outbox" VALUES(1,'66ecaf8f-6c4c-4abb-84da-cb28a515d776','orders.1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719','orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56','order 7','{"state":"ordered"}',NULL,1798735208675,NULL,NULL,0,0,0,NULL);
-INSERT INTO "quorate_outbox" VALUES(2,'04e03330-1435-4123-8021-7481133d2bec','orders.1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719','orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56','order 7','{"state":"paid"}',NULL,1798735208676,NULL,NULL,0,0,0,NULL);
-INSERT INTO "quorate_outbox" VALUES(3,'1ca358bd-7ce5-42c1-9ea3-44c7fdade011','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-order-7.ed5e4dfc16b733a37caf47d4dd866a9b037422b308ae2f01c1ca82b1d5bfcc55','order 7','"enqueued"','{"trace":"1"}',1798735208676,1577836800000,NULL,0,0,0,NULL);
+INSERT INTO "quorate_outbox" VALUES(1,'43cbd1c9-19f5-4a3c-ad05-7cc8875d346d','orders.1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719','orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56','order 7','{"state":"ordered"}',NULL,1798736250759,NULL,NULL,0,0,0,NULL);
+INSERT INTO "quorate_outbox" VALUES(2,'17ce80d7-29a8-460f-a9ae-79b67e7591e8','orders.1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719','orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56','order 7','{"state":"paid"}',NULL,1798736250759,NULL,NULL,0,0,0,NULL);
+INSERT INTO "quorate_outbox" VALUES(3,'5f744c95-080b-4f6b-b015-1856f4e83d81','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-order-7.ed5e4dfc16b733a37caf47d4dd866a9b037422b308ae2f01c1ca82b1d5bfcc55','order 7','"enqueued"','{"trace":"1"}',1798736250759,1577836800000,NULL,0,0,0,NULL);
 CREATE TABLE quorate_outbox_key (name VARCHAR(250) PRIMARY KEY, used BIGINT NOT NULL);
-INSERT INTO "quorate_outbox_key" VALUES('orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56',1798735208676);
+INSERT INTO "quorate_outbox_key" VALUES('orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56',1798736250759);
 CREATE TABLE quorate_outbox_scheduled (
         slot VARCHAR(250) NOT NULL UNIQUE, number INTEGER PRIMARY KEY AUTOINCREMENT,
         id VARCHAR(36) NOT NULL,
@@ -40,10 +40,10 @@ CREATE TABLE quorate_outbox_scheduled (
         error TEXT,
         UNIQUE (outbox, due, number)
     );
-INSERT INTO "quorate_outbox_scheduled" VALUES('7b468ed4-0d36-459c-97b9-795ba0e194ae',2,'7b468ed4-0d36-459c-97b9-795ba0e194ae','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1',NULL,'order 7','"due"','{"trace":"2"}',1798735208697,1577836800000,1577836800000,NULL,NULL);
-INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-once.181396d4d4f17bbe6faea17a26969f5bc77f5d01d9cbc110a3b4bda6bcf83bfe',3,'7af34a65-a5d7-4a9a-9a85-528b92fc5ecf','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','once',NULL,'"later"',NULL,1798735208697,7258118400000,7258118400000,NULL,NULL);
-INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-yearly.043bda11d497ef4e1a5686b355dfacf18c761f4d19866451bac9a1bfe1a1b9f3',4,'b194f1f9-a6d1-5368-b094-e62a97c4026c','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','yearly',NULL,'"cron"',NULL,1798735208698,1798768800000,1798768800000,'{"cron":"0 3 1 1 *","tz":"Europe/Paris"}',NULL);
-INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-daily.6711be1275e49c0db176436ea4c4f32824e40e3ecc75d0abd01922f1326dd361',5,'4b20e37f-9cbd-57f2-aaed-7118e6fe026d','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','daily',NULL,'"interval"',NULL,1798735208698,1798761600000,1798761600000,'{"interval_s":86400,"catch_up":3}',NULL);
+INSERT INTO "quorate_outbox_scheduled" VALUES('1c74f564-d158-4a02-a858-295616418ede',2,'1c74f564-d158-4a02-a858-295616418ede','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1',NULL,'order 7','"due"','{"trace":"2"}',1798736250760,1577836800000,1577836800000,NULL,NULL);
+INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-once.181396d4d4f17bbe6faea17a26969f5bc77f5d01d9cbc110a3b4bda6bcf83bfe',3,'cc848216-70e6-4aed-9fa0-916b3042ec69','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','once',NULL,'"later"',NULL,1798736250760,7258118400000,7258118400000,NULL,NULL);
+INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-yearly.043bda11d497ef4e1a5686b355dfacf18c761f4d19866451bac9a1bfe1a1b9f3',4,'b194f1f9-a6d1-5368-b094-e62a97c4026c','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','yearly',NULL,'"cron"',NULL,1798736250777,1798768800000,1798768800000,'{"cron":"0 3 1 1 *","tz":"Europe/Paris"}',NULL);
+INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-daily.6711be1275e49c0db176436ea4c4f32824e40e3ecc75d0abd01922f1326dd361',5,'4b20e37f-9cbd-57f2-aaed-7118e6fe026d','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','daily',NULL,'"interval"',NULL,1798736250778,1798761600000,1798761600000,'{"interval_s":86400,"catch_up":3}',NULL);
 DELETE FROM "sqlite_sequence";
 INSERT INTO "sqlite_sequence" VALUES('quorate_outbox',3);
 INSERT INTO "sqlite_sequence" VALUES('quorate_outbox_scheduled',5);

@@ -21,7 +21,7 @@ from quorate.service.admin.object_import import ImportEffect, ImportResult, impo
 from quorate.service.api.codec.schema import Pairs, Schema
 from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.stored_schema import StoredSchema
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.objects import Site, copy_of, on_site
 from support.service.recipes.releases import migrated, record
@@ -98,7 +98,7 @@ async def test_an_object_that_a_program_creates_during_the_import_is_kept(site: 
         await (await site.open()).call(Bank.deposit, "b", 2)
         return await restore()
 
-    site.intercept_once(ObjectLog, "restore", create_first)
+    site.intercept_once(MachineLog, "restore", create_first)
     with pytest.raises(UsageError, match="during the import"):
         await import_object(site.log, EXPORT, force=False)
     assert await site.state() == {"balances": {"b": 2}}
@@ -134,7 +134,7 @@ async def test_a_failed_replacement_says_that_the_object_is_gone(site: Site) -> 
     async def fail(_restore: object) -> bool:
         raise StoreFull("the store is full")
 
-    site.intercept_once(ObjectLog, "restore", fail)
+    site.intercept_once(MachineLog, "restore", fail)
     with pytest.raises(UsageError, match=r"was deleted.*full.*import it again"):
         await import_object(site.log, EXPORT, force=True)
     assert (await import_object(site.log, EXPORT, force=False)).effect is ImportEffect.CREATED
@@ -168,7 +168,7 @@ async def test_a_paused_copy_cannot_append_to_a_replaced_state_machine(site: Sit
     await counter.submit(b"1")
     export = await export_object(site.log)
     await counter.submit(b"10")
-    site.intercept_once(ObjectLog, "append", import_first)
+    site.intercept_once(MachineLog, "append", import_first)
     with pytest.raises(ObjectDeleted):
         await counter.submit(b"100")
     assert await (await site.open_machine(Counter())).submit(b"0") == b"1"

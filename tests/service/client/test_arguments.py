@@ -28,7 +28,7 @@ GOOD: dict[str, Any] = {
     "expression": "@daily",
     "factory": contextlib.nullcontext,
     "interval": 60,
-    "kind": dict[str, str],
+    "cls": dict[str, str],
     "permits": 2,
     "revision": 1,
     "ttl": 60,

@@ -6,8 +6,8 @@ from msgspec import msgpack
 from quorate.service.api.messages import Delete, Put
 from quorate.service.recipes.state_machine.log import (
     LogPosition,
+    MachineKeys,
     Manifest,
-    ObjectKeys,
     ObjectKind,
     digest_of,
 )
@@ -17,8 +17,8 @@ from quorate.service.store.state_machine import StateMachine
 from support.service.store.machines import run
 
 
-def add_object(store: StateMachine, name: str, state: bytes = b"") -> ObjectKeys:
-    keys, position = ObjectKeys(name), LogPosition.first()
+def add_object(store: StateMachine, name: str, state: bytes = b"") -> MachineKeys:
+    keys, position = MachineKeys(name), LogPosition.first()
     manifest = Manifest("id", ObjectKind.OBJECT, "Bank", position, len(state), digest_of(state))
     run(store, Put(keys.head_key, b""))
     run(store, Put(keys.parts_folder(position) + b"0", state))
@@ -46,7 +46,7 @@ def test_steps_continue_through_all_objects_and_name_only_a_few(
     assert after_steps(1) == names[:2]
     assert after_steps(15) == names[:NAMES_MAX]
     add_object(store, names[0])
-    run(store, Delete(ObjectKeys(names[1]).prefix, ObjectKeys(names[2]).prefix))
+    run(store, Delete(MachineKeys(names[1]).prefix, MachineKeys(names[2]).prefix))
     assert after_steps(15) == names[2 : NAMES_MAX + 2]
 
 

@@ -59,11 +59,13 @@ def test_an_etcd_client_cannot_use_a_lease_while_it_has_a_reserved_key() -> None
     store = reloaded(store)
     asked = (
         KeepAlive(1, etcd_client=True),
-        Revoke(1, etcd_client=True),
+        Revoke(1, protects_reserved=True),
         Put(b"a", b"", 1, etcd_client=True),
     )
     assert write(store, 4, *asked) == [Code.RESERVED_LEASE] * 3
-    assert write(store, 7, Delete(b"quorate/locks/a"), Revoke(1, etcd_client=True))[1] == changed(2)
+    assert write(store, 7, Delete(b"quorate/locks/a"), Revoke(1, protects_reserved=True))[
+        1
+    ] == changed(2)
 
 
 def test_the_keys_of_a_lease_end_in_one_revision() -> None:

@@ -22,7 +22,7 @@ from quorate.service.client.async_client import core_of
 from quorate.service.client.blocking.client import Client, async_client_of, loop_of
 from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.recipes.replicated.definition import ObjectDefinition, definition_of
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 
 CHECK_FAILED = 1
 
@@ -106,7 +106,7 @@ def _check_objects(
     selects_by_class = not names and prefix is None
 
     def check(name: str) -> ObjectCheck:
-        log = ObjectLog(core, name, None)
+        log = MachineLog(core, name, None)
         work = check_object(
             log, definition, skips_other_classes=selects_by_class, is_limited=not names
         )

@@ -31,7 +31,7 @@ from quorate.service.client.blocking.client import Client, async_client_of, loop
 from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.recipes.replicated import control
 from quorate.service.recipes.state_machine.inspection import ObjectSummary
-from quorate.service.recipes.state_machine.log import ObjectKind, ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog, ObjectKind
 from quorate.service.transports.namespaces import checked_namespace, default_namespace
 
 T = TypeVar("T")
@@ -225,5 +225,5 @@ def delete_command(
         terminal.say(f"Deleted {name}.")
 
 
-def _run(client: Client, name: str, work: Callable[[ObjectLog], Coroutine[Any, Any, T]]) -> T:
-    return loop_of(client).call(work(ObjectLog(core_of(async_client_of(client)), name, None)))
+def _run(client: Client, name: str, work: Callable[[MachineLog], Coroutine[Any, Any, T]]) -> T:
+    return loop_of(client).call(work(MachineLog(core_of(async_client_of(client)), name, None)))

@@ -17,7 +17,7 @@ from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
 from quorate.service.recipes.names import key_prefix, name_in
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from quorate.service.transports.etcd import translation
 from quorate.service.transports.etcd.channel import Channel
 from quorate.service.transports.etcd.url import EtcdUrl
@@ -125,7 +125,7 @@ class EtcdImport:
                 report.too_large.append(kv.key)
 
     async def _copy_object(self, name: str, items: list[Item]) -> None:
-        log = ObjectLog(core_of(self._target), name, None)
+        log = MachineLog(core_of(self._target), name, None)
         if self._overwrite:
             await log.delete()
         if await log.restore(items):

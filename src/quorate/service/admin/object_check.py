@@ -25,7 +25,7 @@ from quorate.service.recipes.state_machine.inspection import (
     CLASS_CHARACTERS_SHOWN,
     MESSAGE_CHARACTERS_SHOWN,
 )
-from quorate.service.recipes.state_machine.log import ObjectKind, ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog, ObjectKind
 
 DRY_RUN_BUDGET = CpuBudget(5.0, 10.0)
 """The budget for comparing the schemas, running the migrations, and decoding all values."""
@@ -60,7 +60,7 @@ class ObjectCheck(msgspec.Struct):
 
 
 async def check_object(
-    log: ObjectLog,
+    log: MachineLog,
     definition: ObjectDefinition,
     *,
     skips_other_classes: bool,
@@ -82,7 +82,7 @@ async def check_object(
 
 
 async def _check(
-    log: ObjectLog, definition: ObjectDefinition, skips_other_classes: bool, is_limited: bool
+    log: MachineLog, definition: ObjectDefinition, skips_other_classes: bool, is_limited: bool
 ) -> ObjectCheck:
     items = await log.read_items(log.prefix)
     try:

@@ -26,7 +26,7 @@ from quorate.service.recipes.replicated.stored_schema import (
 )
 from quorate.service.recipes.replicated.transactions import INTERNAL_PREFIX
 from quorate.service.recipes.state_machine.inspection import StoredObject
-from quorate.service.recipes.state_machine.log import ObjectKeys, ObjectKind, ObjectLog
+from quorate.service.recipes.state_machine.log import MachineKeys, MachineLog, ObjectKind
 from quorate.service.store.backup_file import read_backup
 
 FORMAT = 1
@@ -52,7 +52,7 @@ class ObjectExport(_Export, tag=ObjectKind.OBJECT.value):
     Attributes:
         store_id: The store from which the state comes.
         object_id: The id to which the directories of tentative calls are bound.
-        version: The stamp of the latest transaction.
+        version: The version of the latest transaction.
         state: The fields of the user. They are never decoded, so numbers keep their text.
         schema: What the state means, and its migrations; None before the first call.
         internal: Quorate's other fields: idempotency keys, and the progress of directories.
@@ -106,13 +106,13 @@ class MachineExport(_Export, tag=ObjectKind.STATE_MACHINE.value):
 
     def stored(self) -> StoredObject:
         """Return the snapshot and the later commands. Raises BadMessage."""
-        keys = ObjectKeys("")
+        keys = MachineKeys("")
         stored = StoredObject.from_items(keys, self.items(keys))
         if stored is None or stored.manifest.kind is not ObjectKind.STATE_MACHINE:
             raise BadMessage('"keys" must be the unchanged keys of a state machine')
         return stored
 
-    def items(self, keys: ObjectKeys) -> list[Item]:
+    def items(self, keys: MachineKeys) -> list[Item]:
         """Return the items of a state machine with these keys."""
         return [
             Item(keys.prefix + unquote_to_bytes(rest), value, order, order, 1)
@@ -123,12 +123,12 @@ class MachineExport(_Export, tag=ObjectKind.STATE_MACHINE.value):
 Export = ObjectExport | MachineExport
 
 
-def version_of(stamp: int) -> str:
-    """Return the version that an export has for a document's stamp."""
-    return f"{stamp:016x}"
+def version_text(version: int) -> str:
+    """Return a document's version as it is written in an export."""
+    return f"{version:016x}"
 
 
-async def export_object(log: ObjectLog) -> Export:
+async def export_object(log: MachineLog) -> Export:
     """Export the current state of an object. Raises UsageError if there is none."""
     store_id, _ = await log.read_head()
     name = qualified_name(log.core.namespace, log.name)
@@ -137,7 +137,7 @@ async def export_object(log: ObjectLog) -> Export:
 
 def export_from_backup(backup: Path, name: str, on_progress: OnProgress = no_progress) -> Export:
     """Export an object from a backup. `name` includes the namespace. Raises UsageError."""
-    keys = ObjectKeys(name)
+    keys = MachineKeys(name)
     _, store = read_backup(backup, on_progress=on_progress)
     if store.keyspace.get(keys.head_key) is None:
         raise UsageError(f"the backup {backup} has no {keys}; check the name and the namespace")
@@ -145,7 +145,7 @@ def export_from_backup(backup: Path, name: str, on_progress: OnProgress = no_pro
     return _export(keys, [Item(key, *item) for key, item in stored], name, store.store_id)
 
 
-def _export(keys: ObjectKeys, items: Sequence[Item], name: str, store_id: int) -> Export:
+def _export(keys: MachineKeys, items: Sequence[Item], name: str, store_id: int) -> Export:
     contents = contents_of(keys, items)
     manifest = contents.stored.manifest
     if manifest.kind is ObjectKind.STATE_MACHINE:
@@ -156,7 +156,7 @@ def _export(keys: ObjectKeys, items: Sequence[Item], name: str, store_id: int) -
     internal = {field: value for field, value in contents.fields.items() if field not in state}
     internal.pop(SCHEMA_FIELD, None)
     class_name = contents.class_names[-1]
-    identity = str(store_id), manifest.object_id, version_of(contents.stamp)
+    identity = str(store_id), manifest.object_id, version_text(contents.version)
     return ObjectExport(FORMAT, name, class_name, *identity, state, contents.schema, internal)
 
 

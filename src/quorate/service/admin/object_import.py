@@ -8,7 +8,7 @@ import msgspec
 from msgspec import msgpack
 
 from quorate.errors import BadMessage, UsageError
-from quorate.service.admin.object_export import Export, MachineExport, ObjectExport, version_of
+from quorate.service.admin.object_export import Export, MachineExport, ObjectExport, version_text
 from quorate.service.api.errors import ServiceError
 from quorate.service.api.items import Item
 from quorate.service.api.values import qualified_name
@@ -16,14 +16,19 @@ from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.control import ObjectContents, not_found
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD
-from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, new_stamp
+from quorate.service.recipes.replicated.transactions import (
+    ObjectTransaction,
+    Request,
+    new_version,
+    new_writer_id,
+)
 from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import (
     LogPosition,
+    MachineLog,
     Manifest,
     ObjectKind,
-    ObjectLog,
     new_id,
 )
 
@@ -51,7 +56,7 @@ class ImportResult(msgspec.Struct, frozen=True):
     has_new_id: bool = False
 
 
-async def import_object(log: ObjectLog, export: Export, *, force: bool) -> ImportResult:
+async def import_object(log: MachineLog, export: Export, *, force: bool) -> ImportResult:
     """Give an object the exported state, and create the object if it does not exist.
 
     Args:
@@ -91,7 +96,7 @@ async def import_object(log: ObjectLog, export: Export, *, force: bool) -> Impor
     return await _create(log, export, ImportEffect.REPLACED)
 
 
-async def _update(log: ObjectLog, export: ObjectExport, force: bool) -> ImportEffect:
+async def _update(log: MachineLog, export: ObjectExport, force: bool) -> ImportEffect:
     """Replace the user's fields in one transaction, which all copies apply like any call."""
     document, fields = Document(), export.user_fields()
 
@@ -102,7 +107,7 @@ async def _update(log: ObjectLog, export: ObjectExport, force: bool) -> ImportEf
         # and this transaction therefore causes a conflict, and the comparison is repeated.
         names = dict.fromkeys([*workspace.names(), SCHEMA_FIELD, *fields])
         changed = [name for name in names if workspace.json(name) != fields.get(name)]
-        if changed and not force and version_of(document.stamp) != export.version:
+        if changed and not force and version_text(document.version) != export.version:
             raise UsageError(
                 f"{log} has changed since the export, so nothing was imported. Export it again and "
                 "repeat your edit, or pass --force to overwrite the later changes"
@@ -135,7 +140,7 @@ async def _update(log: ObjectLog, export: ObjectExport, force: bool) -> ImportEf
     return effect
 
 
-async def _create(log: ObjectLog, export: Export, effect: ImportEffect) -> ImportResult:
+async def _create(log: MachineLog, export: Export, effect: ImportEffect) -> ImportResult:
     """Store all keys of a new object. Programs see either no object, or the whole state."""
     if isinstance(export, MachineExport):
         items, has_new_id = export.items(log), False
@@ -166,13 +171,15 @@ async def _create(log: ObjectLog, export: Export, effect: ImportEffect) -> Impor
     return ImportResult(effect, has_new_id)
 
 
-def _first_items(log: ObjectLog, export: ObjectExport, object_id: str) -> list[Item]:
+def _first_items(log: MachineLog, export: ObjectExport, object_id: str) -> list[Item]:
     document = Document()
     workspace = Workspace(document)
     for name, json in export.all_fields().items():
         workspace.set_field(name, json)
     writes, _ = workspace.writes()
-    document.apply(msgpack.encode(Request(new_stamp(), ObjectTransaction(new_stamp(), {}, writes))))
+    document.apply(
+        msgpack.encode(Request(new_writer_id(), ObjectTransaction(new_version(), {}, writes)))
+    )
     manifest = Manifest(object_id, ObjectKind.OBJECT, export.class_name, LogPosition.first())
     return [
         Item(put.key, put.value, 0, 0, 1) for put in log.first_puts(manifest, document.snapshot())

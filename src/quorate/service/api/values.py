@@ -167,16 +167,16 @@ def apply_update(stored: bytes | None, function: Callable[[T], T], default: T) -
     hold plain JSON, which other languages can read, and which has no tags for Python's types. Once
     stored, `Decimal("1.50")` in a dict would be a str, and doubling it would give "1.501.50".
     """
-    kind = type(default)
+    cls = type(default)
     value = function(decode_or(stored, default))
     why = ""
     try:
         raw = _stored_form(value)
-        if value is not None and (decoded := decode(raw, kind)) is not None:
+        if value is not None and (decoded := decode(raw, cls)) is not None:
             difference = first_difference(value, decoded, allows_float=True)
             if difference is None:
                 return value, raw
-            if difference.path or type(value) is kind:
+            if difference.path or type(value) is cls:
                 raise InvalidType(
                     f"value{difference.path} must come back the same from JSON, but "
                     f"{difference.one!r:.80} would come back as {difference.other!r:.80}; convert "
@@ -187,7 +187,7 @@ def apply_update(stored: bytes | None, function: Callable[[T], T], default: T) -
     except (TypeError, msgspec.ValidationError) as error:
         why = f": {error}"
     raise InvalidType(
-        f"function must return {kind.__name__}, the type of default, got {value!r:.99}{why}"
+        f"function must return {cls.__name__}, the type of default, got {value!r:.99}{why}"
     )
 
 
@@ -199,21 +199,21 @@ def decode_or(raw: bytes | None, default: T) -> T:
     return deepcopy(default) if raw is None else decode(raw, type(default))
 
 
-def decode(raw: bytes, kind: type[T]) -> T:
-    """Decode a stored value as type `kind`. Raises msgspec.ValidationError."""
-    if (bytes_type := _bytes_type_in(kind)) is not None:
+def decode(raw: bytes, cls: type[T]) -> T:
+    """Decode a stored value as type `cls`. Raises msgspec.ValidationError."""
+    if (bytes_type := _bytes_type_in(cls)) is not None:
         return bytes_type(raw)  # type: ignore[no-any-return]
     with suppress(msgspec.ValidationError, UnicodeDecodeError):  # plain text, such as green or 12
-        return msgspec.convert(raw.decode(), prepared(kind), strict=False)
+        return msgspec.convert(raw.decode(), prepared(cls), strict=False)
     try:
-        return msgspec.json.decode(raw, type=prepared(kind), strict=False, dec_hook=_construct)
+        return msgspec.json.decode(raw, type=prepared(cls), strict=False, dec_hook=_construct)
     except DECODE_ERRORS as error:
         why = f": {error}" if isinstance(error, msgspec.ValidationError) else ""
     for text in _informal_spellings(raw):
         with suppress(msgspec.ValidationError):
             # The hook builds classes such as Path.
-            return msgspec.convert(text, prepared(kind), strict=False, dec_hook=_construct)
-    name = kind.__name__ if isinstance(kind, type) else kind
+            return msgspec.convert(text, prepared(cls), strict=False, dec_hook=_construct)
+    name = cls.__name__ if isinstance(cls, type) else cls
     raise msgspec.ValidationError(f"{raw[:50]!r} is not a valid {name}{why}")
 
 
@@ -231,18 +231,18 @@ def _informal_spellings(raw: bytes) -> Iterator[str]:
             yield f"{text.strip()}:00"
 
 
-def _bytes_type_in(kind: Any) -> Any:
+def _bytes_type_in(cls: Any) -> Any:
     """Return the bytes type that a type such as `bytes | None` contains, or None."""
-    if get_origin(kind) in (Union, UnionType, Annotated):
-        return next(filter(None, map(_bytes_type_in, get_args(kind))), None)
-    return kind if kind in BYTES_TYPES else None
+    if get_origin(cls) in (Union, UnionType, Annotated):
+        return next(filter(None, map(_bytes_type_in, get_args(cls))), None)
+    return cls if cls in BYTES_TYPES else None
 
 
-def _construct(kind: Callable[[Any], T], plain: Any) -> T:
+def _construct(cls: Callable[[Any], T], plain: Any) -> T:
     """Build a value of a type that msgspec does not support, such as collections.Counter."""
-    if isinstance(plain, str) and isinstance(kind, type) and issubclass(kind, Collection):
+    if isinstance(plain, str) and isinstance(cls, type) and issubclass(cls, Collection):
         raise TypeError("expected a JSON array or object, got a string")
-    return kind(plain)
+    return cls(plain)
 
 
 def qualified_name(namespace: str, name: str) -> str:

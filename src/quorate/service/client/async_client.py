@@ -878,22 +878,22 @@ class AsyncClient:
         return AsyncChangeStream(begin, core.end_watch)
 
     async def mirror(
-        self, prefix: str | bytes, kind: type[T], *, timeout: Duration | None = None
+        self, prefix: str | bytes, cls: type[T], *, timeout: Duration | None = None
     ) -> Mirror[T]:
         """Keep a local, typed copy of all keys with a prefix, such as shared configuration.
 
         Args:
             prefix: The common prefix of the keys. The rest of each key is the name of a field.
-            kind: A dataclass, `msgspec.Struct` or `TypedDict` with a field for each key, or
+            cls: A dataclass, `msgspec.Struct` or `TypedDict` with a field for each key, or
                 `dict[str, ...]`.
             timeout: Seconds to wait for the first value. None uses the client's timeout.
 
         Returns:
-            A mirror whose `value` is the latest known value that is valid for `kind`.
+            A mirror whose `value` is the latest known value that is valid for `cls`.
 
         Raises:
             Unavailable: If no leader responded in time.
-            InvalidType: If `kind` has no fields, or a required field has no key.
+            InvalidType: If `cls` has no fields, or a required field has no key.
             msgspec.ValidationError: If a value is not valid for the type of its field.
 
         Example:
@@ -908,14 +908,14 @@ class AsyncClient:
             Settings(colour='red', workers=8)
         """
         raw_prefix = as_bytes(prefix, "prefix")
-        return await open_mirror(self._core, raw_prefix, kind, optional_seconds(timeout))
+        return await open_mirror(self._core, raw_prefix, cls, optional_seconds(timeout))
 
     # Replicated objects and consensus.
 
     def replicated(
         self,
         name: str,
-        kind: type[T],
+        cls: type[T],
         *,
         directory: str | os.PathLike[str] | None = None,
         key_retention: Duration = 600.0,
@@ -928,8 +928,8 @@ class AsyncClient:
         class can use it at the same time. Open it once in each process. This API is provisional.
 
         Args:
-            name: The name of the object. Until its first call, it has the state `kind()`.
-            kind: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
+            name: The name of the object. Until its first call, it has the state `cls()`.
+            cls: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
                 defaults. The methods that change it are marked with `quorate.command`. Migrations
                 are declared on the class, with `quorate.schema_changes`.
             directory: A local directory for this copy alone, which allows tentative calls. Once it
@@ -970,7 +970,7 @@ class AsyncClient:
         retention_s = seconds(key_retention, "key_retention")
         if retention_s < 1:
             raise InvalidValue(f"key_retention must be at least 1 second, got {key_retention}")
-        return AsyncReplicated(self._core, name, kind, path, retention_s, optional_seconds(timeout))
+        return AsyncReplicated(self._core, name, cls, path, retention_s, optional_seconds(timeout))
 
     def state_machine(
         self, name: str, machine: S, *, timeout: Duration | None = None
@@ -1030,9 +1030,9 @@ class AsyncClient:
             >>> await client.object_exists("rooms/17")
             False
         """
-        from quorate.service.recipes.state_machine.log import ObjectLog
+        from quorate.service.recipes.state_machine.log import MachineLog
 
-        return await ObjectLog(self._core, name, optional_seconds(timeout)).exists()
+        return await MachineLog(self._core, name, optional_seconds(timeout)).exists()
 
     async def list_objects(
         self, name_prefix: str = "", *, timeout: Duration | None = None
@@ -1080,9 +1080,9 @@ class AsyncClient:
             >>> await client.delete_object("rooms/17")
             False
         """
-        from quorate.service.recipes.state_machine.log import ObjectLog
+        from quorate.service.recipes.state_machine.log import MachineLog
 
-        return await ObjectLog(self._core, name, optional_seconds(timeout)).delete()
+        return await MachineLog(self._core, name, optional_seconds(timeout)).delete()
 
     async def propose(self, name: str, value: T, *, timeout: Duration | None = None) -> T:
         """Propose a value, and return the one value that is decided for this name.

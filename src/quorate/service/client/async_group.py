@@ -133,17 +133,19 @@ class AsyncGroup(Generic[M]):
         return self._optional_endpoint
 
 
-def message_codec(kind: object) -> Codec | None:
+def message_codec(annotation: object) -> Codec | None:
     """Return the codec for the argument `messages`. Raises InvalidType."""
-    if kind is None:
+    if annotation is None:
         return None
-    if not (kind and isinstance(kind, Hashable)):
-        raise InvalidType(f"messages must be a type or a union such as A | B, got {kind!r:.60}")
+    if not (annotation and isinstance(annotation, Hashable)):
+        raise InvalidType(
+            f"messages must be a type or a union such as A | B, got {annotation!r:.60}"
+        )
     from quorate.service.api.codec import Codec  # most programs never load the codec
 
     # A reader that does not know a new class of messages must not take it for one with the same
     # fields. Messages are not kept for long, so it is not necessary to allow for renamed classes.
-    return Codec(kind, "message", names_classes=True)
+    return Codec(annotation, "message", names_classes=True)
 
 
 @contextlib.asynccontextmanager

@@ -144,7 +144,7 @@ class AsyncLease:
 
     async def __aexit__(
         self,
-        kind: type[BaseException] | None,
+        error_class: type[BaseException] | None,
         error: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
@@ -164,7 +164,7 @@ class AsyncLease:
                 # block whose keys existed to its end would fail. So the lease is read first.
                 self._has_expired = await self.time_to_live() is None
                 await self.revoke()
-        if self._has_expired and kind is None:
+        if self._has_expired and error_class is None:
             raise LeaseExpired(f"lease {self._id} expired during the block; its keys were deleted")
 
     def _note_expiry(self) -> None:

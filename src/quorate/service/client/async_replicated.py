@@ -45,7 +45,7 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         self,
         core: ClientCore,
         name: str,
-        kind: type[T],
+        cls: type[T],
         directory: Path | None,
         key_retention_s: float,
         timeout: float | None,
@@ -54,10 +54,10 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         from quorate.service.recipes.replicated.definition import definition_of
         from quorate.service.recipes.replicated.object_copy import ObjectCopy
         from quorate.service.recipes.state_machine.handle import CopyHandle
-        from quorate.service.recipes.state_machine.log import ObjectLog
+        from quorate.service.recipes.state_machine.log import MachineLog
 
-        log = ObjectLog(core, name, timeout)
-        self._definition = definition_of(kind)
+        log = MachineLog(core, name, timeout)
+        self._definition = definition_of(cls)
         new_copy = functools.partial(ObjectCopy, log, self._definition, directory, key_retention_s)
         self._handle = CopyHandle(log, new_copy)
 

@@ -37,11 +37,11 @@ class AsyncReplicatedMachine(AssignmentGuard, Generic[S]):
         # A program that only takes a lock should not pay for these imports.
         from quorate.service.recipes.replicated.reclamation import reclaim_space
         from quorate.service.recipes.state_machine.handle import CopyHandle
-        from quorate.service.recipes.state_machine.log import ObjectLog
+        from quorate.service.recipes.state_machine.log import MachineLog
         from quorate.service.recipes.state_machine.machine import UserMachine
         from quorate.service.recipes.state_machine.machine_copy import MachineCopy
 
-        log = ObjectLog(core, name, timeout)
+        log = MachineLog(core, name, timeout)
         adapter = UserMachine(name, machine)
         self._machine = machine
         self._handle = CopyHandle(log, lambda: MachineCopy(log, adapter, reclaim_space))

@@ -230,8 +230,7 @@ class AsyncUsers:
         Raises:
             InvalidArgument: With `Code.RESERVED_LEASE`, if `force` is needed.
         """
-        # The store protects reserved leases from etcd clients, which is the same check.
-        command = messages.ForceRevoke(as_int64(id, "id"), etcd_client=not force)
+        command = messages.ForceRevoke(as_int64(id, "id"), protects_reserved=not force)
         return (await self._core.write(command)).succeeded
 
     # Tokens.

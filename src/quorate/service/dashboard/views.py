@@ -26,7 +26,7 @@ from quorate.service.recipes.locks.lock_queue import QueueEntry
 from quorate.service.recipes.replicated.control import state_preview
 from quorate.service.recipes.replicated.examination import REPLAY_BUDGET, ExaminationAborted
 from quorate.service.recipes.state_machine.inspection import MESSAGE_CHARACTERS_SHOWN, ObjectSummary
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from quorate.service.sql.status import Status, read_statuses
 
 RUNS_SHOWN = 20
@@ -142,7 +142,7 @@ async def _state(client: AsyncClient, summary: ObjectSummary) -> dict[str, str]:
     if summary.size_bytes > OBJECT_BYTES_MAX:
         return {"note": f"The object has more than {format_size(OBJECT_BYTES_MAX)}. {advice}"}
     try:
-        log = ObjectLog(core_of(client), summary.name, None)
+        log = MachineLog(core_of(client), summary.name, None)
         text, is_truncated = await state_preview(log, STATE_BYTES_SHOWN, REPLAY_BUDGET)
     except ExaminationAborted as error:
         return {"note": f"The state is not shown, because {error}. {advice}"}

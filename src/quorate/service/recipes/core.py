@@ -311,9 +311,9 @@ class ClientCore:
             else messages.Put(key, value, keep_lease=key in keep_lease)
             for key, value in writes.items()
         ]
-        kind = messages.QuietTxn if quiet else messages.Txn
+        txn_class = messages.QuietTxn if quiet else messages.Txn
         try:
-            return (await self.write(kind(compares, operations, [], store_id))).succeeded
+            return (await self.write(txn_class(compares, operations, [], store_id))).succeeded
         except WrongStore:
             return False
 

@@ -117,7 +117,7 @@ def restart_mirrors(*, eagerly: bool) -> None:
 async def open_mirror(
     core: ClientCore,
     prefix: bytes,
-    kind: type[T],
+    cls: type[T],
     timeout: float | None,
     run_blocking: BlockingRunner | None = None,
 ) -> Mirror[T]:
@@ -126,25 +126,25 @@ async def open_mirror(
     A blocking client passes the function that runs a coroutine on its event loop. With that, the
     mirror resumes in a forked child.
     """
-    follower = _Follower(core, Decoder(prefix, kind), keep_alive=run_blocking)
+    follower = _Follower(core, Decoder(prefix, cls), keep_alive=run_blocking)
     async with core.unavailable_after(timeout):
         await follower.start()
     return Mirror(follower, run_blocking)
 
 
 class Decoder(Generic[T]):
-    """Keeps the raw values below a prefix, and builds a `kind` from them."""
+    """Keeps the raw values below a prefix, and builds a `cls` from them."""
 
-    def __init__(self, prefix: bytes, kind: type[T]) -> None:
+    def __init__(self, prefix: bytes, cls: type[T]) -> None:
         self.prefix = prefix
-        self._kind = kind
-        self._is_dict = (get_origin(kind) or kind) is dict
+        self._cls = cls
+        self._is_dict = (get_origin(cls) or cls) is dict
         self._field_types: dict[str, Any] = {}
-        if isinstance(kind, type) and not self._is_dict:
+        if isinstance(cls, type) and not self._is_dict:
             # Keep constraints such as Annotated[int, Meta(ge=1)], but not a TypedDict's Required.
-            self._field_types = annotations_of(kind, include_extras=not is_typeddict(kind))
+            self._field_types = annotations_of(cls, include_extras=not is_typeddict(cls))
         if not (self._is_dict or self._field_types):
-            raise InvalidType(f"expected a class with fields or dict[str, ...], got {kind}")
+            raise InvalidType(f"expected a class with fields or dict[str, ...], got {cls}")
         self._raw: dict[str, bytes] = {}
         self._decoded: dict[str, Any] = {}  # for a dict
         self._dirty: dict[str, None] = {}  # an ordered set of the names changed since `build`
@@ -192,11 +192,11 @@ class Decoder(Generic[T]):
             for name, field_type in self._field_types.items()
             if name in self._raw
         }
-        return self._kind(**fields)
+        return self._cls(**fields)
 
     def _build_dict(self) -> T:
         """Decode only the keys that have changed, because there may be thousands."""
-        arguments = get_args(self._kind)
+        arguments = get_args(self._cls)
         value_type = arguments[1] if len(arguments) > 1 else str
         for name in list(self._dirty):
             if name in self._raw:
@@ -204,7 +204,7 @@ class Decoder(Generic[T]):
             else:
                 self._decoded.pop(name, None)
             del self._dirty[name]
-        return self._kind(self._decoded)  # type: ignore[call-arg]
+        return self._cls(self._decoded)  # type: ignore[call-arg]
 
     def _name(self, key: bytes) -> str:
         return key.removeprefix(self.prefix).decode(errors="replace")

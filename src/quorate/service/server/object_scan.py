@@ -14,7 +14,7 @@ from quorate.service.conditions import OBJECT_CONDITIONS, ObjectUsage
 from quorate.service.recipes.names import name_in
 from quorate.service.recipes.state_machine.inspection import CHECKED_LOG_BYTES_MAX, summary_of
 from quorate.service.recipes.state_machine.listing import key_after_object
-from quorate.service.recipes.state_machine.log import ObjectKeys
+from quorate.service.recipes.state_machine.log import MachineKeys
 from quorate.service.store.keyspace import Keyspace
 
 KEYS_PER_STEP = 4000
@@ -58,7 +58,7 @@ class ObjectScan:
             position = key_after_object(first[0])
             keys_read += OBJECT_COST_KEYS
             try:
-                keys = ObjectKeys(name_in(first[0]))
+                keys = MachineKeys(name_in(first[0]))
             except UsageError:  # a stray key, whose name no object can have
                 continue
             items, omitted_entries = _read(keyspace, keys)
@@ -74,7 +74,7 @@ class ObjectScan:
         self._next_key = OBJECTS_PREFIX if position == end else position
 
 
-def _read(keyspace: Keyspace, keys: ObjectKeys) -> tuple[list[Item], int]:
+def _read(keyspace: Keyspace, keys: MachineKeys) -> tuple[list[Item], int]:
     """Return the items of an object, and the number of its entries that were left out."""
 
     def between(start: bytes, end: bytes, limit: int) -> Iterator[Item]:

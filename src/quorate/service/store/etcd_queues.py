@@ -39,7 +39,7 @@ def enqueue(machine: Machine, command: Enqueue, transact: Transact) -> Result:
     lease = command.lease
     if lease not in machine.leases:
         return Code.LEASE_EXPIRED
-    if (code := machine.check_lease(lease, etcd_client=True)) is not None:
+    if (code := machine.check_lease(lease, protects_reserved=True)) is not None:
         return code
     keyspace = machine.keyspace
     own = next((key for key in machine.leases.keys(lease) if key.startswith(queue)), None)
@@ -94,7 +94,7 @@ def _check_owner(machine: Machine, key: bytes) -> Result | None:
     # The permission for a lock lets a user queue for it, but not remove others. If Bob could delete
     # Alice's key, he would get the lock while Alice, whose lease is still valid, goes on using it.
     lease = item[LEASE]
-    return machine.check_lease(lease, etcd_client=True) if lease else Code.PERMISSION_DENIED
+    return machine.check_lease(lease, protects_reserved=True) if lease else Code.PERMISSION_DENIED
 
 
 def _rejected(machine: Machine) -> WriteResult:

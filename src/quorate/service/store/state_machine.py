@@ -436,13 +436,15 @@ class StateMachine:
         user = self.user
         return bool(user) and self.leases[lease].owner != user and not self.users.is_admin(user)
 
-    def check_lease(self, lease: int, *, etcd_client: bool = False) -> Code | None:
+    def check_lease(self, lease: int, *, protects_reserved: bool = False) -> Code | None:
         """Return why the user may not use a live lease, or None if that is allowed."""
         if self.is_foreign(lease):
             return Code.PERMISSION_DENIED
         # etcd's tools can list all leases. Revoking the lease of a native lock with one of them
         # would hand the lock to the next waiter while the holder still relies on it.
-        return Code.RESERVED_LEASE if etcd_client and self.leases.is_reserved(lease) else None
+        if protects_reserved and self.leases.is_reserved(lease):
+            return Code.RESERVED_LEASE
+        return None
 
     # Reads.
 
@@ -622,7 +624,7 @@ class StateMachine:
         # client has since chosen the same id. Success would tell it that it still holds its lock.
         if lease.is_chosen and not command.etcd_client:
             return self._result(False)
-        if (code := self.check_lease(lease.id, etcd_client=command.etcd_client)) is not None:
+        if (code := self.check_lease(lease.id, protects_reserved=command.etcd_client)) is not None:
             return code
         self.leases.keep_alive(lease.id, self.now_ms)
         granted_ms = lease.ttl_ms if command.etcd_client else 0
@@ -660,7 +662,8 @@ class StateMachine:
     def _revoke(self, command: messages.Revoke) -> Result:
         if command.lease not in self.leases:
             return self._result(False)
-        if (code := self.check_lease(command.lease, etcd_client=command.etcd_client)) is not None:
+        code = self.check_lease(command.lease, protects_reserved=command.protects_reserved)
+        if code is not None:
             return code
         if self._budget.is_spent and self.leases.key_count(command.lease) > 1:
             return Code.OVERLOADED

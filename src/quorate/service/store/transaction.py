@@ -66,7 +66,7 @@ class Machine(Protocol):
     now_ms: int
     user: str
 
-    def check_lease(self, lease: int, *, etcd_client: bool) -> Code | None:
+    def check_lease(self, lease: int, *, protects_reserved: bool) -> Code | None:
         """Return why the user may not use a live lease, or None if that is allowed."""
 
     def note_detached(self, key: bytes, old: StoredItem) -> None:
@@ -179,7 +179,8 @@ class TxnExecution:
     def _plan_attachment(self, put: Put) -> None:
         if put.lease not in self._leases:
             raise error_for(Code.LEASE_EXPIRED)
-        if (code := self._machine.check_lease(put.lease, etcd_client=put.etcd_client)) is not None:
+        code = self._machine.check_lease(put.lease, protects_reserved=put.etcd_client)
+        if code is not None:
             raise error_for(code)
         old = None if put.sequential else self._keyspace.get(put.key)
         if old is None or old[LEASE] != put.lease:

@@ -17,9 +17,9 @@ from quorate.service.recipes.replicated.transactions import (
     Request,
     UpdateTable,
     Write,
-    new_stamp,
+    new_version,
 )
-from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.follower import MachineFollower
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
     NewerBank,
@@ -124,7 +124,7 @@ async def test_a_slow_reader_gets_the_state_after_a_gap_and_nothing_is_kept(site
     for _ in range(10):
         await deposit(bank)
     assert not changes._feed._buffer
-    site.intercept_once(ObjectFollower, "catch_up", raising(quorate.Unavailable("outage")))
+    site.intercept_once(MachineFollower, "catch_up", raising(quorate.Unavailable("outage")))
     assert await anext(changes) == after_gap(11)  # this does not need the store
     for _ in range(5):  # a reader that keeps up never reaches the limit
         for amount in [await deposit(bank), await deposit(bank)]:
@@ -217,7 +217,7 @@ async def test_a_deletion_is_raised_after_the_changes_before_it(site: Site) -> N
 
 async def write(handle: Any, name: str, change: Write) -> None:
     """Commit a change as another release, or an import, would."""
-    transaction = ObjectTransaction(new_stamp(), {}, {name: change})
+    transaction = ObjectTransaction(new_version(), {}, {name: change})
     await append_request(handle, Request(1, transaction))
 
 

@@ -24,8 +24,8 @@ from quorate.service.recipes.replicated import (
 )
 from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request
 from quorate.service.recipes.state_machine import log
-from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.follower import SLICE_S, MachineFollower
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.client.helpers import spy
 from support.service.recipes.documents import Script
 from support.service.recipes.object_faults import (
@@ -60,7 +60,7 @@ async def conflict_once(site: Site) -> None:
         return await append()
 
     other = await site.open(Script)
-    site.intercept_once(ObjectLog, "append", overtake)
+    site.intercept_once(MachineLog, "append", overtake)
 
 
 @on_site
@@ -82,7 +82,7 @@ async def test_callers_that_call_again_at_once_keep_sharing_their_entries(site: 
         return await append()
 
     script, late = await site.open(Script), []
-    site.intercept_once(ObjectLog, "append", call_late)
+    site.intercept_once(MachineLog, "append", call_late)
     await asyncio.gather(*(keep_calling() for _ in range(3)))
     assert await late[0] == 4
     assert await site.count("log/entries/") == 5
@@ -104,7 +104,7 @@ async def test_a_call_in_the_log_returns_although_the_response_is_lost(site: Sit
         raise OutcomeUnknown("no response")
 
     bank = await site.open()
-    site.intercept_once(ObjectLog, "append", lose_response)
+    site.intercept_once(MachineLog, "append", lose_response)
     assert [await deposit(bank), await deposit(bank)] == [1, 2]
 
 
@@ -181,7 +181,7 @@ async def test_a_call_without_writes_sees_each_call_that_has_returned(site: Site
 
     async def advance_late(change: Any) -> None:
         await asyncio.sleep(1)
-        await ObjectFollower._advance(follower, change)
+        await MachineFollower._advance(follower, change)
 
     site.patch(follower, "_advance", advance_late)
     for count, command in ((2, lambda it: it.count), (3, lambda it: {3: 3}[it.count])):
@@ -193,7 +193,7 @@ async def test_a_call_without_writes_sees_each_call_that_has_returned(site: Site
 @on_site
 async def test_calls_time_out_and_are_told_whether_they_were_sent(site: Site) -> None:
     bank = await site.open()
-    site.intercept_once(ObjectLog, "append", delayed(2 * site.log.timeout))
+    site.intercept_once(MachineLog, "append", delayed(2 * site.log.timeout))
     sent = deposit(bank, 1)
     await asyncio.sleep(1)
     queued = deposit(bank, 10)
@@ -210,12 +210,12 @@ async def test_a_call_in_doubt_does_not_run_again(site: Site) -> None:
         held.append(args)
         raise OutcomeUnknown("no response")
 
-    held, runs, append = [], [], ObjectLog.append
+    held, runs, append = [], [], MachineLog.append
     script = await site.open(Script)
-    site.patch(ObjectLog, "append", lose_request)
+    site.patch(MachineLog, "append", lose_request)
     with pytest.raises(OutcomeUnknown):
         await start(script, lambda it: runs.append(increment(it)))
-    site.patch(ObjectLog, "append", append)
+    site.patch(MachineLog, "append", append)
     assert await append(*held[0][:-1], 1)
     assert (await start(script), runs) == (2, [1])
 
@@ -223,7 +223,7 @@ async def test_a_call_in_doubt_does_not_run_again(site: Site) -> None:
 @on_site
 async def test_a_cancelled_call_is_not_sent_or_run_again(site: Site) -> None:
     bank, other = await site.open(), await site.open()
-    site.intercept_once(ObjectLog, "append", delayed(0.5))
+    site.intercept_once(MachineLog, "append", delayed(0.5))
     sent, sent_too = deposit(bank, 1), deposit(bank, 2)
     await asyncio.sleep(0.1)
     queued, queued_too = deposit(bank, 4), deposit(bank, 8)
@@ -302,9 +302,9 @@ async def test_a_call_that_frees_space_does_not_fail_with_its_batch(site: Site) 
             raise quorate.StoreFull("full")
         return await append(*args)
 
-    script, append = await site.open(Script), ObjectLog.append
+    script, append = await site.open(Script), MachineLog.append
     await start(script, fill)
-    site.patch(ObjectLog, "append", accept_only_reserve)
+    site.patch(MachineLog, "append", accept_only_reserve)
     grows = start(script, lambda it: it.notes.append("x" * 5000))
     await start(script, lambda it: it.items.clear())
     with pytest.raises(quorate.StoreFull):
@@ -319,7 +319,7 @@ async def test_a_large_call_whose_first_part_is_in_doubt_has_no_effect(site: Sit
 
     script = await site.open(Script)
     site.patch(log, "VALUE_BYTES", 300)
-    site.patch(ObjectLog, "append", lose_request)
+    site.patch(MachineLog, "append", lose_request)
     site.patch(committer.Committer, "_expire_calls", lambda _: None)  # the entry expires first
     with pytest.raises(Unavailable):
         await start(script, fill)
@@ -375,7 +375,7 @@ async def test_a_call_without_writes_is_told_about_a_loss_that_it_discovers(site
 @on_site
 async def test_a_batch_that_fails_for_another_reason_than_space_is_not_split(site: Site) -> None:
     script = await site.open(Script)
-    site.intercept_once(ObjectLog, "append", raising(quorate.PermissionDenied("denied")))
+    site.intercept_once(MachineLog, "append", raising(quorate.PermissionDenied("denied")))
     errors = await asyncio.gather(start(script), start(script), return_exceptions=True)
     assert list(map(type, errors)) == [quorate.PermissionDenied] * 2
 
@@ -392,7 +392,7 @@ async def test_a_call_that_frees_no_space_does_not_use_the_reserve(site: Site) -
 @on_site
 async def test_a_call_without_writes_gets_the_error_of_its_read(site: Site) -> None:
     await start(script := await site.open(Script))
-    site.intercept_once(ObjectFollower, "catch_up", raising(quorate.PermissionDenied("denied")))
+    site.intercept_once(MachineFollower, "catch_up", raising(quorate.PermissionDenied("denied")))
     with pytest.raises(quorate.PermissionDenied):
         await start(script, lambda it: it.count)
 
@@ -415,7 +415,7 @@ async def test_a_call_neither_runs_nor_returns_while_a_snapshot_is_loaded(site: 
     await start(script := await site.open(Script))
     waiters, runs, loading = copy_of(script).follower.waiters, [], contextlib.ExitStack()
     loading.enter_context(waiters.paused())
-    site.intercept_once(ObjectFollower, "catch_up", begin_loading)
+    site.intercept_once(MachineFollower, "catch_up", begin_loading)
     call = start(script, lambda it: runs.append(it.count))
     for expected in ([], [1]):
         await asyncio.sleep(1)
@@ -497,7 +497,7 @@ async def test_a_call_that_times_out_before_the_rest_of_its_batch_is_in_doubt(si
 async def test_a_call_without_writes_does_not_starve_beside_a_busy_writer(site: Site) -> None:
     async def catch_up_after_a_change() -> None:
         await start(other)
-        await ObjectFollower.catch_up(follower)
+        await MachineFollower.catch_up(follower)
 
     await start(script := await site.open(Script))
     other, follower = await site.open(Script), copy_of(script).follower

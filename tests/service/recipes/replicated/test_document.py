@@ -74,7 +74,7 @@ def test_many_reads_of_items_become_one_read_of_the_table(monkeypatch: pytest.Mo
     monkeypatch.setattr(workspace, "ITEM_READS_MAX", 2)
     state = filled()
     transaction = prepare(state, lambda it: [it.items.get(key) for key in "abcd"])
-    assert transaction.reads["items"] == FieldRead(state.stamp)
+    assert transaction.reads["items"] == FieldRead(state.version)
 
 
 def test_a_rejected_writer_keeps_later_ones_from_its_items_until_it_commits() -> None:
@@ -104,22 +104,24 @@ def test_a_place_counts_towards_the_size_until_a_request_removes_it() -> None:
 def test_the_meaning_of_the_log_is_that_of_its_format() -> None:
     """If this fails, two versions of Quorate would diverge. See docs/project/formats.md."""
     state, draw = Document(), random.Random(1)
-    for stamp in range(1, 300):
+    for version in range(1, 300):
         key, writer = draw.choice("abé"), draw.randint(1, 3)
         seen = state.item("items", draw.choice([key, "a"])) or b""
         if len(seen) >= 16:
             seen = hashlib.blake2b(seen, digest_size=16).digest()
         reads = {"items": FieldRead(items={key: seen})}
         writes = {"items": UpdateTable({key: b"1" * draw.randint(14, 18)})}
-        options = {"queues_again": stamp % 5 == 0, "expired": [draw.randint(1, 9)]}
-        commit(state, ObjectTransaction(stamp, reads, writes), writer, **options)
-    assert (OBJECT_FORMAT, state.state_stamp().hex()) == (1, "54e839aff617f753")
+        options = {"queues_again": version % 5 == 0, "expired": [draw.randint(1, 9)]}
+        commit(state, ObjectTransaction(version, reads, writes), writer, **options)
+    assert (OBJECT_FORMAT, state.state_checksum().hex()) == (1, "54e839aff617f753")
 
 
 def parts_of(transaction: ObjectTransaction) -> list[TransactionPart]:
     data = msgpack.encode(transaction)
     pieces = data[:10], data[10:20], data[20:]
-    return [TransactionPart(transaction.stamp, n, n == 2, piece) for n, piece in enumerate(pieces)]
+    return [
+        TransactionPart(transaction.version, n, n == 2, piece) for n, piece in enumerate(pieces)
+    ]
 
 
 def test_only_consecutive_parts_of_one_transaction_are_joined() -> None:

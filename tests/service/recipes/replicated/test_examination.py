@@ -22,7 +22,7 @@ from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD, StoredSchema
 from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, SetValue
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from quorate.testing import temporary_store
 from support.service.recipes.bank import Bank
 from support.service.recipes.objects import Site, append_request, on_site
@@ -38,7 +38,7 @@ def overflow(*_: object) -> None:
     raise OverflowError
 
 
-async def check(log: ObjectLog, *, is_limited: bool = True) -> Any:
+async def check(log: MachineLog, *, is_limited: bool = True) -> Any:
     bank = definition_of(Bank)
     return await check_object(log, bank, skips_other_classes=False, is_limited=is_limited)
 
@@ -68,7 +68,7 @@ def test_each_tool_gives_up_on_an_object_and_goes_on(
                 async with client.replicated(name, Bank) as bank:
                     await bank.call(Bank.deposit, "ada", 1)
             await client.delete("quorate/objects/other/snapshots/manifest")
-            log = ObjectLog(core_of(client), "hostile", None)
+            log = MachineLog(core_of(client), "hostile", None)
             assert (await check(log)).status is CheckStatus.FITS
             monkeypatch.setattr(
                 examination,

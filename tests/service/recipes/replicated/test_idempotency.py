@@ -15,7 +15,7 @@ from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.transactions import ObjectTransaction, SetValue, UpdateTable
 from quorate.service.recipes.replicated.workspace import Workspace
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.recipes.bank import Bank
 from support.service.recipes.documents import commit
 from support.service.recipes.object_faults import (
@@ -73,7 +73,7 @@ async def test_an_original_that_arrives_after_its_retry_has_no_effect(site: Site
 
     first, second = await site.open(timeout=1), await site.open()
     await pay(first, "earlier")
-    site.intercept_once(ObjectLog, "append", hold)
+    site.intercept_once(MachineLog, "append", hold)
     with pytest.raises(quorate.OutcomeUnknown):
         await pay(first)
     assert await pay(second) == 2

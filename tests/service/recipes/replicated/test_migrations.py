@@ -16,7 +16,7 @@ from quorate import (
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.workspace import Workspace
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
     NewerBank,
@@ -85,7 +85,7 @@ async def test_a_new_object_needs_no_migration(site: Site) -> None:
 async def test_a_call_from_before_a_migration_cannot_commit_after_it(site: Site) -> None:
     old, new = await site.open(), await site.open(migrated(Bank, change_nothing))
     await deposit(old)
-    site.intercept_once(ObjectLog, "append", delayed(1))
+    site.intercept_once(MachineLog, "append", delayed(1))
     call = deposit(old)
     await asyncio.sleep(0.1)
     assert await new.read(balance) == 1
@@ -101,7 +101,7 @@ async def test_a_migration_runs_again_for_a_field_that_is_added_in_the_meantime(
 
     old, new = await site.open(NewerBank), await site.open(migrated(NewerBank, shout))
     await deposit(await site.open())
-    site.intercept_once(ObjectLog, "append", delayed(1))
+    site.intercept_once(MachineLog, "append", delayed(1))
     read = asyncio.create_task(new.read(balance))
     await asyncio.sleep(0.1)
     await old.call(NewerBank.set_motto, "save")

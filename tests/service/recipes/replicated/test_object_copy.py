@@ -9,9 +9,9 @@ from quorate import Unavailable, WritesLost
 from quorate.service.recipes.replicated import runner
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.state_machine import snapshotter
-from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.follower import MachineFollower
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
     balance,
@@ -118,7 +118,7 @@ async def test_closing_waits_neither_for_the_store_nor_for_the_state(site: Site)
     await bank.call_tentative(Bank.deposit, "a", 1)
     await asyncio.wait_for(bank.close(), 1)
 
-    site.intercept_once(ObjectFollower, "_resume", delayed(60))
+    site.intercept_once(MachineFollower, "_resume", delayed(60))
     await site.log.exists()
     bank = with_directory(site, site.client)
     read = asyncio.create_task(bank.read(balance))
@@ -132,7 +132,7 @@ async def test_closing_waits_neither_for_the_store_nor_for_the_state(site: Site)
 async def test_the_client_may_be_closed_while_the_object_is_closing(site: Site) -> None:
     other, client = await site.open(), site.new_client()
     bank = await with_directory(site, client).__aenter__()
-    site.intercept_once(ObjectLog, "append", delayed(60))
+    site.intercept_once(MachineLog, "append", delayed(60))
     await bank.call_tentative(Bank.deposit, "a", 1)
     closing = asyncio.create_task(bank.close())
     await asyncio.sleep(0.1)

@@ -12,7 +12,7 @@ from campaigns.objects.longevity import Room
 from quorate.service.recipes.replicated import reclamation, turns
 from quorate.service.recipes.replicated.transactions import Request, TransactionPart
 from quorate.service.recipes.state_machine import appender
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from quorate.service.transports.postgres.snapshots import QUOTA_BYTES
 from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank, Counter
@@ -101,7 +101,7 @@ async def test_a_damaged_object_is_skipped_and_not_visited_for_each_call(site: S
     await site.client.delete("quorate/objects/damaged/snapshots/manifest")
     bank = await site.open(Bank, site.client)
     await lower_quota(site, 5000)
-    with spy(ObjectLog, "read_snapshot") as read_snapshot:
+    with spy(MachineLog, "read_snapshot") as read_snapshot:
         for _ in range(3):
             with pytest.raises(quorate.StoreFull):
                 await deposit(bank)
@@ -114,7 +114,7 @@ async def test_a_sweep_ends_at_the_timeout_and_the_next_call_continues_it(site: 
     for name in "abc":
         await leave_log(site, name)
     for remaining in (2, 1, 0):
-        site.intercept_once(ObjectLog, "read_snapshot", delayed(0.3))
+        site.intercept_once(MachineLog, "read_snapshot", delayed(0.3))
         assert await reclamation.reclaim_space(site.log.core, 0.2)
         assert await site.client.count(prefix="quorate/objects/") == 15 + 30 * remaining
 

@@ -8,26 +8,26 @@ import pytest
 import quorate
 from campaigns.objects.subjects import Machine
 from quorate.service.recipes.state_machine import appender, snapshotter
-from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.follower import MachineFollower
 from quorate.testing import World, simulate, start_service
 
 
 def test_a_command_sent_during_a_checkpoint_that_ends_a_segment_is_applied_once(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    begin_checkpoint = ObjectFollower._begin_checkpoint
+    begin_checkpoint = MachineFollower._begin_checkpoint
 
     async def program() -> None:
         sent: asyncio.Future[asyncio.Task[bytes]] = asyncio.get_running_loop().create_future()
 
-        async def submit_meanwhile(follower: ObjectFollower, *args: Any) -> None:
+        async def submit_meanwhile(follower: MachineFollower, *args: Any) -> None:
             if not sent.done():
                 assert follower.position.offset == 0
                 sent.set_result(asyncio.create_task(machine.submit(b"2")))
                 await asyncio.sleep(0.1)
             await begin_checkpoint(follower, *args)
 
-        monkeypatch.setattr(ObjectFollower, "_begin_checkpoint", submit_meanwhile)
+        monkeypatch.setattr(MachineFollower, "_begin_checkpoint", submit_meanwhile)
         async with quorate.AsyncClient() as client:
             machine = client.state_machine("numbers", Machine())
             await machine.submit(b"1")

@@ -27,9 +27,9 @@ from quorate.service.recipes.replicated import outcomes
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.tentative import TentativeLog
-from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower
+from quorate.service.recipes.state_machine.follower import SLICE_S, MachineFollower
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.meta.source import ROOT
 from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank
@@ -254,7 +254,7 @@ async def test_a_rejected_or_interrupted_call_leaves_no_trace(site: Site) -> Non
 @on_site
 async def test_an_ordinary_call_follows_the_tentative_ones(site: Site) -> None:
     room = await open_room(site, online=True)
-    site.intercept_once(ObjectLog, "append", after_a_second)
+    site.intercept_once(MachineLog, "append", after_a_second)
     for hour in (8, 9):  # the second call waits for the batch of the first
         await room.call_tentative(Room.book, "ada", hour)
         await asyncio.sleep(0.1)
@@ -410,17 +410,17 @@ def test_an_attempt_in_doubt_counts_once_with_the_result_that_has_committed(
             assert await site.log.append(*held[0])
             return await retry()
 
-        held, append = [], ObjectLog.append
+        held, append = [], MachineLog.append
         room = await open_room(site, online=True, kind=Lottery)
-        site.patch(ObjectLog, "append", hold)
+        site.patch(MachineLog, "append", hold)
         await room.call_tentative(Lottery.draw)
         await asyncio.sleep(0.1)
         copy_of(room)._stop()  # as if the process were killed
-        site.patch(ObjectLog, "append", append)
+        site.patch(MachineLog, "append", append)
         if arrives == "before the restart":
             assert await site.log.append(*held[0])
         elif arrives == "during the retry":
-            site.intercept_once(ObjectLog, "append", overtake)
+            site.intercept_once(MachineLog, "append", overtake)
         room = await open_room(site, online=True, kind=Lottery)
         result = (await room.wait_committed(1, wait=5)).result()
         if arrives == "after the retry":
@@ -437,7 +437,7 @@ async def test_a_directory_keeps_its_calls_from_an_object_that_is_not_its_own(si
     await room.close()
     right = await back_up(site)
     await site.log.delete()
-    site.intercept_once(ObjectFollower, "_follow", delayed(1))
+    site.intercept_once(MachineFollower, "_follow", delayed(1))
     with (
         mock.patch.object(CallJournal, "saved_log", return_value=None),
         pytest.raises(UsageError, match="right store"),
@@ -474,12 +474,12 @@ async def test_a_restart_while_a_restored_object_is_loaded_does_not_damage_it(si
     await room.wait_committed((await room.call_tentative(Room.book, "ada", 9)).number)
     await room.close()
     await restore(site, backup)
-    site.intercept_once(ObjectLog, "read_snapshot", delayed(60))
+    site.intercept_once(MachineLog, "read_snapshot", delayed(60))
     room = await open_room(site, online=True)
     await asyncio.sleep(2)
     await room.close()
 
-    site.intercept_once(ObjectFollower, "_follow", delayed(1))
+    site.intercept_once(MachineFollower, "_follow", delayed(1))
     room = await site.open(Room, site.client, directory=site.world.host("app").directory / "a")
     await room.call_tentative(Room.book, "bob", 10)
     await room.wait_committed(2, wait=5)
@@ -515,7 +515,7 @@ async def test_a_call_is_not_listed_as_committed_before_its_snapshot_is_saved(si
         await site.open(Room),
         Document.restore,
     )
-    site.intercept_once(ObjectLog, "append", after_a_second)
+    site.intercept_once(MachineLog, "append", after_a_second)
     await room.call_tentative(Room.book, "ada", 9)
     async with without_watch(site, room):
         await other.wait_until(Room.bookings)
@@ -625,7 +625,7 @@ async def test_an_outdated_release_lists_its_calls_but_takes_no_more(site: Site)
 @on_site
 async def test_a_deleted_object_takes_no_more_calls_and_is_reported_once(site: Site) -> None:
     room = await open_room(site, online=True)
-    site.intercept_once(ObjectLog, "append", after_a_second)
+    site.intercept_once(MachineLog, "append", after_a_second)
     await room.call_tentative(Room.draw)
     await site.log.delete()
     await asyncio.sleep(3)

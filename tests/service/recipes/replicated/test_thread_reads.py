@@ -133,7 +133,7 @@ def test_a_table_that_changes_while_it_is_fetched_does_not_get_the_old_version(
         writer.call(transfer)
         if not is_finished:
             state.sequence += 1
-            state.fields[name].stamp = before.stamp_of(name)
+            state.fields[name].version = before.version_of(name)
         return state.table(name)
 
     process = Process(board_of(dict))

@@ -30,7 +30,7 @@ from quorate.service.recipes.replicated.transactions import (
     Request,
 )
 from quorate.service.recipes.state_machine import log
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank
 from support.service.recipes.documents import Script
@@ -54,12 +54,12 @@ async def take_place(
 
     async def overtake(append: Any) -> bool:
         await deposit(other)
-        site.intercept_once(ObjectLog, "append", then)
+        site.intercept_once(MachineLog, "append", then)
         return await append()
 
     await bank.call(Bank.deposit, "first", 1)
     await other.read(balance)
-    site.intercept_once(ObjectLog, "append", overtake)
+    site.intercept_once(MachineLog, "append", overtake)
     call = deposit(bank, 100)
     await asyncio.sleep(0.1)
     assert copy_of(other).document.queue
@@ -313,7 +313,7 @@ async def test_a_large_call_with_a_conflict_sends_only_its_first_part(site: Site
     site.patch(log, "VALUE_BYTES", 1000)
     with spy(Document, "_add_part") as add_part:
         await call_slowly_beside_a_writer(site, [], "x" * 1500)
-    parts = {(call.args[2].stamp, call.args[2].index) for call in add_part.call_args_list}
+    parts = {(call.args[2].version, call.args[2].index) for call in add_part.call_args_list}
     assert sorted(index for _, index in parts) == [0, 0, 1]
 
 

@@ -71,7 +71,7 @@ def test_changing_an_item_counts_as_reading_it_unless_the_whole_table_was_read()
     workspace = Workspace(stored())
     workspace.json("table")
     workspace.set_item("table", "a", b"5")
-    assert workspace.reads == {"table": FieldRead(stamp=1)}
+    assert workspace.reads == {"table": FieldRead(version=1)}
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ import pytest
 import quorate
 from quorate import OutcomeUnknown, Unavailable, WritesLost
 from quorate.service.recipes.state_machine import appender, log, machine_copy
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import (
     back_up,
@@ -66,7 +66,7 @@ async def test_a_command_that_has_expired_in_the_queue_is_not_sent(site: Site) -
 async def test_closing_tells_a_call_in_flight_from_one_that_was_not_sent(site: Site) -> None:
     bank = await site.open(Bank, site.client)
     waiter = asyncio.create_task(bank.wait_until(balance))
-    site.intercept_once(ObjectLog, "append", delayed(60))
+    site.intercept_once(MachineLog, "append", delayed(60))
     sent = deposit(bank)
     await asyncio.sleep(0.1)
     queued = deposit(bank)
@@ -82,9 +82,9 @@ async def test_closing_tells_a_call_in_flight_from_one_that_was_not_sent(site: S
 @on_site
 async def test_only_a_temporary_rejection_is_retried(site: Site) -> None:
     bank = await site.open()
-    site.intercept_once(ObjectLog, "append", raising(quorate.Overloaded("busy")))
+    site.intercept_once(MachineLog, "append", raising(quorate.Overloaded("busy")))
     assert await deposit(bank) == 1
-    site.intercept_once(ObjectLog, "append", raising(quorate.PermissionDenied("denied")))
+    site.intercept_once(MachineLog, "append", raising(quorate.PermissionDenied("denied")))
     with pytest.raises(quorate.PermissionDenied):
         await deposit(bank)
 
@@ -96,7 +96,7 @@ async def test_a_call_in_doubt_moves_on_when_its_segment_ends_without_it(site: S
         raise OutcomeUnknown("no response")
 
     bank = await site.open()
-    site.intercept_once(ObjectLog, "append", lose_request)
+    site.intercept_once(MachineLog, "append", lose_request)
     assert await deposit(bank) == 11
 
 
@@ -129,7 +129,7 @@ async def test_a_call_that_waits_while_writes_are_lost_is_not_applied(site: Site
 @on_site
 async def test_a_cancelled_command_is_not_sent_and_disturbs_no_other(site: Site) -> None:
     counter = await site.open_machine(Counter())
-    site.intercept_once(ObjectLog, "append", delayed(0.5))
+    site.intercept_once(MachineLog, "append", delayed(0.5))
     sent, sent_too = add(counter, 1), add(counter, 2)
     await asyncio.sleep(0.1)
     queued, queued_too = add(counter, 4), add(counter, 8)
@@ -138,7 +138,7 @@ async def test_a_cancelled_command_is_not_sent_and_disturbs_no_other(site: Site)
     queued.cancel()
     assert (await sent_too, await queued_too) == (b"3", b"11")
 
-    site.intercept_once(ObjectLog, "append", raising(OutcomeUnknown("no response")))
+    site.intercept_once(MachineLog, "append", raising(OutcomeUnknown("no response")))
     in_doubt = add(counter, 16)
     await asyncio.sleep(0.01)
     in_doubt.cancel()
@@ -184,7 +184,7 @@ async def test_an_old_segment_is_closed_as_soon_as_it_is_long(site: Site) -> Non
 @on_site
 async def test_closing_fails_the_sent_and_the_queued_commands_of_a_machine(site: Site) -> None:
     counter = await site.open_machine(Counter())
-    site.intercept_once(ObjectLog, "append", delayed(60))
+    site.intercept_once(MachineLog, "append", delayed(60))
     sent = add(counter)
     await asyncio.sleep(0.1)
     queued = add(counter)

@@ -16,8 +16,8 @@ from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, UpdateTable
 from quorate.service.recipes.state_machine import appender
-from quorate.service.recipes.state_machine.follower import SLICE_S, ObjectFollower, SavedLog
-from quorate.service.recipes.state_machine.log import ObjectEntry, ObjectLog, new_id
+from quorate.service.recipes.state_machine.follower import SLICE_S, MachineFollower, SavedLog
+from quorate.service.recipes.state_machine.log import MachineEntry, MachineLog, new_id
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import (
     back_up,
@@ -47,7 +47,7 @@ async def listing(site: Site) -> Change:
 @on_site
 async def test_calls_and_reads_do_not_list_the_log_and_leave_no_waiters(site: Site) -> None:
     bank = await site.open()
-    site.patch(ObjectFollower, "_adopt", None)
+    site.patch(MachineFollower, "_adopt", None)
     for count in range(1, 4):
         assert await deposit(bank) == await bank.read(balance) == count
     assert len(copy_of(bank).follower.waiters._conditions) == 1  # the snapshotter
@@ -67,7 +67,7 @@ async def test_a_copy_that_is_segments_ahead_of_the_snapshot_keeps_its_state(sit
 @on_site
 async def test_a_listing_during_a_snapshot_is_no_divergence(site: Site) -> None:
     bank = await site.open()
-    site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+    site.intercept_once(MachineLog, "write_snapshot", delayed(1))
     closing = asyncio.create_task(deposit_and_snapshot(site, 1))
     await asyncio.sleep(0.5)
     copy_of(bank).follower.resynchronize()
@@ -78,11 +78,11 @@ async def test_a_listing_during_a_snapshot_is_no_divergence(site: Site) -> None:
 @on_site
 async def test_a_read_is_not_satisfied_by_a_listing_from_before_its_start(site: Site) -> None:
     bank = await site.open()
-    site.intercept_once(ObjectFollower, "_adopt", delayed(1))
+    site.intercept_once(MachineFollower, "_adopt", delayed(1))
     copy_of(bank).follower.resynchronize()
     await asyncio.sleep(0.1)
     await deposit(await site.open())
-    site.intercept_once(ObjectFollower, "_advance", delayed(0.5))
+    site.intercept_once(MachineFollower, "_advance", delayed(0.5))
     assert await bank.read(balance) == 1
 
 
@@ -98,7 +98,7 @@ async def test_a_listing_from_a_replica_that_lags_is_not_adopted(site: Site) -> 
     await asyncio.sleep(0.01)
     assert await bank.read_local(balance) == 1
     await asyncio.sleep(0.5)
-    site.intercept_once(ObjectLog, "first_change", respond_with_stale)
+    site.intercept_once(MachineLog, "first_change", respond_with_stale)
     with pytest.raises(Unavailable, match="lags"):
         await site.open()
 
@@ -132,7 +132,7 @@ async def test_a_read_that_waits_for_an_entry_does_not_list_the_log(site: Site) 
 
     async def advance_late(change: Change) -> None:
         await asyncio.sleep(1)
-        await ObjectFollower._advance(follower, change)
+        await MachineFollower._advance(follower, change)
 
     site.patch(follower, "_advance", advance_late)
     await deposit(other)
@@ -169,7 +169,7 @@ async def test_a_copy_compares_its_state_with_a_snapshot_that_its_watch_has_miss
 ) -> None:
     writer, odd = await site.open_machine(Counter()), await site.open_machine(machine := Counter())
     machine.total = 100
-    site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+    site.intercept_once(MachineLog, "write_snapshot", delayed(1))
     storing = asyncio.create_task(store_snapshot(writer))
     await asyncio.sleep(0.5)
     async with without_watch(site, odd):
@@ -204,9 +204,9 @@ async def test_a_response_from_the_previous_store_does_not_block_a_copy(site: Si
         store_id, _ = await read_head()
         return store_id - 1, 1 << 60
 
-    site.intercept_once(ObjectLog, "read_head", respond_as_previous_store)
+    site.intercept_once(MachineLog, "read_head", respond_as_previous_store)
     bank = await site.open()
-    site.intercept_once(ObjectLog, "read_head", respond_as_previous_store)
+    site.intercept_once(MachineLog, "read_head", respond_as_previous_store)
     assert await bank.read(balance) == 0
 
 
@@ -214,7 +214,7 @@ async def test_a_response_from_the_previous_store_does_not_block_a_copy(site: Si
 async def test_reads_notice_a_new_store_id_without_any_write(site: Site) -> None:
     bank = await site.open()
     await change_store_id(site)
-    site.intercept_once(ObjectFollower, "_adopt", delayed(1))
+    site.intercept_once(MachineFollower, "_adopt", delayed(1))
     first = asyncio.create_task(bank.read(balance))
     await asyncio.sleep(0.5)
     assert await bank.read(balance) == await first == 0
@@ -294,7 +294,7 @@ async def test_the_deletion_of_a_head_that_a_copy_has_not_adopted_does_not_stop_
         await watch.next()
         await site.log.delete()
         deletion = await watch.next()
-    assert ObjectFollower(site.log, Document(), None)._parse(deletion) == (None, None, [])
+    assert MachineFollower(site.log, Document(), None)._parse(deletion) == (None, None, [])
 
 
 # The user's code.
@@ -303,8 +303,8 @@ async def test_the_deletion_of_a_head_that_a_copy_has_not_adopted_does_not_stop_
 @on_site
 async def test_a_copy_that_is_interrupted_serves_nothing(site: Site) -> None:
     for error in (MemoryError(), SystemExit()):
-        follower = ObjectFollower(site.log, Document(), None)
-        site.intercept_once(ObjectFollower, "_follow", raising(error))
+        follower = MachineFollower(site.log, Document(), None)
+        site.intercept_once(MachineFollower, "_follow", raising(error))
         with pytest.raises(SystemExit) if type(error) is SystemExit else contextlib.nullcontext():
             await follower.run()
         with pytest.raises(quorate.Diverged, match=type(error).__name__):
@@ -397,7 +397,7 @@ async def test_a_snapshot_does_not_write_the_keys_of_large_entries_that_were_los
 async def test_only_an_empty_entry_marks_a_checkpoint_and_each_attempt_is_counted(
     site: Site,
 ) -> None:
-    async def append(entry: ObjectEntry) -> Any:
+    async def append(entry: MachineEntry) -> Any:
         segment = follower.position.segment
         await site.log.append(segment, new_id(), entry, follower.origin, 1, follower.revision)
         await counter.read(repr)
@@ -405,11 +405,11 @@ async def test_only_an_empty_entry_marks_a_checkpoint_and_each_attempt_is_counte
         return checkpoint and (checkpoint.attempt, checkpoint.did_not_fit)
 
     follower = copy_of(counter := await site.open_machine(Counter())).follower
-    assert await append(ObjectEntry(0, 0, [])) is None
-    assert await append(ObjectEntry(0, 0, [], is_checkpoint=True)) == (1, False)
-    assert await append(ObjectEntry(0, 0, [b"1"])) == (1, False)
-    assert await append(ObjectEntry(0, 0, [])) == (1, True)
-    assert await append(ObjectEntry(0, 0, [], is_checkpoint=True)) == (2, False)
+    assert await append(MachineEntry(0, 0, [])) is None
+    assert await append(MachineEntry(0, 0, [], is_checkpoint=True)) == (1, False)
+    assert await append(MachineEntry(0, 0, [b"1"])) == (1, False)
+    assert await append(MachineEntry(0, 0, [])) == (1, True)
+    assert await append(MachineEntry(0, 0, [], is_checkpoint=True)) == (2, False)
 
 
 @on_site
@@ -418,7 +418,7 @@ async def test_the_digest_at_a_checkpoint_is_not_compared_with_an_earlier_snapsh
 ) -> None:
     writer, reader = await site.open_machine(Counter()), await site.open_machine(Counter())
     await writer.submit(b"1")
-    site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+    site.intercept_once(MachineLog, "write_snapshot", delayed(1))
     storing = asyncio.create_task(store_snapshot(writer))
     await asyncio.sleep(0.5)
     copy_of(reader).follower.resynchronize()
@@ -441,7 +441,7 @@ async def test_a_copy_loads_a_snapshot_that_is_newer_than_its_listing(site: Site
 
     writer = await site.open()
     await deposit(writer)
-    site.intercept_once(ObjectLog, "read_snapshot", overtake)
+    site.intercept_once(MachineLog, "read_snapshot", overtake)
     follower = copy_of(bank := await site.open()).follower
     latest = await site.manifest()
     assert await bank.read(balance) == 4
@@ -470,13 +470,13 @@ async def test_a_copy_that_lags_reports_that_and_skips_to_a_snapshot(site: Site)
     async def advance_slowly(change: Change) -> None:
         await asyncio.sleep(1)
         reasons.update(problem.reason for problem in site.client.health().problems)
-        await ObjectFollower._advance(follower, change)
+        await MachineFollower._advance(follower, change)
 
     reasons: set[str] = set()
     writer, slow = await site.open_machine(Counter()), await site.open_machine(Slow(), site.client)
     follower = copy_of(slow).follower
     site.patch(follower, "_advance", advance_slowly)
-    site.intercept_once(ObjectLog, "read_snapshot", delayed(1))
+    site.intercept_once(MachineLog, "read_snapshot", delayed(1))
     for _ in range(20):
         await writer.submit(b"1")
     await store_snapshot(writer)
@@ -492,7 +492,7 @@ async def test_a_copy_that_lags_reports_that_and_skips_to_a_snapshot(site: Site)
 async def test_a_copy_that_lags_waits_for_its_own_entry(site: Site) -> None:
     async def advance_slowly(change: Change) -> None:
         await asyncio.sleep(0.5)
-        await ObjectFollower._advance(follower, change)
+        await MachineFollower._advance(follower, change)
 
     writer, slow = await site.open_machine(Counter()), await site.open_machine(Counter())
     follower = copy_of(slow).follower
@@ -513,7 +513,7 @@ async def test_a_snapshot_of_another_object_is_not_joined_with_the_listed_log(si
         return await read_snapshot()
 
     await deposit(await site.open())
-    site.intercept_once(ObjectLog, "read_snapshot", replace)
+    site.intercept_once(MachineLog, "read_snapshot", replace)
     with pytest.raises(Unavailable, match="do not belong together"):
         await site.open()
 
@@ -529,20 +529,20 @@ async def test_a_copy_does_not_wait_for_the_entries_of_another_objects_snapshot(
     backup = await back_up(site)
     await site.log.delete()
     await site.open()
-    site.intercept_once(ObjectLog, "read_snapshot", replace)
+    site.intercept_once(MachineLog, "read_snapshot", replace)
     with pytest.raises(Unavailable, match="do not belong together"):
         await asyncio.wait_for(site.open(), 20)
 
 
 @on_site
 async def test_a_copy_loads_although_a_snapshot_overtakes_each_listing(site: Site) -> None:
-    async def overtake(log: ObjectLog) -> Any:
+    async def overtake(log: MachineLog) -> Any:
         loads.append(await deposit(writer))
         await store_snapshot(writer)
         return await read_snapshot(log) if len(loads) < 3 else None
 
-    writer, read_snapshot, loads = await site.open(), ObjectLog.read_snapshot, []
-    site.patch(ObjectLog, "read_snapshot", overtake)
+    writer, read_snapshot, loads = await site.open(), MachineLog.read_snapshot, []
+    site.patch(MachineLog, "read_snapshot", overtake)
     assert await (await site.open()).read(balance) == 1
 
 
@@ -555,12 +555,12 @@ async def test_a_new_listing_is_not_appended_to_the_one_that_a_copy_is_loading(s
         await deposit(writer)
         await store_snapshot(writer, ends_segment=False)
         latest = await read_snapshot()
-        site.intercept_once(ObjectLog, "first_change", list_again)
+        site.intercept_once(MachineLog, "first_change", list_again)
         return latest
 
     writer = await site.open()
     await deposit(writer)
-    site.intercept_once(ObjectLog, "read_snapshot", overtake)
+    site.intercept_once(MachineLog, "read_snapshot", overtake)
     assert await (await site.open()).read(balance) == 2
 
 
@@ -568,7 +568,7 @@ async def test_a_new_listing_is_not_appended_to_the_one_that_a_copy_is_loading(s
 async def test_closing_a_copy_ends_the_report_of_its_lag(site: Site) -> None:
     async def advance_slowly(change: Change) -> None:
         await asyncio.sleep(1.5)
-        await ObjectFollower._advance(follower, change)
+        await MachineFollower._advance(follower, change)
 
     writer = await site.open_machine(Counter())
     slow = await site.open_machine(Counter(), site.client)
@@ -600,7 +600,7 @@ async def test_a_directory_forgets_the_calls_that_the_store_has_lost(site: Site)
 @on_site
 async def test_a_directory_may_end_between_a_checkpoint_and_its_snapshot(site: Site) -> None:
     async with with_directory(site, site.client):
-        site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+        site.intercept_once(MachineLog, "write_snapshot", delayed(1))
         closing = asyncio.create_task(deposit_and_snapshot(site, 1))
         await asyncio.sleep(0.5)
     await closing
@@ -637,7 +637,7 @@ async def test_a_saved_entry_that_fails_halfway_leaves_nothing_in_the_state(site
     def damaged_log(journal: CallJournal) -> SavedLog:
         saved = saved_log(journal)
         foreign = ObjectTransaction(1, {}, {"balances": UpdateTable({"b": b"9"})})
-        entry = ObjectEntry(0, 0, [msgpack.encode(Request(1, foreign)), b"damaged"])
+        entry = MachineEntry(0, 0, [msgpack.encode(Request(1, foreign)), b"damaged"])
         return saved._replace(entries=[saved.entries[0]._replace(value=msgpack.encode(entry))])
 
     async with with_directory(site, site.client) as bank:

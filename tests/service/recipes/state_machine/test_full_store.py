@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 import quorate
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.recipes.bank import Counter
 from support.service.recipes.object_faults import raising, store_snapshot
 from support.service.recipes.objects import Site, on_site
@@ -95,7 +95,7 @@ async def test_entries_that_a_snapshot_covers_but_has_left_are_deleted(site: Sit
         for _ in range(30):
             await counter.submit(b"1")
         if has_writer_died:
-            site.intercept_once(ObjectLog, "delete_covered_segments", raising(EOFError()))
+            site.intercept_once(MachineLog, "delete_covered_segments", raising(EOFError()))
             with pytest.raises(EOFError):
                 await store_snapshot(counter)
         else:

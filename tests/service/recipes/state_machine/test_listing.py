@@ -6,7 +6,7 @@ import pytest
 
 import quorate
 from quorate.service.recipes.state_machine.listing import _names
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import balance, deposit, raising
@@ -64,7 +64,7 @@ async def test_a_deletion_wakes_a_waiter_and_is_no_problem_of_health(site: Site)
 @on_site
 async def test_the_remains_of_an_interrupted_deletion_are_no_object(site: Site) -> None:
     await deposit(await site.open(), 5)
-    site.intercept_once(ObjectLog, "finish_deletion", raising(quorate.Unavailable("no store")))
+    site.intercept_once(MachineLog, "finish_deletion", raising(quorate.Unavailable("no store")))
     assert await site.client.delete_object("bank")
     assert await site.count()
     assert await site.client.list_objects() == []

@@ -15,8 +15,8 @@ from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.state_machine import snapshotter
 from quorate.service.recipes.state_machine.appender import Command
-from quorate.service.recipes.state_machine.follower import ObjectFollower, _Resynchronize
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.follower import MachineFollower, _Resynchronize
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import (
     balance,
@@ -43,7 +43,7 @@ async def test_a_read_waits_for_a_copy_that_lags(site: Site) -> None:
         await apply()
 
     bank = await site.open()
-    site.intercept_once(ObjectFollower, "_apply", slowly)
+    site.intercept_once(MachineFollower, "_apply", slowly)
     call = asyncio.create_task(bank.call(Bank.deposit, "a", 1))
     await asyncio.sleep(0.5)
     assert await bank.read_local(Bank.balance, "a") == 0
@@ -74,7 +74,7 @@ async def test_opening_fails_if_the_store_falls_silent_before_it_lists_the_log(s
         site.world.host("n1").pause()
         return 0, None
 
-    site.intercept_once(ObjectLog, "read_head", respond_and_stop)
+    site.intercept_once(MachineLog, "read_head", respond_and_stop)
     with pytest.raises(Unavailable):
         await asyncio.wait_for(site.open(), 60)
 
@@ -109,7 +109,7 @@ async def test_a_delayed_original_of_a_retried_entry_has_no_effect(site: Site) -
         raise OutcomeUnknown("no response")
 
     bank = await site.open()
-    site.intercept_once(ObjectLog, "append", delay)
+    site.intercept_once(MachineLog, "append", delay)
     assert await bank.call(Bank.deposit, "a", 1) == 1
     assert not await originals[0]()
     await store_snapshot(bank)
@@ -125,7 +125,7 @@ async def test_a_call_that_a_snapshot_may_cover_is_not_sent_again(site: Site) ->
         raise _Resynchronize
 
     bank = await site.open()
-    site.intercept_once(ObjectFollower, "_advance", fall_behind)
+    site.intercept_once(MachineFollower, "_advance", fall_behind)
     with pytest.raises(OutcomeUnknown, match="snapshot"):
         await bank.call(Bank.deposit, "a", 1)
     assert await bank.read(Bank.balance, "a") == 11
@@ -235,10 +235,10 @@ async def test_a_closed_copy_has_no_tasks_and_takes_no_calls(site: Site) -> None
 @on_site
 async def test_reading_and_closing_commit_tentative_calls_first(site: Site) -> None:
     async with with_directory(site, site.client) as bank:
-        site.intercept_once(ObjectLog, "append", delayed(0.5))
+        site.intercept_once(MachineLog, "append", delayed(0.5))
         await bank.call_tentative(Bank.deposit, "a", 1)
         assert await bank.read(balance) == 1
-        site.intercept_once(ObjectLog, "append", delayed(0.5))
+        site.intercept_once(MachineLog, "append", delayed(0.5))
         await bank.call_tentative(Bank.deposit, "a", 1)
     assert await site.state() == {"balances": {"a": 2}}
 
@@ -256,7 +256,7 @@ async def test_a_copy_can_be_closed_while_it_loads_or_its_client_closes(site: Si
         await client.close()
 
     other, client = await site.open(), site.new_client()
-    site.intercept_once(ObjectLog, "read_snapshot", delayed(1))
+    site.intercept_once(MachineLog, "read_snapshot", delayed(1))
     bank = with_directory(site, client)
     read = asyncio.create_task(bank.read(balance))
     await asyncio.sleep(0.5)
@@ -291,7 +291,7 @@ async def test_processes_that_create_an_object_at_once_share_it(site: Site) -> N
 async def test_other_threads_may_read_only_a_loaded_and_idle_copy_of_an_open_client(
     site: Site,
 ) -> None:
-    assert not ObjectFollower(site.log, Document(), None).is_serving
+    assert not MachineFollower(site.log, Document(), None).is_serving
     copy = copy_of(await site.open(Bank, site.client))
     assert copy.is_readable_anywhere
     with copy.follower.waiters.paused():
@@ -320,7 +320,7 @@ async def test_the_creation_of_an_object_ends_at_the_deadline_of_its_call(site: 
         await asyncio.sleep(1)
         raise OutcomeUnknown("no response")
 
-    site.patch(ObjectLog, "create", lose_request)
+    site.patch(MachineLog, "create", lose_request)
     with pytest.raises(Unavailable, match="cannot create"):
         await asyncio.wait_for(site.client.state_machine("bank", Counter()).submit(b"1"), 20)
 
@@ -356,11 +356,11 @@ async def test_a_command_outlasts_several_slow_compactions(site: Site) -> None:
     async def compact_slowly(*_: Any) -> bool:
         await asyncio.sleep(site.log.timeout)
         if next(rounds) == 2:
-            site.patch(ObjectLog, "append", append)
+            site.patch(MachineLog, "append", append)
         return True
 
-    counter, append, rounds = await site.open_machine(Counter()), ObjectLog.append, iter((1, 2))
-    site.patch(ObjectLog, "append", reject)
+    counter, append, rounds = await site.open_machine(Counter()), MachineLog.append, iter((1, 2))
+    site.patch(MachineLog, "append", reject)
     site.patch(snapshotter.Snapshotter, "make_room", compact_slowly)
     assert await counter.submit(b"1") == b"1"
 
@@ -396,10 +396,10 @@ async def test_creating_an_object_waits_for_the_machines_thread_and_for_the_log(
         raise OutcomeUnknown("no response")
 
     async with site.client.state_machine("bank", Counter()) as counter:
-        waiters, real_create = copy_of(counter).follower.waiters, ObjectLog.create
+        waiters, real_create = copy_of(counter).follower.waiters, MachineLog.create
         was_readable, pauses = [], [asyncio.create_task(pause())]
-        site.patch(ObjectLog, "create", create)
-        site.intercept_once(ObjectFollower, "_adopt", delayed(0.1))
+        site.patch(MachineLog, "create", create)
+        site.intercept_once(MachineFollower, "_adopt", delayed(0.1))
         await asyncio.sleep(0.1)
         await copy_of(counter).create(math.inf)
     assert was_readable == [True, True]

@@ -14,10 +14,10 @@ from quorate.service.recipes.state_machine import appender, log
 from quorate.service.recipes.state_machine.log import (
     LogOrigin,
     LogPosition,
+    MachineEntry,
+    MachineLog,
     Manifest,
-    ObjectEntry,
     ObjectKind,
-    ObjectLog,
     StoredEntry,
     decode_entry,
 )
@@ -61,16 +61,16 @@ async def test_a_snapshot_that_disappears_while_it_is_loaded_is_no_damage(site: 
         return await read_snapshot()
 
     await site.open()
-    site.intercept_once(ObjectLog, "read_snapshot", replace_first)
+    site.intercept_once(MachineLog, "read_snapshot", replace_first)
     assert await (await site.open()).read_local(balance) == 1
-    site.intercept_once(ObjectLog, "read_snapshot", delete_first)
+    site.intercept_once(MachineLog, "read_snapshot", delete_first)
     assert await (await site.open()).read_local(balance) == 0
 
 
 @on_site
 async def test_entries_that_a_writer_has_left_behind_are_not_applied_again(site: Site) -> None:
     await site.open()
-    site.intercept_once(ObjectLog, "_delete_segments", lambda _delete: asyncio.sleep(0))
+    site.intercept_once(MachineLog, "_delete_segments", lambda _delete: asyncio.sleep(0))
     await deposit_and_snapshot(site, 1)
     assert await site.count("log/entries/") == 2
     assert await (await site.open()).read(balance) == 1
@@ -118,7 +118,7 @@ async def test_a_restore_fails_if_a_program_has_deleted_its_entries(site: Site) 
 
     async def open_and_write(*args: Any) -> bool:
         if args[1].key == site.log.head_key:
-            site.intercept_once(ObjectLog, "_delete_segments", pause_before_the_last_step)
+            site.intercept_once(MachineLog, "_delete_segments", pause_before_the_last_step)
             opening.append(asyncio.create_task(site.open()))
             await asyncio.sleep(0.5)
         return await write_if(*args)
@@ -162,7 +162,7 @@ async def test_a_snapshot_empties_the_large_entries_of_an_open_segment(site: Sit
 
     originals: list[Any] = []
     counter, reader = await site.open_machine(Counter()), await site.open_machine(Counter())
-    site.intercept_once(ObjectLog, "append", keep)
+    site.intercept_once(MachineLog, "append", keep)
     await counter.submit(b"1".zfill(1000))
     await store_snapshot(counter, ends_segment=False)
     await counter.submit(b"2".zfill(1000))
@@ -174,16 +174,16 @@ async def test_a_snapshot_empties_the_large_entries_of_an_open_segment(site: Sit
 
 
 def test_an_entry_of_another_segment_does_not_follow_a_position() -> None:
-    stored = StoredEntry(1, "id", msgpack.encode(ObjectEntry(0, 0, [b"1"])))
+    stored = StoredEntry(1, "id", msgpack.encode(MachineEntry(0, 0, [b"1"])))
     with pytest.raises(BadMessage, match="deleted from its log"):
         decode_entry(stored, LogPosition.first())
 
 
 def test_only_an_entry_without_commands_and_checkpoint_reports_a_full_store() -> None:
     entries = (
-        ObjectEntry(0, 0, []),
-        ObjectEntry(0, 0, [b"1"]),
-        ObjectEntry(0, 0, [], is_checkpoint=True),
+        MachineEntry(0, 0, []),
+        MachineEntry(0, 0, [b"1"]),
+        MachineEntry(0, 0, [], is_checkpoint=True),
     )
     assert [entry.reports_full_store for entry in entries] == [True, False, False]
 
@@ -273,7 +273,7 @@ async def test_creating_an_object_tells_whether_it_is_new(site: Site) -> None:
 @on_site
 async def test_a_copy_that_has_started_from_its_directory_can_append(site: Site) -> None:
     follower = copy_of(await site.open()).follower
-    origin, entry = LogOrigin(follower.store_id, created_at=0), ObjectEntry(0, 0, [])
+    origin, entry = LogOrigin(follower.store_id, created_at=0), MachineEntry(0, 0, [])
     assert await site.log.append(follower.position.segment, "id", entry, origin, 1)
 
 

@@ -11,7 +11,7 @@ import pytest
 import quorate
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.state_machine import appender, log, snapshotter
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import (
     balance,
@@ -114,7 +114,7 @@ async def test_a_paused_writer_is_replaced_and_cannot_finish_later(site: Site) -
     one, other = await site.open(), await site.open()
     await deposit(one)
     await deposit(other)
-    site.intercept_once(ObjectLog, "write_snapshot", delayed(10))
+    site.intercept_once(MachineLog, "write_snapshot", delayed(10))
     paused = asyncio.create_task(store_snapshot(one))
     await asyncio.sleep(0.1)
     allow_entries(site, 1)
@@ -135,13 +135,13 @@ async def test_a_snapshot_is_not_finished_after_the_store_has_lost_a_part(site: 
         return True
 
     async def begin(write_snapshot: Any) -> None:
-        site.intercept_once(ObjectLog, "_write_if", lose_write)
+        site.intercept_once(MachineLog, "_write_if", lose_write)
         await write_snapshot()
 
     bank = await site.open()
     await deposit(bank)
     site.patch(log, "VALUE_BYTES", 40)
-    site.intercept_once(ObjectLog, "write_snapshot", begin)
+    site.intercept_once(MachineLog, "write_snapshot", begin)
     with contextlib.suppress(quorate.RequestFailed):
         await store_snapshot(bank)
     assert await (await site.open()).read(balance) == 1
@@ -165,8 +165,8 @@ async def test_writers_that_are_all_slow_get_more_time_until_one_succeeds(site: 
         await asyncio.sleep(1.5 * snapshotter.WRITER_S)
         await write_snapshot(*args)
 
-    write_snapshot = ObjectLog.write_snapshot
-    site.patch(ObjectLog, "write_snapshot", write_slowly)
+    write_snapshot = MachineLog.write_snapshot
+    site.patch(MachineLog, "write_snapshot", write_slowly)
     allow_entries(site, 2)
     for counter in [await site.open_machine(Counter()) for _ in range(2)]:
         await counter.submit(b"1")
@@ -182,10 +182,10 @@ async def test_the_parts_of_a_failed_snapshot_do_not_stay_in_the_store(site: Sit
             raise error
 
         async def begin(write_snapshot: Any) -> None:
-            site.intercept_once(ObjectLog, "_write_if", write)
+            site.intercept_once(MachineLog, "_write_if", write)
             await write_snapshot()
 
-        site.intercept_once(ObjectLog, "write_snapshot", begin)
+        site.intercept_once(MachineLog, "write_snapshot", begin)
         with pytest.raises(type(error)):
             await store_snapshot(bank)
 
@@ -206,7 +206,7 @@ async def test_the_parts_of_a_failed_snapshot_do_not_stay_in_the_store(site: Sit
 @on_site
 async def test_a_failed_snapshot_is_reported_until_one_succeeds(site: Site) -> None:
     allow_entries(site, 1)
-    site.intercept_once(ObjectLog, "write_snapshot", raising(quorate.StoreFull("full")))
+    site.intercept_once(MachineLog, "write_snapshot", raising(quorate.StoreFull("full")))
     await deposit(await site.open(Bank, site.client))
     await asyncio.sleep(0.3)
     assert [problem.reason for problem in site.client.health().problems] == ["store_full"]
@@ -219,7 +219,7 @@ async def test_a_failed_snapshot_is_reported_until_one_succeeds(site: Site) -> N
 async def test_a_call_that_a_full_store_rejects_compacts_the_log_and_is_retried(site: Site) -> None:
     bank = await site.open()
     await deposit(bank)
-    site.intercept_once(ObjectLog, "append", raising(quorate.StoreFull("full")))
+    site.intercept_once(MachineLog, "append", raising(quorate.StoreFull("full")))
     assert await deposit(bank) == 2
     assert await covered_entries(site) == 2
 
@@ -231,10 +231,10 @@ async def test_a_snapshot_that_does_not_fit_is_not_written_again_for_each_call(s
             raise quorate.StoreFull("full")
         return await append(*args)
 
-    bank, append = await site.open(), ObjectLog.append
+    bank, append = await site.open(), MachineLog.append
     await deposit(bank)
-    site.patch(ObjectLog, "append", reject_commands)
-    site.intercept_once(ObjectLog, "write_snapshot", raising(quorate.StoreFull("full")))
+    site.patch(MachineLog, "append", reject_commands)
+    site.intercept_once(MachineLog, "write_snapshot", raising(quorate.StoreFull("full")))
     for _ in range(2):
         with pytest.raises(quorate.StoreFull):
             await deposit(bank)
@@ -273,7 +273,7 @@ async def test_during_a_snapshot_of_an_object_all_copies_serve_and_only_one_enco
     encoders, snapshot = [], Document.snapshot
     reader, writer = await site.open(), await site.open()
     site.patch(Document, "snapshot", lambda self: encoders.append(self) or snapshot(self))
-    site.intercept_once(ObjectLog, "write_snapshot", delayed(1))
+    site.intercept_once(MachineLog, "write_snapshot", delayed(1))
     await deposit(writer)
     storing = asyncio.create_task(store_snapshot(writer))
     await asyncio.sleep(0.1)
@@ -297,7 +297,7 @@ async def make_room(bank: Any) -> bool:
 async def begin_slow_snapshot(site: Site, seconds: float) -> asyncio.Task[None]:
     """Let another process make a call and add a checkpoint, whose snapshot takes this long."""
     await deposit(other := await site.open())
-    site.intercept_once(ObjectLog, "write_snapshot", delayed(seconds))
+    site.intercept_once(MachineLog, "write_snapshot", delayed(seconds))
     storing = asyncio.create_task(store_snapshot(other, ends_segment=False))
     await asyncio.sleep(0.1)
     return storing
@@ -329,7 +329,7 @@ async def test_making_room_waits_for_a_writer_whose_checkpoint_came_first(site: 
 
     tasks: list[asyncio.Task[None]] = []
     await deposit(bank := await site.open())
-    site.intercept_once(ObjectLog, "append", overtake)
+    site.intercept_once(MachineLog, "append", overtake)
     assert await asyncio.wait_for(make_room(bank), 3)
     await tasks[0]
     assert await covered_entries(site) == 3
@@ -370,7 +370,7 @@ async def test_no_snapshot_is_written_to_another_store_that_lacks_the_object(sit
         return is_added
 
     bank = await site.open()
-    site.intercept_once(ObjectLog, "append", lose_object)
+    site.intercept_once(MachineLog, "append", lose_object)
     await store_snapshot(bank)
     assert await site.count() == 0
 
@@ -409,7 +409,7 @@ async def test_trimming_deletes_entries_that_a_snapshot_has_only_covered(site: S
 @on_site
 async def test_a_failed_trim_is_repeated_only_after_another_entry(site: Site) -> None:
     await make_calls(bank := await site.open())
-    site.intercept_once(ObjectLog, "append", raising(quorate.PermissionDenied("denied")))
+    site.intercept_once(MachineLog, "append", raising(quorate.PermissionDenied("denied")))
     for entries in (12, 0):
         await asyncio.sleep(5 * snapshotter.QUIET_S)
         assert await site.count("log/entries/") == entries

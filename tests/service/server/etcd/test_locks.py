@@ -101,7 +101,7 @@ async def test_places_survive_a_snapshot_but_not_a_restore(etcd: Etcd) -> None:
     with original.snapshot() as (header, chunks):
         copy = StateMachine.restored(header, chunks)
     assert len(copy.keyspace) == 3
-    assert copy.check_lease(1, etcd_client=True) is None
+    assert copy.check_lease(1, protects_reserved=True) is None
     copy.detach_from_original(original.store_id + (1 << 40))
     copy.check_invariants()
     assert len(copy.keyspace) == len(copy.leases) == 0

@@ -13,7 +13,7 @@ import pydantic
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.runner import Runner
-from quorate.service.recipes.replicated.transactions import ObjectTransaction, new_stamp
+from quorate.service.recipes.replicated.transactions import ObjectTransaction, new_version
 from quorate.service.recipes.replicated.workspace import Workspace
 from support.service.recipes.documents import Script, commit
 
@@ -128,7 +128,7 @@ class Process:
         return result
 
     def transaction(self, workspace: Workspace) -> ObjectTransaction:
-        return ObjectTransaction(new_stamp(), workspace.reads, workspace.writes()[0])
+        return ObjectTransaction(new_version(), workspace.reads, workspace.writes()[0])
 
     def commit(self, workspace: Workspace) -> bool:
         return commit(self.document, self.transaction(workspace))

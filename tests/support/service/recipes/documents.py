@@ -12,7 +12,7 @@ import quorate
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.runner import Runner
-from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, new_stamp
+from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, new_version
 from quorate.service.recipes.replicated.workspace import Workspace
 
 
@@ -37,7 +37,7 @@ def prepare(
     workspace, runner = Workspace(document), Runner("test", definition_of(kind))
     for function in functions:
         runner.call(workspace, function, (), {})
-    return ObjectTransaction(new_stamp(), workspace.reads, workspace.writes()[0])
+    return ObjectTransaction(new_version(), workspace.reads, workspace.writes()[0])
 
 
 def commit(document: Document, transaction: Any, writer: int = 0, **options: Any) -> bool:

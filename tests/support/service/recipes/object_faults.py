@@ -14,7 +14,7 @@ from quorate import AsyncClient, AsyncReplicated
 from quorate.service.api import messages
 from quorate.service.api.items import Item
 from quorate.service.recipes.state_machine import appender
-from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.follower import MachineFollower
 from support.service.recipes.bank import Bank
 from support.service.recipes.objects import Site, copy_of
 
@@ -99,7 +99,7 @@ async def without_watch(site: Site, bank: AsyncReplicated) -> AsyncIterator[None
         await has_ended.wait()
         await follow()
 
-    site.intercept_once(ObjectFollower, "_follow", follow_later)
+    site.intercept_once(MachineFollower, "_follow", follow_later)
     copy_of(bank).follower.resynchronize()
     await asyncio.sleep(0.01)
     yield

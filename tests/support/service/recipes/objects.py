@@ -14,7 +14,7 @@ from quorate.service.client.async_client import core_of
 from quorate.service.recipes.replicated import control
 from quorate.service.recipes.replicated.transactions import Request
 from quorate.service.recipes.state_machine.appender import Command
-from quorate.service.recipes.state_machine.log import Manifest, ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog, Manifest
 from quorate.testing import World, simulate, start_service
 from support.service.recipes.bank import Bank
 
@@ -27,7 +27,7 @@ class Site:
         self.patch = monkeypatch.setattr
         self.stack = contextlib.AsyncExitStack()
         self.client = self.new_client()
-        self.log = ObjectLog(core_of(self.client), "bank", None)
+        self.log = MachineLog(core_of(self.client), "bank", None)
         self._opened: list[Any] = []  # a copy that nothing refers to is closed
 
     def new_client(self, **options: Any) -> AsyncClient:

@@ -13,7 +13,7 @@ from quorate.service.api.schema_changes import Migration
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
-from quorate.service.recipes.replicated.transactions import ObjectTransaction, new_stamp
+from quorate.service.recipes.replicated.transactions import ObjectTransaction, new_version
 from quorate.service.recipes.replicated.workspace import Workspace
 from support.service.recipes.documents import commit
 
@@ -66,7 +66,7 @@ class SharedObject:
             return self._runner(kind).call(workspace, command, (), {})
         finally:
             if writes := workspace.writes()[0]:
-                transaction = ObjectTransaction(new_stamp(), workspace.reads, writes)
+                transaction = ObjectTransaction(new_version(), workspace.reads, writes)
                 assert commit(self.document, transaction)
 
     def update(self, kind: type, function: Callable[[Any], Any]) -> None:

@@ -165,8 +165,8 @@ def _has_defaultdict(converter: Converter, visited: set[Converter]) -> bool:
 
 def _rejection(name: str, error: Exception) -> QuorateError:
     if isinstance(error, Mismatch):
-        kind = InvalidValue if isinstance(error, Unrepresentable) else InvalidType
-        return kind(f"{name}{error.path} {error}")
+        error_class = InvalidValue if isinstance(error, Unrepresentable) else InvalidType
+        return error_class(f"{name}{error.path} {error}")
     if isinstance(error, RecursionError):
         return InvalidValue(
             f"{name} contains itself, or is nested more than {DEPTH_MAX} levels deep; refer to "

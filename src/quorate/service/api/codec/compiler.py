@@ -64,11 +64,11 @@ _PYDANTIC_MARKERS = {
 def _mapping_annotations(annotation: Any) -> tuple[Any, Any] | None:
     """Return the annotations of the keys and the values, if `annotation` is of a mapping."""
     option, *others = options_of(annotation)
-    kind = class_of(option)
-    if others or kind not in (*_MAPPINGS, defaultdict, abc.Mapping, abc.MutableMapping):
+    cls = class_of(option)
+    if others or cls not in (*_MAPPINGS, defaultdict, abc.Mapping, abc.MutableMapping):
         return None
     keys, values, *_ = *get_args(option), Any, Any
-    return keys, float if kind is Counter else values
+    return keys, float if cls is Counter else values
 
 
 class Compiler:
@@ -117,65 +117,65 @@ class Compiler:
         literals: dict[type, list[Any]] = {}
         admitted: set[type] = set()
         for index, option in enumerate(options):
-            kind = class_of(option)
-            if kind is typing.Literal:
+            cls = class_of(option)
+            if cls is typing.Literal:
                 for value in get_args(option):
                     literals.setdefault(type(value), []).append(value)
             elif option not in options[:index]:
-                for concrete in _ABSTRACT.get(kind, (kind,)):
+                for concrete in _ABSTRACT.get(cls, (cls,)):
                     member = self._member(concrete, option, where, is_key)
                     admitted |= member.classes
                     yield member
-        for kind, values in literals.items():
-            if kind not in admitted:
-                yield leaves.Choice(self._member(kind, kind, where, is_key=True), values)
+        for cls, values in literals.items():
+            if cls not in admitted:
+                yield leaves.Choice(self._member(cls, cls, where, is_key=True), values)
 
-    def _member(self, kind: Any, annotation: Any, where: str, is_key: bool) -> Converter:
+    def _member(self, cls: Any, annotation: Any, where: str, is_key: bool) -> Converter:
         arguments = get_args(annotation)
-        if kind is int and is_key:
+        if cls is int and is_key:
             return leaves.EXACT_INT
-        if isinstance(kind, type) and (leaf := _leaf(kind)):
+        if isinstance(cls, type) and (leaf := _leaf(cls)):
             return leaf
         is_fixed = class_of(annotation) is tuple and annotation not in (tuple, typing.Tuple)  # noqa: UP006
         if is_fixed and ... not in arguments:
             return containers.FixedTuple(
                 [self.converter(item, where, is_key) for item in arguments]
             )
-        if kind in _ARRAYS:
-            return _ARRAYS[kind](kind, self.converter((*arguments, Any)[0], where, is_key))
+        if cls in _ARRAYS:
+            return _ARRAYS[cls](cls, self.converter((*arguments, Any)[0], where, is_key))
         if mapping := _mapping_annotations(annotation):
             keys, values = (
                 self.converter(mapping[0], where, True),
                 self.converter(mapping[1], where),
             )
-            if kind is not defaultdict:
-                return containers.Mapping(kind, keys, values)
+            if cls is not defaultdict:
+                return containers.Mapping(cls, keys, values)
             return containers.DefaultMapping(keys, values, _factory(mapping[1], values, where))
-        if is_record(kind) or is_typed_dict(kind):
+        if is_record(cls) or is_typed_dict(cls):
             return _find(self._records, annotation, is_key) or self._fields(annotation, is_key)
         raise InvalidType(
-            f"{where} must have a type that can be stored, got {getattr(kind, '__name__', kind)}; "
+            f"{where} must have a type that can be stored, got {getattr(cls, '__name__', cls)}; "
             "use dataclasses, enums, dict, list, set, tuple, numbers, strings, bytes or times"
         )
 
     def _fields(self, annotation: Any, is_key: bool) -> Fields:
-        kind = class_of(annotation)
+        cls = class_of(annotation)
         converter: Fields
-        if is_typed_dict(kind):
+        if is_typed_dict(cls):
             hints = class_annotations(annotation)
-            converter = TypedDictionary(kind, _required_keys(kind))
-        elif self._keeps_fields_set and is_pydantic_model(kind):
+            converter = TypedDictionary(cls, _required_keys(cls))
+        elif self._keeps_fields_set and is_pydantic_model(cls):
             hints = field_annotations(annotation)
-            converter = FieldsSetConverter(kind, is_named=self._names_classes)
+            converter = FieldsSetConverter(cls, is_named=self._names_classes)
         else:
             hints = field_annotations(annotation)
-            converter = RecordConverter(kind, is_named=self._names_classes)
-        self.classes.append(kind)
+            converter = RecordConverter(cls, is_named=self._names_classes)
+        self.classes.append(cls)
         self._records.append(((annotation, is_key), converter))
         # A schema describes each field separately, so a field shares no union with another place.
         enclosing, self._unfinished = self._unfinished, []
         for name in sorted(hints):
-            converter.fields[name] = self.converter(hints[name], f"{kind.__name__}.{name}", is_key)
+            converter.fields[name] = self.converter(hints[name], f"{cls.__name__}.{name}", is_key)
         self._unfinished = enclosing
         return converter
 
@@ -186,39 +186,39 @@ def _find(
     return next((converter for key, converter in known if key == (annotation, is_key)), None)
 
 
-def _leaf(kind: type) -> Converter | None:
-    if issubclass(kind, enum.Enum):
-        return leaves.Enumeration(kind)
-    if kind.__module__.partition(".")[0] in ("pydantic", "pydantic_core"):
-        if kind.__name__.endswith(("Url", "Dsn")):
+def _leaf(cls: type) -> Converter | None:
+    if issubclass(cls, enum.Enum):
+        return leaves.Enumeration(cls)
+    if cls.__module__.partition(".")[0] in ("pydantic", "pydantic_core"):
+        if cls.__name__.endswith(("Url", "Dsn")):
             # Before pydantic 2.10, classes such as HttpUrl were only aliases of Url.
-            return leaves.CheckedText(kind, "Url")
-        kind = _PYDANTIC_MARKERS.get(kind.__name__, kind)
-    return leaves.BUILT_IN.get(kind) or leaves.DECLARED.get(kind)
+            return leaves.CheckedText(cls, "Url")
+        cls = _PYDANTIC_MARKERS.get(cls.__name__, cls)
+    return leaves.BUILT_IN.get(cls) or leaves.DECLARED.get(cls)
 
 
-def _required_keys(kind: Any) -> frozenset[str]:
+def _required_keys(cls: Any) -> frozenset[str]:
     # `__required_keys__` overlooks Required and NotRequired in annotations that are strings.
-    hints = annotations_of(kind, include_extras=True)
+    hints = annotations_of(cls, include_extras=True)
     return frozenset(
         name
         for name, hint in hints.items()
         if class_of(hint) is typing.Required
-        or (name in kind.__required_keys__ and class_of(hint) is not typing.NotRequired)
+        or (name in cls.__required_keys__ and class_of(hint) is not typing.NotRequired)
     )
 
 
 def _factory(annotation: Any, converter: Converter, where: str) -> Callable[[], Any]:
     """Return the factory of a defaultdict whose values have this annotation and converter."""
     option, *others = options_of(annotation)
-    kind: Any = _ABSTRACT.get(class_of(option), (class_of(option),))[0]
+    cls: Any = _ABSTRACT.get(class_of(option), (class_of(option),))[0]
     if isinstance(converter, containers.DefaultMapping):
         return functools.partial(defaultdict, converter.factory)
     if isinstance(converter, Fields):
         if not converter.required:
-            return kind  # type: ignore[no-any-return]
-    elif not others and kind in _FACTORIES and not isinstance(converter, containers.FixedTuple):
-        return kind  # type: ignore[no-any-return]
+            return cls  # type: ignore[no-any-return]
+    elif not others and cls in _FACTORIES and not isinstance(converter, containers.FixedTuple):
+        return cls  # type: ignore[no-any-return]
     got = "Any" if isinstance(converter, Anything) else converter.expected
     raise InvalidType(
         f"{where} must be a defaultdict whose type of values can be called without arguments, as "
@@ -232,8 +232,8 @@ def _define_anything(converter: Anything, declared: list[Converter]) -> Anything
     converter.shapes |= {NoneType, bool, int, float, str, list, dict}
     members = [
         *leaves.BUILT_IN.values(),
-        *(array(kind, converter) for kind, array in _ARRAYS.items()),
-        *(containers.Mapping(kind, converter, converter) for kind in _MAPPINGS),
+        *(array(cls, converter) for cls, array in _ARRAYS.items()),
+        *(containers.Mapping(cls, converter, converter) for cls in _MAPPINGS),
     ]
     converter.declared = declared
     converter.define([*members, *declared], "Any")

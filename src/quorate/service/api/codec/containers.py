@@ -41,15 +41,15 @@ class Array(Converter):
 
     shapes: frozenset[type] = frozenset({list})
 
-    def __init__(self, kind: type, items: Converter) -> None:
-        self.expected = kind.__name__
-        self.classes = frozenset({kind})
-        self._kind: Any = kind
+    def __init__(self, cls: type, items: Converter) -> None:
+        self.expected = cls.__name__
+        self.classes = frozenset({cls})
+        self._cls: Any = cls
         self.items = items
-        self._is_mutable = kind not in (tuple, frozenset)
+        self._is_mutable = cls not in (tuple, frozenset)
 
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
-        if type(value) is not self._kind:
+        if type(value) is not self._cls:
             raise self.wrong_value(value)
         if context and self._is_mutable:
             context.require_unshared(value)
@@ -63,8 +63,8 @@ class Array(Converter):
             raise self.wrong_data(data)
         depth = deeper(depth)
         if self.items.plain.issuperset(map(type, data)):
-            return self._kind(data)
-        return self._kind(_convert_all(data, self.items.load, context, depth))
+            return self._cls(data)
+        return self._cls(_convert_all(data, self.items.load, context, depth))
 
     def is_canonical(self) -> bool:
         return self.items.is_canonical()
@@ -190,10 +190,10 @@ class Mapping(Converter):
 
     shapes = frozenset({dict})
 
-    def __init__(self, kind: type, keys: Converter, values: Converter) -> None:
-        self.expected = kind.__name__
-        self.classes = frozenset({kind})
-        self._kind: Any = kind
+    def __init__(self, cls: type, keys: Converter, values: Converter) -> None:
+        self.expected = cls.__name__
+        self.classes = frozenset({cls})
+        self._cls: Any = cls
         self.keys = Keys(keys)
         self.values = values
 
@@ -202,7 +202,7 @@ class Mapping(Converter):
         self.keys = Keys(self.keys.converter, is_beside_tags=True)
 
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
-        if type(value) is not self._kind:
+        if type(value) is not self._cls:
             raise self.wrong_value(value)
         if context:
             context.require_unshared(value)
@@ -217,7 +217,7 @@ class Mapping(Converter):
 
     def build(self, items: dict[Any, Any]) -> Any:
         """Return a mapping of the annotated class with these items."""
-        return self._kind(items)
+        return self._cls(items)
 
     def _convert(
         self,

@@ -187,16 +187,16 @@ class Converter(abc.ABC):
 
     def wrong_value(self, value: object) -> Mismatch:
         """Return the error for a value whose class is not admitted."""
-        kind = type(value)
+        cls = type(value)
         remedy = "convert the value, or change the annotation"
-        if kind is defaultdict:
+        if cls is defaultdict:
             remedy = "annotate it as defaultdict[..., ...], or convert it with dict()"
-        elif base := next((base for base in kind.__mro__ if base in self.classes), None):
+        elif base := next((base for base in cls.__mro__ if base in self.classes), None):
             remedy = (
-                f"it would come back as {base.__name__}, so convert it, or name {kind.__name__} "
+                f"it would come back as {base.__name__}, so convert it, or name {cls.__name__} "
                 "in the annotation"
             )
-        return Mismatch(f"must be {self.expected}, got {kind.__name__}; {remedy}")
+        return Mismatch(f"must be {self.expected}, got {cls.__name__}; {remedy}")
 
     def wrong_data(self, data: object) -> Mismatch:
         """Return the error for plain data that does not stand for any admitted value."""

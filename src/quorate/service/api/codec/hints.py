@@ -24,17 +24,17 @@ def is_alias(annotation: Any) -> bool:
 
 def options_of(annotation: Any) -> Iterator[Any]:
     """Yield the members of a union, or else the annotation itself, without aliases or metadata."""
-    kind, arguments = class_of(annotation), get_args(annotation)
-    if kind in (typing.Union, UnionType):
+    origin, arguments = class_of(annotation), get_args(annotation)
+    if origin in (typing.Union, UnionType):
         for argument in arguments:
             yield from options_of(argument)
-    elif kind in _QUALIFIERS and arguments:
+    elif origin in _QUALIFIERS and arguments:
         yield from options_of(arguments[0])
-    elif isinstance(kind, typing.NewType):
-        yield from options_of(kind.__supertype__)
-    elif is_alias(kind):
-        variables = dict(zip(kind.__type_params__, arguments, strict=False))
-        yield from options_of(substitute(kind.__value__, variables))
+    elif isinstance(origin, typing.NewType):
+        yield from options_of(origin.__supertype__)
+    elif is_alias(origin):
+        variables = dict(zip(origin.__type_params__, arguments, strict=False))
+        yield from options_of(substitute(origin.__value__, variables))
     else:
         yield NoneType if annotation is None else annotation
 
@@ -45,8 +45,8 @@ def stable_name(annotation: Any) -> str:
     names = []
     for option in options_of(annotation):
         generic = getattr(option, "__pydantic_generic_metadata__", {})
-        kind = generic.get("origin") or class_of(option)
-        name = getattr(kind, "__name__", None) or repr(kind)
+        origin = generic.get("origin") or class_of(option)
+        name = getattr(origin, "__name__", None) or repr(origin)
         if arguments := generic.get("args") or get_args(option):
             name += f"[{', '.join(map(stable_name, arguments))}]"
         names.append(name)
@@ -64,27 +64,27 @@ def substitute(annotation: Any, variables: dict[Any, Any]) -> Any:
 
 def class_annotations(annotation: Any) -> dict[str, Any]:
     """Return the annotations of a class such as `Box[int]`, with its type arguments filled in."""
-    kind = class_of(annotation)
+    cls = class_of(annotation)
     variables = dict(_variables_by_class(annotation))
     resolved = {}
-    for name, hint in annotations_of(kind).items():
+    for name, hint in annotations_of(cls).items():
         # A base and its subclass may use the same variable for different types. The annotations of
         # a TypedDict include those of its bases, so the most basic class that has the name counts.
         owners = [base for base in variables if name in declared_annotations(base)]
-        owner = (owners or [kind])[-1 if is_typed_dict(kind) else 0]
+        owner = (owners or [cls])[-1 if is_typed_dict(cls) else 0]
         resolved[name] = substitute(hint, variables[owner])
     return resolved
 
 
-def is_typed_dict(kind: Any) -> bool:
+def is_typed_dict(cls: Any) -> bool:
     """Return whether a class is a TypedDict, of `typing` or of `typing_extensions`."""
-    return hasattr(kind, "__required_keys__")
+    return hasattr(cls, "__required_keys__")
 
 
 def _variables_by_class(annotation: Any) -> Iterator[tuple[Any, dict[Any, Any]]]:
-    kind = class_of(annotation)
-    variables = dict(zip(getattr(kind, "__parameters__", ()), get_args(annotation), strict=False))
-    yield kind, variables
-    for base in vars(kind).get("__orig_bases__", kind.__bases__):
+    cls = class_of(annotation)
+    variables = dict(zip(getattr(cls, "__parameters__", ()), get_args(annotation), strict=False))
+    yield cls, variables
+    for base in vars(cls).get("__orig_bases__", cls.__bases__):
         if isinstance(class_of(base), type) and class_of(base) is not typing.Generic:
             yield from _variables_by_class(substitute(base, variables))

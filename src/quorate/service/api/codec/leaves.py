@@ -79,14 +79,14 @@ class Text(Converter):
 
     def __init__(
         self,
-        kind: type,
+        cls: type,
         write: Callable[[Any], str],
         parse: Callable[[str], Any],
         *,
         is_canonical: bool = False,
     ) -> None:
-        self.expected = kind.__name__
-        self.classes = frozenset({kind})
+        self.expected = cls.__name__
+        self.classes = frozenset({cls})
         self._write = write
         self._parse = parse
         self._is_canonical = is_canonical
@@ -214,13 +214,13 @@ def _write_time(value: datetime | time) -> str:
     return text
 
 
-def _parse_time(kind: type[datetime | time], text: str) -> datetime | time:
+def _parse_time(cls: type[datetime | time], text: str) -> datetime | time:
     if "[" not in text:
-        return kind.fromisoformat(text)
+        return cls.fromisoformat(text)
     if not (match := _TIME.fullmatch(text)):
         raise ValueError(text)
-    stamp, key, fold, name = match.groups()
-    value = kind.fromisoformat(stamp).replace(fold=1 if fold else 0)
+    iso_text, key, fold, name = match.groups()
+    value = cls.fromisoformat(iso_text).replace(fold=1 if fold else 0)
     if key:
         return value.replace(tzinfo=ZoneInfo(key))
     if name is None:
@@ -230,11 +230,11 @@ def _parse_time(kind: type[datetime | time], text: str) -> datetime | time:
     return value.replace(tzinfo=timezone(offset, name))
 
 
-def _as_msgspec_writes(kind: type, *, is_canonical: bool) -> Text:
+def _as_msgspec_writes(cls: type, *, is_canonical: bool) -> Text:
     def parse(text: str) -> Any:
-        return msgspec.convert(text, prepared(kind))
+        return msgspec.convert(text, prepared(cls))
 
-    return Text(kind, msgspec.to_builtins, parse, is_canonical=is_canonical)
+    return Text(cls, msgspec.to_builtins, parse, is_canonical=is_canonical)
 
 
 BUILT_IN: dict[Any, Converter] = {
@@ -259,8 +259,8 @@ DECLARED: dict[Any, Converter] = {
     pathlib.Path: _PATH,
     type(pathlib.Path()): _PATH,
     **{
-        kind: CheckedText(kind, kind.__name__)
-        for kind in (
+        cls: CheckedText(cls, cls.__name__)
+        for cls in (
             pathlib.PurePosixPath,
             pathlib.PureWindowsPath,
             ipaddress.IPv4Address,

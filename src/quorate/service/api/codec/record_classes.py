@@ -56,67 +56,67 @@ class Declaration(NamedTuple):
     depends_on_fields: bool = False
 
 
-def is_record(kind: object) -> bool:
-    """Return whether `kind` is a class of records, with or without type arguments."""
-    kind = class_of(kind)
-    return isinstance(kind, type) and (
-        dataclasses.is_dataclass(kind)
-        or hasattr(kind, "__attrs_attrs__")
-        or issubclass(kind, msgspec.Struct)
-        or (issubclass(kind, tuple) and hasattr(kind, "_fields"))
-        or is_pydantic_model(kind)
+def is_record(annotation: object) -> bool:
+    """Return whether an annotation is a class of records, with or without type arguments."""
+    cls = class_of(annotation)
+    return isinstance(cls, type) and (
+        dataclasses.is_dataclass(cls)
+        or hasattr(cls, "__attrs_attrs__")
+        or issubclass(cls, msgspec.Struct)
+        or (issubclass(cls, tuple) and hasattr(cls, "_fields"))
+        or is_pydantic_model(cls)
     )
 
 
-def is_frozen(kind: Any) -> bool:
+def is_frozen(cls: Any) -> bool:
     """Return whether the fields of a record cannot be assigned."""
-    if is_pydantic_model(kind):
-        return bool(kind.model_config.get("frozen"))
-    if options := getattr(kind, "__dataclass_params__", getattr(kind, "__struct_config__", None)):
+    if is_pydantic_model(cls):
+        return bool(cls.model_config.get("frozen"))
+    if options := getattr(cls, "__dataclass_params__", getattr(cls, "__struct_config__", None)):
         return bool(options.frozen)
-    return issubclass(kind, tuple) or kind.__setattr__.__name__ == "_frozen_setattrs"
+    return issubclass(cls, tuple) or cls.__setattr__.__name__ == "_frozen_setattrs"
 
 
-def field_annotations(kind: Any) -> dict[str, Any]:
+def field_annotations(annotation: Any) -> dict[str, Any]:
     """Return the annotation of each field of a class such as `Box[int]`. Raises InvalidType."""
-    cls = class_of(kind)
+    cls = class_of(annotation)
     if is_pydantic_model(cls):
         cls.model_rebuild(raise_errors=False)  # resolves references to classes defined later
         return {name: substitute(info.annotation, {}) for name, info in cls.model_fields.items()}
     hints = {field.name: field.type or Any for field in getattr(cls, "__attrs_attrs__", ())}
-    hints |= class_annotations(kind)
+    hints |= class_annotations(annotation)
     return {field.name: hints.get(field.name, Any) for field in declarations(cls)}
 
 
-def declarations(kind: Any) -> Iterator[Declaration]:
+def declarations(cls: Any) -> Iterator[Declaration]:
     """Yield the fields of a class of records, in the order of their declaration."""
-    if is_pydantic_model(kind):
-        for name, info in kind.model_fields.items():
+    if is_pydantic_model(cls):
+        for name, info in cls.model_fields.items():
             make = None if info.is_required() else functools.partial(_model_default, info)
             yield Declaration(name, make, info.default_factory is not None, _takes_values(info))
-    elif dataclasses.is_dataclass(kind):
-        for field in dataclasses.fields(kind):
+    elif dataclasses.is_dataclass(cls):
+        for field in dataclasses.fields(cls):
             yield _declare(field.name, field.default, field.default_factory)
-    elif issubclass(kind, msgspec.Struct):
-        for info in msgspec.structs.fields(kind):
+    elif issubclass(cls, msgspec.Struct):
+        for info in msgspec.structs.fields(cls):
             yield _declare(info.name, info.default, info.default_factory)
-    elif issubclass(kind, tuple):
-        named: Any = kind
+    elif issubclass(cls, tuple):
+        named: Any = cls
         for name in named._fields:
             yield _declare(name, named._field_defaults.get(name, dataclasses.MISSING), None)
     else:
-        for attribute in kind.__attrs_attrs__:
-            yield _declare_attrs(kind, attribute.name, attribute.default)
+        for attribute in cls.__attrs_attrs__:
+            yield _declare_attrs(cls, attribute.name, attribute.default)
 
 
-def record_builder(kind: Any) -> Callable[[Values], Any]:
+def record_builder(annotation: Any) -> Callable[[Values], Any]:
     """Return a function that makes an instance from the values of all fields, without copying them.
 
     The function runs no `__init__`, `__post_init__`, validator or converter. They ran when the
     instance was first created. Running them again could change the value, and a stricter validator
     in a later release would make stored data unreadable.
     """
-    cls = class_of(kind)
+    cls = class_of(annotation)
     names = [field.name for field in declarations(cls)]
     if is_pydantic_model(cls):
         return functools.partial(_build_model, cls, names)
@@ -197,10 +197,10 @@ def check_attributes(instance: Any, fields: Collection[str], name: str) -> None:
 
 def require_only_fields(instance: Any, fields: Collection[str]) -> None:
     """Raise Mismatch if a record has an attribute that would be lost."""
-    kind: Any = type(instance)
-    slots, is_model = _layout(kind)
+    cls: Any = type(instance)
+    slots, is_model = _layout(cls)
     for name in getattr(instance, "__dict__", ()):
-        if name not in fields and not _is_derived(kind, name):
+        if name not in fields and not _is_derived(cls, name):
             raise _not_a_field(name)
     for name in slots:
         if hasattr(instance, name):
@@ -209,7 +209,7 @@ def require_only_fields(instance: Any, fields: Collection[str]) -> None:
         for name in instance.__pydantic_extra__ or ():
             raise _not_a_field(name)
         if private := instance.__pydantic_private__:
-            defaults = _private_defaults(kind)
+            defaults = _private_defaults(cls)
             for name, value in private.items():
                 if name not in defaults or defaults[name] != value:
                     raise _not_a_field(name)
@@ -220,14 +220,14 @@ def _not_a_field(name: str) -> Mismatch:
     return error.within(f".{name}")
 
 
-def _is_derived(kind: type, name: str) -> bool:
-    return name in _BOOKKEEPING or isinstance(getattr(kind, name, None), functools.cached_property)
+def _is_derived(cls: type, name: str) -> bool:
+    return name in _BOOKKEEPING or isinstance(getattr(cls, name, None), functools.cached_property)
 
 
 @functools.lru_cache(maxsize=1024)
-def _layout(kind: Any) -> tuple[list[str], bool]:
+def _layout(cls: Any) -> tuple[list[str], bool]:
     """Return the slots of a class that are not fields, and whether it is a pydantic model."""
-    return spare_slots(kind), is_pydantic_model(kind)
+    return spare_slots(cls), is_pydantic_model(cls)
 
 
 def state_attributes(cls: Any) -> list[str]:
@@ -274,7 +274,7 @@ def _declare(name: str, default: Any, factory: Any) -> Declaration:
     return Declaration(name, lambda _: copy.deepcopy(default))
 
 
-def _declare_attrs(kind: type, name: str, default: Any) -> Declaration:
+def _declare_attrs(cls: type, name: str, default: Any) -> Declaration:
     if default is sys.modules["attr"].NOTHING:
         return Declaration(name, None)
     if not isinstance(default, sys.modules["attr"].Factory):
@@ -283,16 +283,16 @@ def _declare_attrs(kind: type, name: str, default: Any) -> Declaration:
         return _declare(name, None, default.factory)
     return Declaration(
         name,
-        lambda values: default.factory(record_builder(kind)(values)),
+        lambda values: default.factory(record_builder(cls)(values)),
         has_factory=True,
         depends_on_fields=True,
     )
 
 
-def is_pydantic_model(kind: type) -> bool:
+def is_pydantic_model(cls: type) -> bool:
     """Return whether a class is a model of pydantic 2."""
     # Neither pydantic's dataclasses nor the unsupported models of version 1 have this attribute.
-    return hasattr(kind, "__pydantic_root_model__")
+    return hasattr(cls, "__pydantic_root_model__")
 
 
 def _takes_values(info: Any) -> bool:
@@ -305,23 +305,23 @@ def _model_default(info: Any, values: Values) -> Any:
     return info.get_default(call_default_factory=True)
 
 
-def _private_defaults(kind: Any) -> Values:
+def _private_defaults(cls: Any) -> Values:
     undefined = sys.modules["pydantic_core"].PydanticUndefined
     return {
         name: private.default_factory() if private.default_factory else private.get_default()
-        for name, private in kind.__private_attributes__.items()
+        for name, private in cls.__private_attributes__.items()
         if private.default_factory or private.default is not undefined
     }
 
 
-def _build_model(kind: Any, names: list[str], values: Values) -> Any:
-    instance = object.__new__(kind)
+def _build_model(cls: Any, names: list[str], values: Values) -> Any:
+    instance = object.__new__(cls)
     assign = object.__setattr__
     assign(instance, "__dict__", {name: values[name] for name in names})
     assign(instance, "__pydantic_fields_set__", set(names))
-    if not kind.__pydantic_root_model__:
-        allows_extra = kind.model_config.get("extra") == "allow"
+    if not cls.__pydantic_root_model__:
+        allows_extra = cls.model_config.get("extra") == "allow"
         assign(instance, "__pydantic_extra__", {} if allows_extra else None)
-        private = _private_defaults(kind) if kind.__private_attributes__ else None
+        private = _private_defaults(cls) if cls.__private_attributes__ else None
         assign(instance, "__pydantic_private__", private)
     return instance

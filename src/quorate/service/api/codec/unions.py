@@ -47,13 +47,13 @@ class Union(Converter):
         self.expected = " | ".join(member.expected for member in members)
         for member in members:
             self.plain |= member.plain
-            for kind in member.classes:
-                if kind in self._by_class and kind not in self.plain:
+            for cls in member.classes:
+                if cls in self._by_class and cls not in self.plain:
                     raise InvalidType(
-                        f"{where} must have only one {kind.__name__} in its union, because a "
+                        f"{where} must have only one {cls.__name__} in its union, because a "
                         "value does not tell which is meant; merge them, or use dataclasses"
                     )
-                self._by_class[kind] = member
+                self._by_class[cls] = member
         self.classes |= self._by_class.keys()
         for member in dict.fromkeys(self._by_class.values()):
             for shape in member.shapes:
@@ -116,7 +116,7 @@ class Union(Converter):
     def is_canonical(self) -> bool:
         # Values of different classes can be equal: 1 and True, or a str and a member of a StrEnum.
         return all(member.is_canonical() for member in self.members) and all(
-            sum(issubclass(kind, base) for kind in self.classes) <= 1 for base in (int, str, bytes)
+            sum(issubclass(cls, base) for cls in self.classes) <= 1 for base in (int, str, bytes)
         )
 
     def _record_for(self, data: dict[str, Any], context: Context | None) -> Converter:

@@ -897,22 +897,22 @@ class Client:
         )
 
     def mirror(
-        self, prefix: str | bytes, kind: type[T], *, timeout: Duration | None = None
+        self, prefix: str | bytes, cls: type[T], *, timeout: Duration | None = None
     ) -> Mirror[T]:
         """Keep a local, typed copy of all keys with a prefix, such as shared configuration.
 
         Args:
             prefix: The common prefix of the keys. The rest of each key is the name of a field.
-            kind: A dataclass, `msgspec.Struct` or `TypedDict` with a field for each key, or
+            cls: A dataclass, `msgspec.Struct` or `TypedDict` with a field for each key, or
                 `dict[str, ...]`.
             timeout: Seconds to wait for the first value. None uses the client's timeout.
 
         Returns:
-            A mirror whose `value` is the latest known value that is valid for `kind`.
+            A mirror whose `value` is the latest known value that is valid for `cls`.
 
         Raises:
             Unavailable: If no leader responded in time.
-            InvalidType: If `kind` has no fields, or a required field has no key.
+            InvalidType: If `cls` has no fields, or a required field has no key.
             msgspec.ValidationError: If a value is not valid for the type of its field.
 
         Example:
@@ -930,12 +930,12 @@ class Client:
         call = self._loop.call
         raw_prefix = as_bytes(prefix, "prefix")
         timeout_s = optional_seconds(timeout)
-        return call(open_mirror(core_of(self._async), raw_prefix, kind, timeout_s, call))
+        return call(open_mirror(core_of(self._async), raw_prefix, cls, timeout_s, call))
 
     def replicated(
         self,
         name: str,
-        kind: type[T],
+        cls: type[T],
         *,
         directory: str | os.PathLike[str] | None = None,
         key_retention: Duration = 600.0,
@@ -948,8 +948,8 @@ class Client:
         class can use it at the same time. Open it once in each process. This API is provisional.
 
         Args:
-            name: The name of the object. Until its first call, it has the state `kind()`.
-            kind: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
+            name: The name of the object. Until its first call, it has the state `cls()`.
+            cls: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
                 defaults. The methods that change it are marked with `quorate.command`. Migrations
                 are declared on the class, with `quorate.schema_changes`.
             directory: A local directory for this copy alone, which allows tentative calls. Once it
@@ -987,7 +987,7 @@ class Client:
         return Replicated(
             self._loop,
             self._async.replicated(
-                name, kind, directory=directory, key_retention=key_retention, timeout=timeout
+                name, cls, directory=directory, key_retention=key_retention, timeout=timeout
             ),
         )
 

@@ -183,11 +183,11 @@ class Lock(BaseLock):
     def __enter__(self) -> Self:
         return self._view_of(self._acquire(None, in_block=True))
 
-    def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
+    def __exit__(self, error_class: type[BaseException] | None, *_: object) -> None:
         contender = self._holds.take_for_exit(self._caller()).contender
         was_held = contender.held
         self._release_or_defer(contender)
-        if not was_held and kind is None:
+        if not was_held and error_class is None:
             raise LockLost(f"lock {self.name!r} was lost during the `with` block")
 
     def _caller(self) -> Owner:

@@ -130,7 +130,7 @@ class AsyncLock(BaseLock):
 
     async def __aexit__(
         self,
-        kind: type[BaseException] | None,
+        error_class: type[BaseException] | None,
         error: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
@@ -147,7 +147,7 @@ class AsyncLock(BaseLock):
 
         if not watchdog.has_fired:
             await hold.contender.release()
-            if not was_held and kind is None:
+            if not was_held and error_class is None:
                 raise LockLost(message)
             return
         # The watchdog's cancellation may still be pending, and would be raised by this `await`.
@@ -155,7 +155,7 @@ class AsyncLock(BaseLock):
             await hold.contender.release()
         # As in asyncio.timeout, an external cancellation takes precedence over the watchdog's.
         only_ours = watchdog.uncancel()
-        if kind is None or (only_ours and issubclass(kind, asyncio.CancelledError)):
+        if error_class is None or (only_ours and issubclass(error_class, asyncio.CancelledError)):
             raise LockLost(message) from error
 
     def _caller(self) -> Owner:

@@ -21,7 +21,7 @@ from quorate.service.recipes.replicated.transactions import (
     WHOLE_OBJECT,
     ObjectTransaction,
     TransactionPart,
-    new_stamp,
+    new_version,
     write_footprint,
 )
 from quorate.service.recipes.replicated.turns import Turns
@@ -265,7 +265,7 @@ class Committer:
                 call.deadline += running_s
             elif call.deadline <= now:
                 self._time_out(call)
-        transaction = ObjectTransaction(new_stamp(), workspace.reads, writes)
+        transaction = ObjectTransaction(new_version(), workspace.reads, writes)
         return _CallBatch(outcomes, transaction, growth < 0, began_at)
 
     def _run_calls(self, workspace: Workspace) -> dict[_Call, CommandOutcome]:
@@ -433,7 +433,7 @@ def _parts_of(transaction: ObjectTransaction) -> list[TransactionPart]:
     encoded, size = msgpack.encode(transaction), log_format.VALUE_BYTES
     return [
         TransactionPart(
-            transaction.stamp, index, start + size >= len(encoded), encoded[start : start + size]
+            transaction.version, index, start + size >= len(encoded), encoded[start : start + size]
         )
         for index, start in enumerate(range(0, len(encoded), size))
     ]

@@ -36,7 +36,7 @@ from quorate.service.recipes.state_machine.inspection import (
     summary_of,
 )
 from quorate.service.recipes.state_machine.listing import names_with_keys
-from quorate.service.recipes.state_machine.log import ObjectKeys, ObjectKind, ObjectLog
+from quorate.service.recipes.state_machine.log import MachineKeys, MachineLog, ObjectKind
 
 REPLAYED_BYTES_MAX = 1 << 20
 """The size of the largest object that a listing downloads."""
@@ -58,7 +58,7 @@ class ObjectContents(NamedTuple):
     schema: StoredSchema | None = None
 
     @classmethod
-    def from_items(cls, keys: ObjectKeys, items: Sequence[Item]) -> ObjectContents | None:
+    def from_items(cls, keys: MachineKeys, items: Sequence[Item]) -> ObjectContents | None:
         """Replay the log of an object. Returns None if it does not exist. Raises BadMessage."""
         if (stored := StoredObject.from_items(keys, items)) is None:
             return None
@@ -76,9 +76,9 @@ class ObjectContents(NamedTuple):
         return cls(stored, document, fields, decode_schema(bytes(fields[SCHEMA_FIELD])))
 
     @property
-    def stamp(self) -> int:
-        """The stamp of an object's latest transaction; 0 for a state machine."""
-        return self.document.stamp
+    def version(self) -> int:
+        """The version of an object's latest transaction; 0 for a state machine."""
+        return self.document.version
 
     @property
     def class_names(self) -> list[str]:
@@ -102,7 +102,7 @@ def _checked(name: str, json: bytes) -> Raw:
         raise BadMessage(f"its field {name!r:.60} is not JSON: {error}") from None
 
 
-def contents_of(keys: ObjectKeys, items: Sequence[Item]) -> ObjectContents:
+def contents_of(keys: MachineKeys, items: Sequence[Item]) -> ObjectContents:
     """Replay the log of an object.
 
     Raises UsageError if the object does not exist, and IncompatibleVersion.
@@ -136,17 +136,19 @@ async def list_with_current_classes(core: ClientCore) -> list[ObjectSummary]:
     summaries = await list_objects(core)
     for index, summary in enumerate(summaries):
         if summary.size_bytes <= REPLAYED_BYTES_MAX:
-            summaries[index] = await _verify(ObjectLog(core, summary.name, None)) or summary
+            summaries[index] = await _verify(MachineLog(core, summary.name, None)) or summary
     return summaries
 
 
-def _logs(core: ClientCore, names: list[str]) -> Iterator[ObjectLog]:
+def _logs(core: ClientCore, names: list[str]) -> Iterator[MachineLog]:
     for name in names:
         with contextlib.suppress(UsageError):  # a stray key, whose name no object can have
-            yield ObjectLog(core, name, None)
+            yield MachineLog(core, name, None)
 
 
-async def _verify(log: ObjectLog, budget: CpuBudget | None = REPLAY_BUDGET) -> ObjectSummary | None:
+async def _verify(
+    log: MachineLog, budget: CpuBudget | None = REPLAY_BUDGET
+) -> ObjectSummary | None:
     items = await log.read_items(log.prefix)
     summary = summary_of(log, items)
     if summary is not None:
@@ -165,14 +167,14 @@ async def _verify(log: ObjectLog, budget: CpuBudget | None = REPLAY_BUDGET) -> O
     return summary
 
 
-async def summarize(log: ObjectLog) -> ObjectSummary:
+async def summarize(log: MachineLog) -> ObjectSummary:
     """Describe and verify one object. Raises UsageError if there is none."""
     if (summary := await _verify(log, budget=None)) is None:
         raise not_found(log)
     return summary
 
 
-async def current_state(log: ObjectLog, budget: CpuBudget | None = None) -> dict[str, Raw]:
+async def current_state(log: MachineLog, budget: CpuBudget | None = None) -> dict[str, Raw]:
     """Return the JSON of each field of an object.
 
     Raises UsageError if the object does not exist, and ExaminationAborted if there is a budget.
@@ -185,18 +187,18 @@ async def current_state(log: ObjectLog, budget: CpuBudget | None = None) -> dict
 
 
 async def state_preview(
-    log: ObjectLog, bytes_max: int, budget: CpuBudget | None = None
+    log: MachineLog, bytes_max: int, budget: CpuBudget | None = None
 ) -> tuple[str, bool]:
     """Return the beginning of an object's state as indented JSON, and whether more follows."""
     return json_preview(msgspec.json.encode(await current_state(log, budget)), bytes_max)
 
 
-async def delete_object(log: ObjectLog) -> None:
+async def delete_object(log: MachineLog) -> None:
     """Delete an object. Raises UsageError if there is none."""
     if not await log.delete():
         raise not_found(log)
 
 
-def not_found(keys: ObjectKeys) -> UsageError:
+def not_found(keys: MachineKeys) -> UsageError:
     """Return the error for an object that does not exist."""
     return UsageError(f"{keys} does not exist; `quorate objects` lists those that do")

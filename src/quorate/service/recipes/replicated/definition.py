@@ -135,7 +135,7 @@ class ObjectDefinition:
     """What Quorate knows about a class. Raises UsageError if the class cannot be replicated.
 
     Attributes:
-        kind: The class.
+        cls: The class.
         name: The name of the class.
         changes: What the class has declared with `schema_changes`.
         fields: Its fields, by name.
@@ -144,29 +144,29 @@ class ObjectDefinition:
         first_defaults: The result of `defaults` when the class was first used.
     """
 
-    def __init__(self, kind: type) -> None:
-        self.kind: type = typing.get_origin(kind) or kind
-        self.name = self.kind.__name__
-        self.changes = changes_of(self.kind)
+    def __init__(self, cls: type) -> None:
+        self.cls: type = typing.get_origin(cls) or cls
+        self.name = self.cls.__name__
+        self.changes = changes_of(self.cls)
         compiler = Compiler()
         self.fields = {
             name: FieldDefinition(self.name, name, annotation, compiler)
-            for name, annotation in field_annotations(kind).items()
+            for name, annotation in field_annotations(cls).items()
         }
-        for cls in (self.kind, *compiler.classes):
-            self._check_declarations(cls)
+        for used_class in (self.cls, *compiler.classes):
+            self._check_declarations(used_class)
         self.commands = {
             name: CommandDefinition(self.name, name, member)
-            for name, member in inspect.getmembers_static(self.kind, inspect.isfunction)
+            for name, member in inspect.getmembers_static(self.cls, inspect.isfunction)
             if hasattr(member, MARK)
         }
-        self.build = record_builder(self.kind)
+        self.build = record_builder(self.cls)
         self._by_method = {command.method: command for command in self.commands.values()}
         self.first_defaults = self.defaults()
 
     def _check_declarations(self, cls: type) -> None:
         changes = changes_of(cls)
-        if cls is not self.kind and (changes.migrations or changes.former_names):
+        if cls is not self.cls and (changes.migrations or changes.former_names):
             raise InvalidType(
                 f"only the class of the object can have migrations and former names, got them on "
                 f"the nested {cls.__name__}; add a migration to {self.name} instead"
@@ -183,7 +183,7 @@ class ObjectDefinition:
     def defaults(self) -> dict[str, bytes]:
         """Create a new instance, and return the JSON of its fields. Raises UsageError."""
         try:
-            instance = self.kind()
+            instance = self.cls()
         except (TypeError, ValueError) as error:
             raise InvalidType(f"each field of {self.name} needs a default: {error}") from error
         check_attributes(instance, self.fields, self.name)
@@ -198,7 +198,7 @@ class ObjectDefinition:
         if command := self._by_method.get(method):
             return command
         name = getattr(method, "__name__", "")
-        if getattr(self.kind, name, False) is method:
+        if getattr(self.cls, name, False) is method:
             raise UsageError(
                 f"{self.name}.{name} is not a command; decorate it with @quorate.command if it "
                 "changes the state, and otherwise pass it to read()"
@@ -220,7 +220,7 @@ class ObjectDefinition:
         return any(
             (base.__module__, base.__qualname__) == owner
             and inspect.getattr_static(base, method.__name__, None) is not method
-            for base in self.kind.__mro__
+            for base in self.cls.__mro__
         )
 
     def advice_on(self, name: str) -> str:
@@ -228,9 +228,9 @@ class ObjectDefinition:
         member = f"{self.name}.{name}"
         if name in self.commands:
             return f"; use .call({member}, ...)"
-        if inspect.isfunction(getattr(self.kind, name, None)):
+        if inspect.isfunction(getattr(self.cls, name, None)):
             return f"; use .read({member}, ...)"
-        if hasattr(self.kind, name) or name in self.fields:
+        if hasattr(self.cls, name) or name in self.fields:
             return f"; use .read(lambda state: state.{name})"
         return ""
 
@@ -243,15 +243,15 @@ def _origin(annotation: Any) -> Any:
     return _origin(origin.__value__) if hasattr(origin, "__value__") else origin
 
 
-def definition_of(kind: type) -> ObjectDefinition:
+def definition_of(cls: type) -> ObjectDefinition:
     """Analyze a class, once. Raises UsageError if it cannot be replicated."""
-    origin = typing.get_origin(kind) or kind
+    origin = typing.get_origin(cls) or cls
     if not is_record(origin) or issubclass(origin, tuple):
         raise InvalidType(
-            "kind must be a dataclass, an attrs class, a pydantic model or a msgspec.Struct, got "
-            f"{kind!r:.80}"
+            "cls must be a dataclass, an attrs class, a pydantic model or a msgspec.Struct, got "
+            f"{cls!r:.80}"
         )
-    return _cached_definition(kind)
+    return _cached_definition(cls)
 
 
 _cached_definition: Callable[[type], ObjectDefinition] = functools.lru_cache(256)(ObjectDefinition)

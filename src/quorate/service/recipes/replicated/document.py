@@ -55,10 +55,10 @@ _NO_ITEMS: Table = {}
 
 
 class StoredField(msgspec.Struct, array_like=True, gc=False):
-    """A stored field, the stamp of the transaction that wrote it last, and its size in bytes."""
+    """A stored field, the version of the transaction that wrote it last, and its size in bytes."""
 
     value: bytes | Table
-    stamp: int
+    version: int
     size: Count
 
 
@@ -70,7 +70,7 @@ class Place(msgspec.Struct, array_like=True, gc=False):
         timeout_ms: How long later writers wait for this one.
         renewed_at: The writer's clock at its latest request, in seconds since 1970.
         size: The length of the requests from which the claim and the parts come.
-        stamp: The stamp of the transaction to which `parts` belong.
+        version: The version of the transaction to which `parts` belong.
         parts: The pieces of a large transaction that have arrived so far.
     """
 
@@ -78,14 +78,14 @@ class Place(msgspec.Struct, array_like=True, gc=False):
     timeout_ms: int
     renewed_at: Timestamp
     size: Count
-    stamp: int = 0
+    version: int = 0
     parts: list[bytes] = []
 
 
 class _Header(msgspec.Struct, array_like=True):
     """The first frame of a snapshot. Its tables are empty, and the other frames fill them."""
 
-    stamp: int
+    version: int
     history: Count
     fields: dict[str, StoredField]
     queue: dict[int, Place]
@@ -108,9 +108,9 @@ class Document:
 
     Attributes:
         fields: The data. The object counts as new while there are no fields.
-        stamp: The stamp of the latest transaction, or 0.
+        version: The version of the latest transaction, or 0.
         queue: The places of the writers that wait for their turn, in order.
-        history: A checksum of the stamps of all transactions that have committed.
+        history: A checksum of the versions of all transactions that have committed.
         size: The approximate size of all fields and places, in bytes.
         sequence: A counter that is odd while `fields` is being changed. Another thread may use what
             it has read if the counter was even before, and is the same afterwards.
@@ -123,7 +123,7 @@ class Document:
     def __init__(self, class_name: str = "") -> None:
         self.class_name = class_name
         self.fields: dict[str, StoredField] = {}
-        self.stamp = 0
+        self.version = 0
         self.queue: dict[int, Place] = {}
         self.history = 0
         self.size = 0
@@ -163,16 +163,16 @@ class Document:
         field = self.fields.get(name)
         return 0 if field is None else field.size
 
-    def version(self, name: str) -> int | None:
+    def cacheable_version(self, name: str) -> int | None:
         """Return a number that identifies the content of a field, or None during a commit."""
-        return None if self.sequence % 2 else self.stamp_of(name)
+        return None if self.sequence % 2 else self.version_of(name)
 
-    def stamp_of(self, name: str) -> int:
-        """Return the stamp of the transaction that wrote a field last, or 0 if it is absent."""
+    def version_of(self, name: str) -> int:
+        """Return the version of the transaction that wrote a field last, or 0 if it is absent."""
         if name == WHOLE_OBJECT:
-            return self.stamp
+            return self.version
         field = self.fields.get(name)
-        return 0 if field is None else field.stamp
+        return 0 if field is None else field.version
 
     # Conflicts.
 
@@ -183,8 +183,8 @@ class Document:
         # It covers what was only read, too: otherwise two doctors could each see that the other is
         # on call, and both go home.
         for name, read in reads.items():
-            if read.stamp is not None:
-                if read.stamp != self.stamp_of(name):
+            if read.version is not None:
+                if read.version != self.version_of(name):
                     return name
                 continue
             table = self.table(name)
@@ -253,14 +253,14 @@ class Document:
         place = self.queue.get(request.writer)
         if part.index == 0:
             parts = []
-        elif place is not None and (place.stamp, len(place.parts)) == (part.stamp, part.index):
+        elif place is not None and (place.version, len(place.parts)) == (part.version, part.index):
             parts = place.parts
             size += place.size
         else:
             return None
         parts.append(part.data)
         claim = request.claim or {}
-        place = Place(claim, request.timeout_ms, request.sent_at, size, part.stamp, parts)
+        place = Place(claim, request.timeout_ms, request.sent_at, size, part.version, parts)
         self._set_place(request.writer, place)
         return parts
 
@@ -277,38 +277,38 @@ class Document:
             old = self.fields.get(name)
             self.size -= 0 if old is None else old.size
             if isinstance(write, UpdateTable):
-                new = _updated_table(old, write, transaction.stamp)
+                new = _updated_table(old, write, transaction.version)
             elif isinstance(write, SetValue):
                 base = old.value if old is not None and isinstance(old.value, bytes) else None
                 value = apply_delta(base, write.value)
-                new = StoredField(value, transaction.stamp, len(value))
+                new = StoredField(value, transaction.version, len(value))
             else:
                 self.fields.pop(name, None)
                 continue
             self.fields[name] = new
             self.size += new.size
-        self.stamp = transaction.stamp
-        self.history = (self.history + transaction.stamp) % (1 << 62)
+        self.version = transaction.version
+        self.history = (self.history + transaction.version) % (1 << 62)
         self.sequence += 1
         for listener in self.listeners or ():
             listener.on_commit(transaction)
 
-    def state_stamp(self) -> bytes:
+    def state_checksum(self) -> bytes:
         """Return a hash of which transactions have committed, and of the sizes of the fields."""
-        # The latest stamp would not do. If only one of two copies has committed a transaction, the
-        # next transaction on another item gives both the same stamp again.
+        # The latest version would not do. If only one of two copies has committed a transaction,
+        # the next transaction on another item gives both the same version again.
         sizes = sorted((name, field.size) for name, field in self.fields.items())
         return digest_of(msgpack.encode((self.history, sizes)))[:8]
 
     def clone(self) -> Document:
         """Return a copy that later requests do not affect. It shares the JSON of all items."""
         copy = Document(self.class_name)
-        copy.stamp, copy.history, copy.size = self.stamp, self.history, self.size
+        copy.version, copy.history, copy.size = self.version, self.history, self.size
         for writer, place in self.queue.copy().items():
             copy.queue[writer] = msgspec.structs.replace(place, parts=place.parts.copy())
         for name, field in self.fields.copy().items():  # another thread may be adding a field
             value = field.value if isinstance(field.value, bytes) else field.value.copy()
-            copy.fields[name] = StoredField(value, field.stamp, field.size)
+            copy.fields[name] = StoredField(value, field.version, field.size)
         return copy
 
     def snapshot(self) -> Iterator[bytes]:
@@ -319,10 +319,10 @@ class Document:
         outline = {
             name: field
             if isinstance(field.value, bytes)
-            else StoredField({}, field.stamp, field.size)
+            else StoredField({}, field.version, field.size)
             for name, field in self.fields.items()
         }
-        yield _frame(_Header(self.stamp, self.history, outline, self.queue))
+        yield _frame(_Header(self.version, self.history, outline, self.queue))
         for name in self.fields:
             items = iter(self.table(name).items())
             while some := dict(islice(items, FRAME_ITEMS)):
@@ -331,9 +331,9 @@ class Document:
     def restore(self, snapshot: bytes | None) -> None:
         """Replace the state. Raises BadMessage, and then leaves the state as it was."""
         header = _Header(0, 0, {}, {}) if snapshot is None else _decode_snapshot(snapshot)
-        self.reloads += header.stamp != self.stamp
+        self.reloads += header.version != self.version
         self.sequence += 1
-        self.stamp, self.history = header.stamp, header.history
+        self.version, self.history = header.version, header.history
         self.fields, self.queue = header.fields, header.queue
         self.size = sum(field.size for field in self.fields.values())
         self.size += sum(place.size for place in self.queue.values())
@@ -345,7 +345,7 @@ def item_size(key: str, item: bytes | None) -> int:
     return 0 if item is None else len(key) + len(item) + ITEM_OVERHEAD_BYTES
 
 
-def _updated_table(old: StoredField | None, write: UpdateTable, stamp: int) -> StoredField:
+def _updated_table(old: StoredField | None, write: UpdateTable, version: int) -> StoredField:
     if old is None or write.clears or isinstance(old.value, bytes):
         table, size = {}, 0
     else:
@@ -356,7 +356,7 @@ def _updated_table(old: StoredField | None, write: UpdateTable, stamp: int) -> S
         before = table.get(key)
         after = table[key] = apply_delta(before, delta)
         size += item_size(key, after) - item_size(key, before)
-    return StoredField(table, stamp, size)
+    return StoredField(table, version, size)
 
 
 def _frame(record: _Header | _Items) -> bytes:

@@ -112,7 +112,7 @@ class TemporaryInstance:
     def _can_reach(self, name: str) -> bool:
         if self._reachable is None:
             definition = self._definition
-            self._reachable = fields_used(self._function, definition.kind, definition.fields)
+            self._reachable = fields_used(self._function, definition.cls, definition.fields)
         return name in self._reachable
 
     def run(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:

@@ -118,13 +118,13 @@ class ItemCache:
             fetch: Returns the JSON of all items.
             decode: Decodes an item, given its stored key or its index, and its JSON.
         """
-        version = source.version(name)
+        version = source.cacheable_version(name)
         if version is not None and version == self.version:
             return
         stored = fetch().copy()
         # The event loop may have changed the table while this thread was fetching it. The mixture
         # must not be kept under the old version, for which another thread's clone may still ask.
-        if source.version(name) != version:
+        if source.cacheable_version(name) != version:
             version = None
         if isinstance(stored, dict):
             self._replace(list(stored), list(stored.values()), decode)

@@ -25,7 +25,7 @@ from quorate.service.recipes.replicated.tentative import TentativeLog
 from quorate.service.recipes.replicated.thread_reads import ThreadReader
 from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from quorate.service.recipes.state_machine.machine import CommandOutcome
 
 
@@ -39,7 +39,7 @@ class ObjectCopy(LocalCopy):
 
     def __init__(
         self,
-        log: ObjectLog,
+        log: MachineLog,
         definition: ObjectDefinition,
         directory: Path | None,
         key_retention_s: float,
@@ -160,10 +160,10 @@ class ObjectCopy(LocalCopy):
         deadline = math.inf if timeout is None else waiters.clock() + timeout
 
         def has_changed() -> bool:
-            return self.document.stamp != tested
+            return self.document.version != tested
 
         while True:
-            tested = self.document.stamp
+            tested = self.document.version
             if result := await self.read(condition, (), {}):
                 return result
             # A read with a directory waits for the disk. If calls arrive during each read, there

@@ -66,13 +66,13 @@ def unwrap(codec: Callable[[], Codec], outcome: StoredOutcome) -> Any:
     # The name comes from a file. Importing its module, or calling whatever has that name, would let
     # anybody who can write to the directory run code here.
     module, name = outcome.error_class
-    kind: Any = sys.modules.get(module)
+    cls: Any = sys.modules.get(module)
     for part in name.split("."):
-        kind = getattr(kind, "__dict__", {}).get(part)
+        cls = getattr(cls, "__dict__", {}).get(part)
     error = None
-    if isinstance(kind, type) and issubclass(kind, Exception):
+    if isinstance(cls, type) and issubclass(cls, Exception):
         with contextlib.suppress(Exception):  # for example, a group needs exceptions as arguments
-            error = kind.__new__(kind, *args)
+            error = cls.__new__(cls, *args)
     if error is None:
         raise RuntimeError(f"{module}.{name}: {', '.join(map(str, args))}")
     vars(error).update(attributes)

@@ -20,7 +20,7 @@ from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.state_machine.listing import names_with_keys
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 
 COLLECTION_INTERVAL_S = 30.0
 """The longest time between two checks of a writer for garbage in its own object."""
@@ -79,7 +79,7 @@ class _Sweeper:
         # can compact. None of that concerns the caller.
         with contextlib.suppress(QuorateError):
             if self._unvisited:
-                self._compactions += await _compact(ObjectLog(core, self._unvisited.pop(), None))
+                self._compactions += await _compact(MachineLog(core, self._unvisited.pop(), None))
             else:
                 self._compactions_before_sweep, self._sweep_s = self._compactions, 0.0
                 self._unvisited = await names_with_keys(core, "", None)
@@ -98,7 +98,7 @@ async def reclaim_space(core: ClientCore, timeout_s: float) -> bool:
     return await _sweepers.setdefault(core.when_closed(), _Sweeper()).reclaim(core, timeout_s)
 
 
-async def _compact(log: ObjectLog) -> bool:
+async def _compact(log: MachineLog) -> bool:
     """Load an object, and free its garbage. Returns whether there is a new snapshot."""
     document = Document()
     copy = LocalCopy(log, document)

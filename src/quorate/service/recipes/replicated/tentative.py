@@ -101,7 +101,7 @@ class TentativeLog:
         self._has_calls = asyncio.Event()
         self._lock = asyncio.Lock()
         self._state: Workspace | None = None
-        self._base = 0  # the stamp of the committed state below `_state`
+        self._base = 0  # the version of the committed state below `_state`
         self._rebuild_at = 0.0
         self._obstacle: QuorateError | None = None  # the latest failure to commit, unless an outage
 
@@ -242,9 +242,9 @@ class TentativeLog:
         await self._copy.until_readable()
         self._record_outcomes()
         began_at = self._loop.time()
-        if self._state and (self._base == self._document.stamp or began_at < self._rebuild_at):
+        if self._state and (self._base == self._document.version or began_at < self._rebuild_at):
             return self._state
-        self._state, self._base, self._rebuild_at = None, self._document.stamp, math.inf
+        self._state, self._base, self._rebuild_at = None, self._document.version, math.inf
         state = Workspace(self._document.clone())
         self._runner.migrate(state)
         slice_ends_at = began_at + SLICE_S

@@ -4,6 +4,9 @@ An object is a set of named *fields*. A field whose JSON is an object is stored 
 the JSON of each *item* under its key; any other field is stored as one piece of JSON. This depends
 only on the data, so a `dict` and a `MutableMapping` are stored in the same way. The names of
 Quorate's own fields begin with "$".
+
+Each transaction has a *version*, which becomes the version of the object and of the fields that it
+writes. Versions are random numbers, so they can be compared only for equality.
 """
 
 from __future__ import annotations
@@ -37,12 +40,12 @@ class FieldRead(_Record):
     """What a transaction has seen of one field.
 
     Attributes:
-        stamp: If the whole field was read, the stamp of its last writer; 0 if it was absent.
+        version: If the whole field was read, the version of its last writer; 0 if it was absent.
         length: The number of items, if that was read.
         items: The `fingerprint` of each item that was read.
     """
 
-    stamp: int | None = None
+    version: int | None = None
     length: int | None = None
     items: dict[str, bytes] = {}
 
@@ -72,13 +75,13 @@ class ObjectTransaction(_Record, tag=1):
     """The reads and writes of a batch of calls.
 
     Attributes:
-        stamp: A random number, which the written fields keep. Unlike a revision, it cannot recur
+        version: A random number, which the written fields keep. Unlike a revision, it cannot recur
             with another meaning after the store has lost writes.
         reads: What must be unchanged, by field.
         writes: The changes, by field.
     """
 
-    stamp: int
+    version: int
     reads: dict[str, FieldRead]
     writes: dict[str, Write]
 
@@ -86,7 +89,7 @@ class ObjectTransaction(_Record, tag=1):
 class TransactionPart(_Record, tag=2):
     """A piece of an encoded `ObjectTransaction` that is too large for one entry."""
 
-    stamp: int
+    version: int
     index: int
     is_last: bool
     data: bytes
@@ -117,8 +120,13 @@ class Request(_Record):
     sent_at: Timestamp = 0.0
 
 
-def new_stamp() -> int:
-    """Return a stamp for a transaction, or an id for a writer. It is never 0."""
+def new_version() -> int:
+    """Return a random version for a transaction. It is never 0, which means "absent"."""
+    return secrets.randbits(62) + 1
+
+
+def new_writer_id() -> int:
+    """Return the random id under which a copy joins the queue of writers."""
     return secrets.randbits(62) + 1
 
 
@@ -134,7 +142,7 @@ def fingerprint(item: bytes | None) -> bytes:
 def read_footprint(reads: dict[str, FieldRead]) -> Footprint:
     """Return the parts of an object whose change would invalidate these reads."""
     return {
-        name: set(read.items) if read.stamp is None and read.length is None else None
+        name: set(read.items) if read.version is None and read.length is None else None
         for name, read in reads.items()
     }
 

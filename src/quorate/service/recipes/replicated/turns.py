@@ -16,7 +16,7 @@ from quorate.service.recipes.replicated.transactions import (
     Request,
     TransactionPart,
     first_overlap,
-    new_stamp,
+    new_writer_id,
     read_footprint,
 )
 from quorate.service.recipes.state_machine.waiters import Waiters
@@ -68,7 +68,7 @@ class Turns:
         self._waiters = waiters
         self._half_timeout_s = timeout_s / 2
         self._sightings: dict[int, _Sighting] | None = None
-        self._writer = new_stamp()
+        self._writer = new_writer_id()
         self._written: Footprint = {}
         self._expired: list[int] = []
         self._had_place = False

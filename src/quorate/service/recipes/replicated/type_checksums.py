@@ -41,13 +41,13 @@ def has_same_types(value: object, stored: TypeChecksums) -> bool:
 
 def _typed_paths(value: Any, group: int, path: str) -> Iterator[tuple[int, str]]:
     """Yield the group, and the path with the type, of each part whose type JSON does not show."""
-    kind = type(value)
-    if kind in _JSON_SCALARS:
+    cls = type(value)
+    if cls in _JSON_SCALARS:
         return
-    if kind not in (list, dict):
-        yield group, f"{path}:{_stable_name(kind)}"
-    if is_record(kind):
-        names = [field.name for field in declarations(kind)]
+    if cls not in (list, dict):
+        yield group, f"{path}:{_stable_name(cls)}"
+    if is_record(cls):
+        names = [field.name for field in declarations(cls)]
         fields_group = _checksum(path, *names)
         yield fields_group, ""  # the group must exist even if all fields have JSON's own types
         for name in names:
@@ -62,12 +62,12 @@ def _typed_paths(value: Any, group: int, path: str) -> Iterator[tuple[int, str]]
             yield from _typed_paths(item, group, f"{path}[*]")
 
 
-def _stable_name(kind: type) -> str:
+def _stable_name(cls: type) -> str:
     """Return a name that depends neither on the platform nor on the names of the user's classes."""
     for base in enum.Enum, PurePath:
-        if issubclass(kind, base):
+        if issubclass(cls, base):
             return base.__name__
-    return "record" if is_record(kind) else kind.__name__
+    return "record" if is_record(cls) else cls.__name__
 
 
 def _checksum(*texts: str) -> int:

@@ -48,7 +48,7 @@ class Source(Protocol):
     def size_of(self, name: str) -> int:
         """Estimate the bytes of a field; 0 if it is absent. This does not count as a read."""
 
-    def version(self, name: str) -> int | None:
+    def cacheable_version(self, name: str) -> int | None:
         """Return a number that identifies the content of a field, if there is one."""
 
 
@@ -128,7 +128,7 @@ class Workspace:
                 return None
         item = self._document.item(name, key)
         read = self._read_of(name)
-        if read.stamp is None and key not in read.items:
+        if read.version is None and key not in read.items:
             read.items[key] = fingerprint(item)
             if len(read.items) > ITEM_READS_MAX:
                 self._read_whole(name)
@@ -151,14 +151,14 @@ class Workspace:
             return self._sizes[name]
         return self._document.size_of(name)
 
-    def version(self, name: str) -> int | None:
+    def cacheable_version(self, name: str) -> int | None:
         """Return a number that identifies the content of a field, unless it has changes."""
         # A cache asks only for the version, and then serves the whole field. Without this read, a
         # call could commit although another process has changed what the call has seen.
         self._read_whole(name)
         if name in self._replaced or name in self._patches:
             return None
-        return self._document.version(name)
+        return self._document.cacheable_version(name)
 
     def _read_of(self, name: str) -> FieldRead:
         if name not in self.reads:
@@ -166,7 +166,7 @@ class Workspace:
         return self.reads[name]
 
     def _read_whole(self, name: str) -> None:
-        self.reads[name] = FieldRead(self._document.stamp_of(name))
+        self.reads[name] = FieldRead(self._document.version_of(name))
 
     def _replaced_table(self, name: str) -> Table | None:
         value = self._replaced[name]

@@ -16,8 +16,8 @@ from quorate.service.api.errors import (
     unresolvable,
 )
 from quorate.service.api.messages import RESERVE_ENTRY_MARK
-from quorate.service.recipes.state_machine.follower import ObjectFollower
-from quorate.service.recipes.state_machine.log import ObjectEntry, ObjectLog, new_id
+from quorate.service.recipes.state_machine.follower import MachineFollower
+from quorate.service.recipes.state_machine.log import MachineEntry, MachineLog, new_id
 from quorate.service.recipes.state_machine.machine import CommandOutcome
 from quorate.service.recipes.state_machine.submissions import Submission
 
@@ -58,24 +58,24 @@ class PendingCommand(NamedTuple):
             self.outcome.set_result(outcome)
 
 
-def is_segment_old(follower: ObjectFollower) -> bool:
+def is_segment_old(follower: MachineFollower) -> bool:
     """Check whether the open segment has lasted long enough to be closed."""
     began_at = follower.segment_began_at
     return began_at is not None and abs(time.time() - began_at) >= SEGMENT_S
 
 
 def next_entry(
-    follower: ObjectFollower, commands: list[bytes], *, is_checkpoint: bool = False
-) -> ObjectEntry:
+    follower: MachineFollower, commands: list[bytes], *, is_checkpoint: bool = False
+) -> MachineEntry:
     """Return an entry for the open segment, which closes that segment if it is due."""
     position = follower.position
     ends_segment = position.offset >= SEGMENT_ENTRIES_MAX or (
         (is_checkpoint or position.offset >= SEGMENT_ENTRIES) and is_segment_old(follower)
     )
-    return ObjectEntry(time.time(), position.entries, commands, ends_segment, is_checkpoint)
+    return MachineEntry(time.time(), position.entries, commands, ends_segment, is_checkpoint)
 
 
-def outcome_unknown(log: ObjectLog, why: str) -> OutcomeUnknown:
+def outcome_unknown(log: MachineLog, why: str) -> OutcomeUnknown:
     """Return the error for a call that was sent, and whose result has not arrived."""
     resolve = unresolvable(
         "a call of a replicated object cannot be resolved; retry it with an idempotency key, or "
@@ -88,7 +88,7 @@ class Appender:
     """Appends one batch of commands, which share an entry. It runs in the task of its caller."""
 
     def __init__(
-        self, log: ObjectLog, follower: ObjectFollower, batch: list[PendingCommand]
+        self, log: MachineLog, follower: MachineFollower, batch: list[PendingCommand]
     ) -> None:
         self._log = log
         self._follower = follower
@@ -144,7 +144,7 @@ class Appender:
         for pending, result in zip(self._batch, results, strict=True):
             pending.finish(CommandOutcome(result))
 
-    async def _send(self, submission: Submission, entry: ObjectEntry) -> None:
+    async def _send(self, submission: Submission, entry: MachineEntry) -> None:
         """Return when each command has its outcome, or is known not to be in the log."""
         waiters = self._follower.waiters
         backoff = Backoff(0.1, 0.5)
@@ -165,7 +165,7 @@ class Appender:
             error = outcome_unknown(self._log, self._log.core.timeout_message)
             pending.finish(CommandOutcome(error=error))
 
-    async def _write(self, submission: Submission, entry: ObjectEntry, deadline: float) -> bool:
+    async def _write(self, submission: Submission, entry: MachineEntry, deadline: float) -> bool:
         """Try to append the entry once. Returns whether the store has responded."""
         follower = self._follower
         was_in_doubt, self._may_be_logged = self._may_be_logged, True

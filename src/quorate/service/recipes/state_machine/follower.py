@@ -30,10 +30,10 @@ from quorate.service.recipes.state_machine.log import (
     LogContents,
     LogOrigin,
     LogPosition,
+    MachineEntry,
+    MachineLog,
     Manifest,
-    ObjectEntry,
     ObjectKind,
-    ObjectLog,
     StoredEntry,
     decode_entry,
     digest_of,
@@ -92,7 +92,7 @@ class Checkpoint(NamedTuple):
         digest: The digest of this copy's state, if this copy has computed one.
         error: Why the user's machine could not be encoded.
         state_bytes: The size of the state at the checkpoint.
-        stamp: The `state_stamp` of this copy at the checkpoint.
+        checksum: The `state_checksum` of this copy at the checkpoint.
         did_not_fit: Whether the writer has abandoned the snapshot, because the store was full.
     """
 
@@ -103,7 +103,7 @@ class Checkpoint(NamedTuple):
     digest: bytes | None
     error: Exception | None
     state_bytes: int
-    stamp: bytes
+    checksum: bytes
     did_not_fit: bool = False
 
 
@@ -111,7 +111,7 @@ class _Resynchronize(Exception):
     """The follower must read the whole log again."""
 
 
-class ObjectFollower:
+class MachineFollower:
     """The position of one copy in the log, and the task that advances it.
 
     Attributes:
@@ -127,7 +127,7 @@ class ObjectFollower:
         submissions: The entries that this process is appending.
     """
 
-    def __init__(self, log: ObjectLog, machine: DrivenMachine, local_log: LocalLog | None) -> None:
+    def __init__(self, log: MachineLog, machine: DrivenMachine, local_log: LocalLog | None) -> None:
         self.machine = machine
         self.is_loaded = False
         self.manifest: Manifest | None = None
@@ -455,12 +455,12 @@ class ObjectFollower:
         return contextlib.closing(self._progress)
 
     async def _begin_checkpoint(
-        self, entry_id: str, entry: ObjectEntry, own: Submission | None
+        self, entry_id: str, entry: MachineEntry, own: Submission | None
     ) -> None:
         assert self.manifest is not None
         began_at = self.waiters.clock() - max(time.time() - entry.timestamp, 0)
         attempt = self.checkpoint.attempt + 1 if self.checkpoint else 1
-        stamp = self.machine.state_stamp()
+        checksum = self.machine.state_checksum()
         chunks = digest = error = None
         if self.machine.kind is ObjectKind.STATE_MACHINE:
             try:
@@ -470,12 +470,12 @@ class ObjectFollower:
         elif own is not None:
             chunks = self.machine.snapshot()
         if own is not None and chunks is not None:
-            own.state = CapturedState(self.position, chunks, list(self._large_entries), stamp)
+            own.state = CapturedState(self.position, chunks, list(self._large_entries), checksum)
         if self._local_log is not None:
             manifest = msgspec.structs.replace(self.manifest, position=self.position)
             self._local_log.save_snapshot(manifest, self.machine.snapshot())
         self.checkpoint = Checkpoint(
-            entry_id, self.position, began_at, attempt, digest, error, self.machine.size, stamp
+            entry_id, self.position, began_at, attempt, digest, error, self.machine.size, checksum
         )
 
     def _snapshot_with_digest(self) -> tuple[Iterable[bytes], bytes]:
@@ -493,7 +493,7 @@ class ObjectFollower:
                     "clock, random numbers, I/O or the order of a set; a read changes the state; "
                     "or two releases differ in apply() or snapshot()"
                 )
-            if checkpoint.stamp != manifest.stamp:
+            if checkpoint.checksum != manifest.checksum:
                 raise Diverged(
                     f"this copy of {self._log} differs from another after "
                     f"{manifest.position.entries:,} entries, so calls may have been lost. Run the "

@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 from quorate._util.fork import PerProcess
 from quorate.service.api.errors import Unavailable
 from quorate.service.recipes.state_machine.local_copy import LocalCopy
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 
 C = TypeVar("C", bound=LocalCopy)
 
@@ -22,7 +22,7 @@ class CopyHandle(Generic[C]):
         copies: The copy of each process.
     """
 
-    def __init__(self, log: ObjectLog, new_copy: Callable[[], C]) -> None:
+    def __init__(self, log: MachineLog, new_copy: Callable[[], C]) -> None:
         self.log = log
         self.copies = PerProcess[C]()
         self._new_copy = new_copy

@@ -15,10 +15,10 @@ from quorate.service.recipes.state_machine.log import (
     VALUE_BYTES,
     LogContents,
     LogPosition,
+    MachineEntry,
+    MachineKeys,
+    MachineLog,
     Manifest,
-    ObjectEntry,
-    ObjectKeys,
-    ObjectLog,
     decode_entry,
 )
 
@@ -79,7 +79,7 @@ class StoredObject(NamedTuple):
             yield from entry.commands
 
     @classmethod
-    def from_items(cls, keys: ObjectKeys, items: Sequence[Item]) -> StoredObject | None:
+    def from_items(cls, keys: MachineKeys, items: Sequence[Item]) -> StoredObject | None:
         """Assemble all keys of an object. Returns None if it does not exist. Raises BadMessage."""
         contents = _parse_log(keys, items)
         if contents.head is None:
@@ -94,7 +94,7 @@ class StoredObject(NamedTuple):
 
 
 def summary_of(
-    keys: ObjectKeys, items: Sequence[Item], omitted_entries: int = 0
+    keys: MachineKeys, items: Sequence[Item], omitted_entries: int = 0
 ) -> ObjectSummary | None:
     """Describe an object, or return None if it does not exist. The snapshot is not hashed.
 
@@ -124,7 +124,7 @@ def summary_of(
     return _summary(keys, manifest, snapshot_bytes, log_bytes, unfinished_bytes, damage)
 
 
-async def read_summary(log: ObjectLog) -> ObjectSummary | None:
+async def read_summary(log: MachineLog) -> ObjectSummary | None:
     """Describe an object like `summary_of`, but download the snapshot only if it seems damaged."""
     items = await log.read_items(log.watched)
     try:
@@ -145,7 +145,7 @@ async def read_summary(log: ObjectLog) -> ObjectSummary | None:
 
 
 def _summary(
-    keys: ObjectKeys,
+    keys: MachineKeys,
     manifest: Manifest | None,
     snapshot_bytes: int,
     log_bytes: int,
@@ -157,11 +157,11 @@ def _summary(
     return ObjectSummary(keys.name, kind, class_name, sum(sizes), *sizes, damage).shortened()
 
 
-def _parse_log(keys: ObjectKeys, items: Sequence[Item]) -> LogContents:
+def _parse_log(keys: MachineKeys, items: Sequence[Item]) -> LogContents:
     return keys.parse(item for item in items if item.key.startswith(keys.watched))
 
 
-def _log_bytes(keys: ObjectKeys, items: Sequence[Item], omitted_entries: int) -> int:
+def _log_bytes(keys: MachineKeys, items: Sequence[Item], omitted_entries: int) -> int:
     sizes = [
         len(item.value) + ENTRY_OVERHEAD_BYTES
         for item in items
@@ -172,7 +172,7 @@ def _log_bytes(keys: ObjectKeys, items: Sequence[Item], omitted_entries: int) ->
 
 def _entries(
     contents: LogContents, manifest: Manifest
-) -> Iterator[tuple[ObjectEntry, LogPosition]]:
+) -> Iterator[tuple[MachineEntry, LogPosition]]:
     """Yield each entry after the snapshot, and the position after it. Raises BadMessage."""
     position = manifest.position
     for stored in contents.entries_after(position):

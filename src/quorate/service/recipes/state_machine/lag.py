@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from quorate.service.health.problems import HealthReason
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 from quorate.service.transports.watch import WatchBuffer
 
 LAG_S = 2.0
@@ -15,7 +15,7 @@ LAG_S = 2.0
 class LagMonitor:
     """Measures how long changes wait in the buffer of a watch, and reports a long wait."""
 
-    def __init__(self, log: ObjectLog) -> None:
+    def __init__(self, log: MachineLog) -> None:
         self._health = log.core.health.indicator(str(log))
         self._loop = asyncio.get_running_loop()
         self._target = 0  # the newest revision that had arrived at `_marked_at`

@@ -7,13 +7,13 @@ from quorate.service.api.messages import OBJECTS_PREFIX, Range
 from quorate.service.api.values import prefix_end
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.names import key_prefix, name_in
-from quorate.service.recipes.state_machine.log import ObjectLog
+from quorate.service.recipes.state_machine.log import MachineLog
 
 
 async def existing_names(core: ClientCore, prefix: str, timeout: float | None) -> list[str]:
     """Return the sorted names of the objects with this prefix that the client's user may read."""
     names = await names_with_keys(core, prefix, timeout)
-    return [name for name in names if await ObjectLog(core, name, timeout).exists()]
+    return [name for name in names if await MachineLog(core, name, timeout).exists()]
 
 
 async def names_with_keys(core: ClientCore, prefix: str, timeout: float | None) -> list[str]:

@@ -14,8 +14,8 @@ from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.outages import OutageMonitor
 from quorate.service.recipes.state_machine.appender import Appender, Command, PendingCommand
-from quorate.service.recipes.state_machine.follower import LocalLog, ObjectFollower
-from quorate.service.recipes.state_machine.log import LogPosition, Manifest, ObjectLog, new_id
+from quorate.service.recipes.state_machine.follower import LocalLog, MachineFollower
+from quorate.service.recipes.state_machine.log import LogPosition, MachineLog, Manifest, new_id
 from quorate.service.recipes.state_machine.machine import CommandOutcome, DrivenMachine
 from quorate.service.recipes.state_machine.snapshotter import Snapshotter
 
@@ -37,13 +37,13 @@ class LocalCopy:
 
     def __init__(
         self,
-        log: ObjectLog,
+        log: MachineLog,
         machine: DrivenMachine,
         local_log: LocalLog | None = None,
         reclaim_space: ReclaimSpace | None = None,
     ) -> None:
         self.log = log
-        self.follower = ObjectFollower(log, machine, local_log)
+        self.follower = MachineFollower(log, machine, local_log)
         self.is_writer = False
         self._transport_closed = log.core.when_closed()
         self._snapshotter = Snapshotter(log, self.follower)

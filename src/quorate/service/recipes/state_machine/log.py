@@ -77,7 +77,7 @@ class ObjectKind(enum.StrEnum):
     STATE_MACHINE = "state machine"
 
 
-class ObjectEntry(msgspec.Struct, array_like=True, gc=False, forbid_unknown_fields=True):
+class MachineEntry(msgspec.Struct, array_like=True, gc=False, forbid_unknown_fields=True):
     """The commands that one process has sent together.
 
     Attributes:
@@ -144,7 +144,7 @@ class LogPosition(NamedTuple):
         """Return the start of a new log."""
         return cls(Segment(0, new_id()), 0, 0, 0, secrets.token_bytes(8))
 
-    def after(self, stored: StoredEntry, entry: ObjectEntry) -> LogPosition:
+    def after(self, stored: StoredEntry, entry: MachineEntry) -> LogPosition:
         """Return the position after the next entry."""
         segment, offset = self.segment, self.offset + 1
         if entry.ends_segment:
@@ -174,7 +174,7 @@ class Manifest(msgspec.Struct, frozen=True):
         position: The point in the log at which the snapshot was taken.
         size: The length of the snapshot, in bytes.
         digest: The SHA-256 hash of the snapshot.
-        stamp: The `state_stamp` of the writer's machine, which other copies compare with theirs.
+        checksum: The `state_checksum` of the writer's machine, which other copies check.
         trimmed_at: When the log was last trimmed, in seconds since 1970.
         format: The `OBJECT_FORMAT` of the snapshot, and of the entries after it.
     """
@@ -185,7 +185,7 @@ class Manifest(msgspec.Struct, frozen=True):
     position: LogPosition
     size: Count = 0
     digest: bytes = b""
-    stamp: bytes = b""
+    checksum: bytes = b""
     trimmed_at: Timestamp = 0.0
     format: int = OBJECT_FORMAT
 
@@ -220,26 +220,26 @@ def digest_of(snapshot: bytes) -> bytes:
 _decoders: dict[Any, msgpack.Decoder[Any]] = {}
 
 
-def decode(value: bytes | memoryview, kind: type[T]) -> T:
+def decode(value: bytes | memoryview, cls: type[T]) -> T:
     """Decode a stored record. Raises BadMessage."""
-    if kind not in _decoders:
-        _decoders[kind] = msgpack.Decoder(prepared(kind))
+    if cls not in _decoders:
+        _decoders[cls] = msgpack.Decoder(prepared(cls))
     try:
-        record: T = _decoders[kind].decode(value)
+        record: T = _decoders[cls].decode(value)
     except DECODE_ERRORS as error:
-        raise BadMessage(f"a stored {kind.__name__} cannot be decoded: {error}") from None
+        raise BadMessage(f"a stored {cls.__name__} cannot be decoded: {error}") from None
     return record
 
 
-def decode_entry(stored: StoredEntry, position: LogPosition) -> ObjectEntry:
+def decode_entry(stored: StoredEntry, position: LogPosition) -> MachineEntry:
     """Decode the entry that follows a position. Raises BadMessage."""
-    entry = decode(stored.value, ObjectEntry)
+    entry = decode(stored.value, MachineEntry)
     if entry.applied > position.entries or stored.segment != position.segment.number:
         raise BadMessage(f"entries before {stored.id} were deleted from its log")
     return entry
 
 
-class ObjectKeys:
+class MachineKeys:
     """The keys of one object, and the meaning of their values.
 
     Attributes:
@@ -317,7 +317,7 @@ class ObjectKeys:
         return b"%s%010x/" % (self.entries, number)
 
 
-class ObjectLog(ObjectKeys):
+class MachineLog(MachineKeys):
     """The requests that read and change the keys of one object.
 
     Attributes:
@@ -397,7 +397,7 @@ class ObjectLog(ObjectKeys):
         self,
         segment: Segment,
         entry_id: str,
-        entry: ObjectEntry,
+        entry: MachineEntry,
         origin: LogOrigin,
         timeout: float,
         seen_revision: int = 0,

@@ -48,7 +48,7 @@ class DrivenMachine(Protocol):
     def snapshot(self) -> Iterable[bytes]:
         """Return the present state in pieces, which later commands do not affect."""
 
-    def state_stamp(self) -> bytes:
+    def state_checksum(self) -> bytes:
         """Return a value that is cheap to compute, and equal in all copies with the same log."""
 
     def restore(self, snapshot: bytes | None) -> None:
@@ -106,8 +106,8 @@ class UserMachine:
         self.size = len(snapshot)
         return [snapshot]
 
-    def state_stamp(self) -> bytes:
-        """Return no stamp, because the copies compare the digests of their whole snapshots."""
+    def state_checksum(self) -> bytes:
+        """Return no checksum, because the copies compare the digests of their whole snapshots."""
         return b""
 
     def restore(self, snapshot: bytes | None) -> None:

@@ -10,7 +10,7 @@ from quorate.errors import InvalidValue, QuorateError
 from quorate.service.recipes.state_machine import log as log_format
 from quorate.service.recipes.state_machine.appender import Appender, Command, PendingCommand
 from quorate.service.recipes.state_machine.local_copy import LocalCopy, ReclaimSpace
-from quorate.service.recipes.state_machine.log import VALUE_BYTES, ObjectLog
+from quorate.service.recipes.state_machine.log import VALUE_BYTES, MachineLog
 from quorate.service.recipes.state_machine.machine import CommandOutcome, UserMachine
 
 ENTRY_COMMANDS_MAX = 1000
@@ -23,7 +23,7 @@ class MachineCopy(LocalCopy):
     object needs no such queue, because its `Committer` batches and orders the calls.
     """
 
-    def __init__(self, log: ObjectLog, machine: UserMachine, reclaim_space: ReclaimSpace) -> None:
+    def __init__(self, log: MachineLog, machine: UserMachine, reclaim_space: ReclaimSpace) -> None:
         super().__init__(log, machine, reclaim_space=reclaim_space)
         self._queue = deque[PendingCommand]()
         self._has_commands = asyncio.Event()

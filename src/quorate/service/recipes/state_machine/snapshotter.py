@@ -24,11 +24,11 @@ from quorate.service.api.errors import ServiceError, StoreFull, WrongStore
 from quorate.service.api.messages import RESERVE_ENTRY_MARK
 from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.state_machine.appender import is_segment_old, next_entry
-from quorate.service.recipes.state_machine.follower import ObjectFollower
+from quorate.service.recipes.state_machine.follower import MachineFollower
 from quorate.service.recipes.state_machine.log import (
     ENTRY_OVERHEAD_BYTES,
     LogPosition,
-    ObjectLog,
+    MachineLog,
     new_id,
 )
 from quorate.service.recipes.state_machine.submissions import Submission
@@ -64,7 +64,7 @@ def allowed_log_bytes(state_bytes: int, *, is_busy: bool) -> int:
 class Snapshotter:
     """Stores snapshots in the background, and on request."""
 
-    def __init__(self, log: ObjectLog, follower: ObjectFollower) -> None:
+    def __init__(self, log: MachineLog, follower: MachineFollower) -> None:
         self._log = log
         self._follower = follower
         self._health = log.core.health.indicator(str(log))
@@ -252,14 +252,14 @@ class Snapshotter:
             if follower.checkpoint is not checkpoint:
                 self._report_machine_error()
             return
-        position, chunks, covered, stamp = submission.state
+        position, chunks, covered, checksum = submission.state
         trimmed_at = entry.timestamp if is_trim else follower.manifest.trimmed_at
         class_name = follower.machine.class_name or follower.manifest.class_name
         described = msgspec.structs.replace(
             follower.manifest,
             class_name=class_name,
             position=position,
-            stamp=stamp,
+            checksum=checksum,
             trimmed_at=trimmed_at,
         )
         try:

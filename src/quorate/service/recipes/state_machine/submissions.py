@@ -16,7 +16,7 @@ class CapturedState(NamedTuple):
     position: LogPosition
     chunks: Iterable[bytes]
     covered: list[str]
-    stamp: bytes
+    checksum: bytes
 
 
 @dataclass(slots=True)

@@ -34,7 +34,7 @@ async def revoke(
     session: ProxySession, request: schema.LeaseRevokeRequest
 ) -> schema.LeaseRevokeResponse:
     """Handle LeaseRevoke."""
-    result = await session.write(messages.Revoke(request.ID, etcd_client=True))
+    result = await session.write(messages.Revoke(request.ID, protects_reserved=True))
     if not result.succeeded:
         raise EtcdError.LEASE_NOT_FOUND.error()
     response = schema.LeaseRevokeResponse()

@@ -12,7 +12,7 @@ from campaigns.objects import subjects
 from quorate import AsyncClient, AsyncReplicated, AsyncReplicatedMachine, ObjectDeleted
 from quorate.service.client.async_client import core_of
 from quorate.service.recipes.replicated import control
-from quorate.service.recipes.state_machine.log import VALUE_BYTES, ObjectLog
+from quorate.service.recipes.state_machine.log import VALUE_BYTES, MachineLog
 from support.service.conformance.stage import Stage
 from support.service.recipes.bank import Bank
 
@@ -85,7 +85,7 @@ async def an_object_is_loaded_from_a_snapshot_of_several_values_until_it_is_dele
     async with stage.client.replicated(stage.name, Bank) as bank:
         await asyncio.gather(*(bank.call(Bank.deposit, account, 1) for account in balances))
     keys = f"quorate/objects/{stage.name}/"
-    summary = await control.summarize(ObjectLog(core_of(stage.rival), stage.name, None))
+    summary = await control.summarize(MachineLog(core_of(stage.rival), stage.name, None))
     assert summary.snapshot_bytes > VALUE_BYTES
     await stage.outage()
     async with stage.rival.replicated(stage.name, Bank) as bank:
