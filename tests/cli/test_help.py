@@ -53,9 +53,9 @@ def test_every_command_has_a_summary_and_a_description() -> None:
 def test_the_first_screen_is_short_and_names_each_command_or_group_once(quorate: Quorate) -> None:
     _, out, _ = quorate("--help")
     assert len(out.splitlines()) <= 42
-    _, summary, common, more, *_ = out.split("\n\n")
+    _, summary, application, protocols, more, *_ = out.split("\n\n")
     assert f"**{' '.join(summary.split())}**" in (ROOT / "README.md").read_text()
-    described = re.findall(r"^  (\S+)", common, re.MULTILINE)
+    described = re.findall(r"^  (\S+)", f"{application}\n{protocols}", re.MULTILINE)
     named = re.findall(r"(?:(?<=\s\s)|(?<=, ))[a-z][a-z-]*", more)
     assert sorted(described + named) == sorted({name.split()[0] for name in all_commands()})
 
@@ -63,4 +63,18 @@ def test_the_first_screen_is_short_and_names_each_command_or_group_once(quorate:
 def test_the_help_begins_with_the_commands_for_an_application(quorate: Quorate) -> None:
     first_list = quorate("--help")[1].split("\n\n")[2]
     described = re.findall(r"^  (\S+)", first_list, re.MULTILINE)
-    assert " ".join(described) == "objects worker jobs lock locks outbox health doctor ui get put"
+    expected = "objects worker jobs lock locks outbox tx health doctor ui get put"
+    assert described == expected.split()
+
+
+def test_the_help_describes_the_commands_for_studying_protocols(quorate: Quorate) -> None:
+    out = quorate("--help")[1]
+    for name in "check", "play", "lecture":
+        assert all_commands()[name].summary in out
+
+
+def test_checking_raft_points_to_the_example(quorate: Quorate) -> None:
+    exit_code, _, error = quorate("check", "raft")
+    assert exit_code == 254
+    (example,) = re.findall(r"examples/\S+\.py", error)
+    assert (ROOT / example).is_file()

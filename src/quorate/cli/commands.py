@@ -27,7 +27,7 @@ WORKBENCH = "quorate.cli.workbench"
 STUDIES = "quorate.workbench.studies"
 
 SECTIONS: dict[str, dict[str, Command]] = {
-    "Jobs and locks": {
+    "Objects, jobs, locks and transactions": {
         "worker": Command(
             f"{SERVICE}.worker:worker_command",
             "Run the jobs of a Python module.",
@@ -478,7 +478,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
     "Studies": {
         "lecture": Command(
             f"{STUDIES}.lecture.command:lecture_command",
-            "Check the lecture's claims by running them.",
+            "Check the claims of a lecture on consensus by running them.",
             ["quorate lecture --list", "quorate lecture three-generals"],
         ),
         "lab": Command(
@@ -558,20 +558,24 @@ GROUPS = {
 }
 """The summary of each word that has subcommands, and is not a command itself."""
 
-COMMON = (
-    "objects",
-    "worker",
-    "jobs",
-    "lock",
-    "locks",
-    "outbox",
-    "health",
-    "doctor",
-    "ui",
-    "get",
-    "put",
-)
-"""What an application's developer needs. `quorate --help` describes these, and names the others."""
+FEATURED = {
+    "Commands for an application": (
+        "objects",
+        "worker",
+        "jobs",
+        "lock",
+        "locks",
+        "outbox",
+        "tx",
+        "health",
+        "doctor",
+        "ui",
+        "get",
+        "put",
+    ),
+    "Commands for studying protocols": ("check", "play", "lecture"),
+}
+"""The commands that `quorate --help` describes, by heading. It only names the other commands."""
 
 HELP_FLAGS = ("-h", "--help")
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from quorate._util import terminal
-from quorate.cli.commands import COMMON, GROUPS, SECTIONS, all_commands, format_examples
+from quorate.cli.commands import FEATURED, GROUPS, SECTIONS, all_commands, format_examples
 
 SUMMARY = "Consensus for Python programs: replicated objects, groups, locks and jobs."
 OPTIONS = {
@@ -21,23 +21,14 @@ EXAMPLES = [
 
 
 def print_main_help() -> None:
-    """Describe the common commands, and name each other command or group once."""
+    """Describe the featured commands, and name each other command or group once."""
     print("Usage: quorate [--version] [--debug] COMMAND [ARGUMENTS]\n")
     terminal.say(SUMMARY)
     print()
     summaries = GROUPS | {name: command.summary for name, command in all_commands().items()}
-    _print_list("Commands for an application", {name: summaries[name] for name in COMMON})
-    others = {
-        heading: dict.fromkeys(name.split()[0] for name in commands)
-        for heading, commands in SECTIONS.items()
-    }
-    _print_list(
-        "More commands",
-        {
-            heading: ", ".join(name for name in names if name not in COMMON)
-            for heading, names in others.items()
-        },
-    )
+    for heading, names in FEATURED.items():
+        _print_list(heading, {name: summaries[name] for name in names})
+    _print_list("More commands", _other_commands())
     print(format_examples(EXAMPLES), end="\n\n")
     terminal.say(
         "Run quorate COMMAND --help for details. Exit codes: 0 success, 1 not found or "
@@ -57,6 +48,18 @@ def print_group_help(group: str) -> None:
     _print_list("Commands", {name: command.summary for name, command in commands.items()})
     print(format_examples([command.examples[0] for command in commands.values()]), end="\n\n")
     terminal.say(f"For more, see: quorate {group} COMMAND --help")
+
+
+def _other_commands() -> dict[str, str]:
+    """Name the commands and groups that are not featured, for each section that has any."""
+    featured = {name for names in FEATURED.values() for name in names}
+    lines = {}
+    for heading, commands in SECTIONS.items():
+        first_words = dict.fromkeys(name.split()[0] for name in commands)
+        others = [word for word in first_words if word not in featured]
+        if others:
+            lines[heading] = ", ".join(others)
+    return lines
 
 
 def _print_list(heading: str, entries: dict[str, str]) -> None:

@@ -169,6 +169,13 @@ def find(name: str) -> Protocol:
             raise UsageError(f"expected a built-in protocol, got {name}")
         if Path(f"{name}.py").is_file():
             raise UsageError(f"unknown protocol {name!r}. Did you mean {name}.py?")
+        if name.lower() == "raft":
+            raise UsageError(
+                "Raft is not a built-in protocol; the closest one is multi_paxos. Quorate's "
+                "repository has a specification of Raft, which is too large to check completely. "
+                "To check a part of it, run this command in a clone:\n"
+                "  quorate check examples/gallery/raft.py --states-max 10000"
+            )
         raise unknown("protocol", name, names())
     found: Protocol = importlib.import_module(f"{__name__}.{chapter}.{name}").PROTOCOL
     return found

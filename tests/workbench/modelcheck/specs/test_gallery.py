@@ -197,5 +197,5 @@ def test_paxos_does_not_implement_voting_if_proposers_ignore_earlier_votes() -> 
 def test_every_specification_of_the_gallery_is_tested() -> None:
     measured = {model.name.split(":")[0] for model in (*MODELS, *LARGE)}
     puzzles = {"die_hard", "missionaries_and_cannibals"}  # published only up to the solution
-    followed = {"raft"}  # tested by test_following.py
+    followed = {"raft"}  # tested by test_trace_validation.py
     assert {path.stem for path in GALLERY.glob("*.py")} == measured | puzzles | followed
