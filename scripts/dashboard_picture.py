@@ -10,6 +10,7 @@ from __future__ import annotations
 import argparse
 import asyncio
 import contextlib
+import dataclasses
 import itertools
 import logging
 import math
@@ -38,6 +39,19 @@ KEYS = {
 }
 
 
+@dataclasses.dataclass
+class Tickets:
+    """The replicated object that the picture shows."""
+
+    event: str = "Spring concert"
+    sold: int = 0
+
+    @quorate.command
+    def sell(self) -> None:
+        """Sell one ticket."""
+        self.sold += 1
+
+
 def add_jobs(client: quorate.AsyncClient) -> None:
     """Give a client the jobs of a small shop."""
 
@@ -61,17 +75,21 @@ def add_jobs(client: quorate.AsyncClient) -> None:
 
 
 async def shop(endpoints: str) -> None:
-    """Run jobs, queue for a lock, and read and write at a rate that rises and falls."""
+    """Run jobs, queue for a lock, sell tickets, and use keys at a rate that rises and falls."""
     client = quorate.AsyncClient(endpoints, timeout=60)
     add_jobs(client)
-    async with client.lifespan(), asyncio.TaskGroup() as tasks:
+    async with (
+        client.lifespan(),
+        client.replicated("tickets", Tickets) as tickets,
+        asyncio.TaskGroup() as tasks,
+    ):
         tasks.create_task(client.lock("invoices").acquire())
         for step in itertools.count():
             wave = 1.5 + math.sin(time.time() / 5)
             key = f"carts/{step % 100}"
             writes = [client.put(key, "{}") for _ in range(round(4 * wave))]
             reads = [client.get(key) for _ in range(random.randint(8, 18))]
-            await asyncio.gather(*writes, *reads, asyncio.sleep(0.1))
+            await asyncio.gather(*writes, *reads, tickets.call(Tickets.sell), asyncio.sleep(0.1))
 
 
 def run_shop(endpoints: str, host: str) -> None:
@@ -135,8 +153,11 @@ def main() -> None:
         browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
         page = browser.new_page(viewport=WIDE, device_scale_factor=1.5)
         page.goto(server.url)
+        page.locator("[data-object=tickets] button").click()
+        page.evaluate("scrollTo(0, 0)")  # the click scrolls, and the header would cover a panel
         page.wait_for_timeout(1000 * arguments.seconds)
-        lower = page.locator("#events ~ section")  # with these, the picture would be too tall
+        expect(page.locator("#objects .state")).to_contain_text("sold")
+        lower = page.locator("#objects ~ section")  # with these, the picture would be too tall
         lower.evaluate_all("all => all.forEach(section => section.hidden = true)")
         page.screenshot(path=PICTURE, full_page=True)
         lower.evaluate_all("all => all.forEach(section => section.hidden = false)")
