@@ -5,20 +5,37 @@ from __future__ import annotations
 import json
 import re
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 ROOT = Path(__file__).parents[1]
 README = ROOT / "README.md"
-HEADER = "| Benchmark | Quorate | Other tools |\n| --- | --- | --- |\n"
+HEADER = "| Benchmark | Quorate | Other tools | Python |\n| --- | --- | --- | --- |\n"
 TABLE = re.compile(re.escape(HEADER) + r"(\|.*\n)*")
 
-Row = tuple[str, list[str], list[str]]
-"""A benchmark, the figures of Quorate, and the figures of the other tools."""
+
+class Row(NamedTuple):
+    """A benchmark, the figures of Quorate and of the other tools, and the version of Python."""
+
+    title: str
+    ours: list[str]
+    others: list[str]
+    python: str
+
+
+def recording(name: str) -> Any:
+    """Load the recorded results of a benchmark."""
+    return json.loads((ROOT / f"benchmarks/results/{name}.json").read_text("utf-8"))
+
+
+def python_of(name: str) -> str:
+    """Return the version of Python on which a benchmark was recorded, such as "3.11"."""
+    (version,) = re.findall(r"Python (\d+\.\d+)", recording(name)["machine"])
+    return str(version)
 
 
 def results(name: str, part: str, **wanted: object) -> list[dict[str, Any]]:
     """Return the recorded rows of a benchmark that have the wanted values."""
-    rows = json.loads((ROOT / f"benchmarks/results/{name}.json").read_text("utf-8"))[part]
+    rows = recording(name)[part]
     return [row for row in rows if wanted.items() <= row.items()]
 
 
@@ -26,7 +43,7 @@ def beside_servers(title: str, items: int) -> Row:
     """Compare both layers on PostgreSQL with a row of the same server, and with Redis."""
     rows = results("objects", "servers", processes=3, items=items)
     rates = {(row["system"], row["store"]): row["calls_per_s"] for row in rows}
-    return (
+    return Row(
         f"Calls per second. Three processes increment {title}. The store is PostgreSQL.",
         [
             f"object: {rates['MutableMapping', 'PostgreSQL']:,.0f}",
@@ -36,6 +53,7 @@ def beside_servers(title: str, items: int) -> Row:
             f"PostgreSQL row: {rates['PostgreSQL row', '']:,.0f}",
             f"Redis with fsync: {rates['Redis with fsync', '']:,.0f}",
         ],
+        python_of("objects"),
     )
 
 
@@ -44,7 +62,7 @@ def beside_pysyncobj(title: str, callers: int) -> Row:
     rows = results("objects", "pysyncobj", processes=3, callers=callers)
     rates = {row["system"]: row["calls_per_s"] for row in rows if row["store"] == "Paxos"}
     peer = max(row["calls_per_s"] for row in rows if row["system"].startswith("PySyncObj"))
-    return (
+    return Row(
         f"Calls per second. Three processes with {title} each increment one counter. "
         "The store is a Paxos cluster.",
         [
@@ -52,6 +70,7 @@ def beside_pysyncobj(title: str, callers: int) -> Row:
             f"state machine: {rates['state machine']:,.0f}",
         ],
         [f"PySyncObj, tuned: {peer:,.0f}"],
+        python_of("objects"),
     )
 
 
@@ -59,23 +78,25 @@ def beside_etcd() -> Row:
     """Compare writes with one connection for each client, which favours Quorate least."""
     rows = results("service", "rows", operation="put", clients=64, connections=64)
     rates = {row["system"]: row["per_second"] for row in rows}
-    return (
+    return Row(
         "Durable writes of keys per second, from 64 clients.",
         [f"Paxos cluster: {rates['quorate']:,.0f}"],
         [f"etcd: {rates['etcd']:,.0f}"],
+        python_of("service"),
     )
 
 
 def beside_locks() -> Row:
     """Compare the time to acquire and release a lock that nobody holds."""
     times = {row["system"]: row.get("free_ms") for row in results("lock-costs", "rows")}
-    return (
+    return Row(
         "Time to acquire and release a free lock. Lower is better.",
         [
             f"folder: {times['quorate_folder']:.2f} ms",
             f"PostgreSQL: {times['quorate_postgres']:.2f} ms",
         ],
         [f"Redis: {times['redis_py']:.2f} ms", f"advisory lock: {times['postgresql']:.2f} ms"],
+        python_of("lock-costs"),
     )
 
 
@@ -95,7 +116,7 @@ def table() -> str:
         beside_locks(),
     )
     return HEADER + "".join(
-        f"| {title} | {cell(ours)} | {cell(others)} |\n" for title, ours, others in rows
+        f"| {row.title} | {cell(row.ours)} | {cell(row.others)} | {row.python} |\n" for row in rows
     )
 
 

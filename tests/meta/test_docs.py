@@ -142,3 +142,10 @@ def test_every_command_and_option_has_help() -> None:
         options = [each for each in command.params if each.param_type_name == "option"]
         silent += [f"{name}: {each.name}" for each in (command, *options) if not each.help]
     assert silent == []
+
+
+def test_the_first_page_of_the_site_shows_the_first_program_of_the_readme() -> None:
+    """The README's program is the one that other tests run, and from which the picture is made."""
+    blocks = BLOCK.finditer((ROOT / "README.md").read_text())
+    program = next(block[0] for block in blocks if block[1] == "python")
+    assert program in (DOCS / "index.md").read_text()
