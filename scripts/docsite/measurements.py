@@ -918,6 +918,7 @@ def _objects() -> Parts:
         "live": live,
         "live_counts": sum(map(Counter, runs[1:]), Counter[str]()),
         "scale": scale,
+        "longevity": load_result("objects-longevity"),
         "deployment": load_result("objects-deployment")["result"],
         "offline": load_result("offline-seeds") | load_result("offline-live"),
         "large": large,

@@ -173,7 +173,7 @@ async def _measure(server: Postgres, part: str) -> Any:
         return [await migration(new_store(), 100_000, is_killed=kills) for kills in (False, True)]
     if part == "rooms":
         return [await on_new_store(rooms, 100, 1), await on_new_store(rooms, 5000, 10)]
-    return await on_new_store(day, 24, 300)
+    return await on_new_store(day, 24, 10)
 
 
 def main(parts: list[str]) -> None:
