@@ -136,6 +136,14 @@ class Schema(_Node):
             for name, field in described.fields.items():
                 yield f"{described.names[-1]}.{name}", field.type
 
+    def has_unions(self) -> bool:
+        """Check whether any place admits several classes, not counting None."""
+        types = [members for _, members in self.all_fields()]
+        for members in types:
+            for member in members:
+                types += parts_of(member)
+        return any(map(is_union, types))
+
     def check(self) -> None:
         """Raise BadMessage if a decoded schema refers to something that it lacks."""
         for class_id, described in self.classes.items():

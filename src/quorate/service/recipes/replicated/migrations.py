@@ -36,17 +36,21 @@ def migrate(
         data = {field: expanded(stored.types, field, json) for field, json in old_fields.items()}
     except DECODE_ERRORS as error:
         raise BadMessage(f"object {name!r} has a field that is not JSON: {error}") from None
-    origins = RecordOrigins(stored.types, data)
+    new_types = decode_schema(target.json).types
+    # Only a union needs tags. Each pass over the data makes the other writers wait longer.
+    has_unions = stored.types.has_unions() or new_types.has_unions()
+    origins = RecordOrigins(stored.types, data) if has_unions else None
     for migration in definition.changes.migrations[len(stored.migrations) :]:
         _run(name, migration, data)
-    new_types = decode_schema(target.json).types
-    for field, value in data.items():
-        with contextlib.suppress(RecursionError):  # encoding the value reports a cycle
-            origins.add_tags(new_types, field, value)
+    if origins is not None:
+        for field, value in data.items():
+            with contextlib.suppress(RecursionError):  # encoding the value reports a cycle
+                origins.add_tags(new_types, field, value)
     try:
         new_fields = _canonical_fields(definition, target.resolution, data)
-        for field, json in old_fields.items():
-            require_same_types(field, stored.types, json, new_types, data.get(field))
+        if has_unions:
+            for field, json in old_fields.items():
+                require_same_types(field, stored.types, json, new_types, data.get(field))
     except BadMessage as error:
         raise InvalidValue(
             f"the migrations of object {name!r} were not committed, because after them {error}; "
