@@ -35,6 +35,8 @@ from quorate.kernel.values import Map, Message, NodeId, Output, Timer, refuse_mu
 
 
 class _EndedEffects(list[Effect]):
+    """Replaces the effects of a context after its step, so that any later use raises an error."""
+
     def append(self, _: Effect) -> None:
         raise UsageError("ctx must not be used after its handler has returned: do not store it")
 
@@ -367,7 +369,7 @@ Fields = tuple[str, ...]
 
 
 class Plan(msgspec.Struct, frozen=True):
-    """What the kernel knows about an actor class: its handlers, durable fields and step."""
+    """The handlers, durable fields and generated step functions of an actor class."""
 
     handlers: dict[type[Message], Callable[[Any, Context, NodeId, Any], None]]
     messages: tuple[Any, ...]  # the handled messages, with the arguments of generic ones
@@ -406,14 +408,23 @@ _RETURN = "    return new, tuple(effects)"
 
 
 def _compile_step(cls: type[Actor], handlers: Any, stable: Fields, lazy: Fields) -> Any:
-    fields = ["\n    ".join(map(_FIELD.format, kind)) for kind in (stable, lazy)]
-    log = _LOG.format(stable=fields[0], lazy=fields[1]) if stable or lazy else ""
-    kinds = {"At": At, "Receive": Receive, "Persist": Persist}
+    """Generate the `step` method of an actor class from the templates above.
+
+    The method reports changes of the `stable` and `lazy` fields in a `Persist` effect.
+    """
+    code = _STEP.format(timed=_TIMED if issubclass(cls, Timed) else "")
+    variant = "plain"
+    if stable or lazy:
+        variant = "logged"
+        compare_stable = "\n    ".join(map(_FIELD.format, stable))
+        compare_lazy = "\n    ".join(map(_FIELD.format, lazy))
+        code += _LOG.format(stable=compare_stable, lazy=compare_lazy)
+    code += _RETURN
+
+    classes = {"At": At, "Receive": Receive, "Persist": Persist}
     table = HandlerTable(cls.__name__, handlers, _unhandled)
-    names = {**globals(), **kinds, "cls": cls, "handlers": table}
-    begin = _STEP.format(timed=_TIMED if issubclass(cls, Timed) else "")
-    code = begin + log + _RETURN
-    file = f"<{'logged' if log else 'plain'} step of {cls.__module__}.{cls.__qualname__}>"
+    names = {**globals(), **classes, "cls": cls, "handlers": table}
+    file = f"<{variant} step of {cls.__module__}.{cls.__qualname__}>"
     linecache.cache[file] = len(code), None, code.splitlines(True), file  # for tracebacks
     exec(compile(code, file, "exec"), names)
     names["step"].__doc__ = Actor.step.__doc__  # it replaces that method, also for `help`
@@ -444,6 +455,10 @@ def _handle_other(new: Actor, ctx: Context, event: Event) -> None:
 
 
 def _compare(changes: list[Change], field: str, old: Any, new: Any) -> None:
+    """Append a change to `changes` if the value of a durable field differs from the old one.
+
+    For a `Map`, the change contains only the entries that differ.
+    """
     if type(new) is Map and isinstance(old, Map):
         delta = delta_between(old, new)
         if delta.updated or delta.removed:
@@ -457,18 +472,20 @@ _PLANS: dict[type[Actor], Plan] = {}
 
 
 def plan_of(cls: type[Actor]) -> Plan:
-    """The plan of an actor class; it is checked and built on first use."""
+    """Return the plan of an actor class. The first call validates the class and builds the plan."""
     plan = _PLANS.get(cls)
     if plan is None:
         plan = _make_plan(cls)
-        if cls.step is Actor.step or any(cls.step is other.step for other in _PLANS.values()):
-            cls.step = plan.step  # type: ignore[method-assign]  # but keep one written by hand
+        # The generated step replaces an inherited one, but never one that was written by hand.
+        is_generated = any(cls.step is other.step for other in _PLANS.values())
+        if cls.step is Actor.step or is_generated:
+            cls.step = plan.step  # type: ignore[method-assign]
         _PLANS[cls] = plan
     return plan
 
 
 def hints_of(kind: Any) -> dict[str, Any]:
-    """The types of a class's fields, with type variables replaced by their arguments."""
+    """Return the types of a class's fields, with type variables replaced by their arguments."""
     cls = typing.get_origin(kind) or kind
     variables = getattr(cls, "__parameters__", ())
     given = _type_arguments(cls) | dict(zip(variables, typing.get_args(kind), strict=False))
@@ -479,13 +496,17 @@ def hints_of(kind: Any) -> dict[str, Any]:
 
 
 def _substituted(hint: Any, given: dict[Any, Any]) -> Any:
+    """Return a type annotation in which the type variables are replaced as `given` says."""
     if isinstance(hint, typing.TypeVar):
         return given.get(hint, hint)
     parameters = getattr(hint, "__parameters__", ())
-    return hint[tuple(given.get(p, p) for p in parameters)] if parameters else hint
+    if not parameters:
+        return hint
+    return hint[tuple(given.get(parameter, parameter) for parameter in parameters)]
 
 
 def _make_plan(cls: type[Actor]) -> Plan:
+    """Validate the fields and handlers of an actor class, and generate its step functions."""
     stable, lazy = _durable_fields(cls)
     arguments = _type_arguments(cls)
     handlers: dict[type[Message], Callable[[Any, Context, NodeId, Any], None]] = {}
@@ -555,7 +576,9 @@ def _is_handler(cls: type[Actor], name: str, function: Any) -> bool:
         )
     if hasattr(Actor, name) and "m" not in signature_of(function).parameters:
         return False  # on_timer, for example
-    if name == "on_start":  # called at every start; the others only if asked for
+    # A protocol may have a message called Timer or Choice, because the kernel calls `on_timer` and
+    # `on_choice` only if the actor asks for it. In contrast, it calls `on_start` at every start.
+    if name == "on_start":
         raise UsageError(
             f"{cls.__name__}.on_start must not take a message, because it is called at each "
             "start: rename the handler"
@@ -564,7 +587,10 @@ def _is_handler(cls: type[Actor], name: str, function: Any) -> bool:
 
 
 def _type_arguments(cls: type) -> dict[Any, Any]:
-    """What a class and its bases give for type variables; one without an argument stays itself."""
+    """Map the type variables of a class's generic bases to the arguments that they were given.
+
+    A variable that was given no argument maps to itself.
+    """
     given: dict[Any, Any] = {}
     for ancestor in cls.__mro__:
         for base in ancestor.__dict__.get("__orig_bases__", ()):
@@ -575,6 +601,7 @@ def _type_arguments(cls: type) -> dict[Any, Any]:
 
 
 def _check_message(kind: type[Message]) -> None:
+    """Raise UsageError if a field of a message class has a mutable type."""
     hints = annotations_of(kind, include_extras=True)
     for field in kind.__struct_fields__:
         refuse_mutable(kind, field, hints[field], (Message,))

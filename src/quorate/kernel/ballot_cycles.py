@@ -23,16 +23,14 @@ def with_rounds(value: Any, fields: frozenset[str], change: Callable[[int], int]
     if kind is Ballot:
         return Ballot(change(value.round), value.proposer) if value.round else value
     if isinstance(value, msgspec.Struct):
-        return kind(
-            *(
-                change(item)
-                if name in fields and item and type(item) is int
-                else with_rounds(item, fields, change)
-                for name, item in zip(
-                    kind.__struct_fields__, msgspec.structs.astuple(value), strict=True
-                )
-            )
-        )
+        items = []
+        for name, item in zip(kind.__struct_fields__, msgspec.structs.astuple(value), strict=True):
+            is_round = name in fields and type(item) is int and item != 0
+            if is_round:
+                items.append(change(item))
+            else:
+                items.append(with_rounds(item, fields, change))
+        return kind(*items)
     if kind is tuple or kind is frozenset:
         return kind([with_rounds(item, fields, change) for item in value])
     if kind is Map:
@@ -59,5 +57,8 @@ def repeats(before: Any, after: Any, fields: frozenset[str]) -> bool:
     """Return whether `after` equals `before` with a constant added to every round."""
     if not fields:
         return bool(before == after)
-    by = round_range(after, fields)[0] - round_range(before, fields)[0]
-    return bool(with_rounds(before, fields, lambda round: round + by) == after)
+    lowest_before, _ = round_range(before, fields)
+    lowest_after, _ = round_range(after, fields)
+    offset = lowest_after - lowest_before
+    shifted = with_rounds(before, fields, lambda round: round + offset)
+    return bool(shifted == after)

@@ -39,15 +39,19 @@ QUANTITIES = {
 class Cost(msgspec.Struct, frozen=True, kw_only=True):
     """The cost of a failure-free run.
 
-    `messages`: those between nodes; what a role sends to one node in one step is one message.
-    `delays`: the longest chain of messages, each sent because of the one before; `write_delays`:
-    the same for forced writes. A forced write counts if a counted message waits for it; the writes
-    of a node's roles in one step are separate writes, but one delay.
-
-    `counted`: the message types that count; empty: all. Heartbeats, elections and acknowledgements
-    that nobody waits for are left out. `spontaneous_write_delays`: the write delays with the
-    setting `spontaneous`, if there is one. `exceptions`: corrections for sizes so small that the
-    formula does not hold.
+    Attributes:
+        messages: The number of messages between nodes. Everything that a role sends to one node in
+            one step counts as one message.
+        delays: The length of the longest chain of messages in which each causes the next.
+        forced_writes: The number of forced writes for which a counted message waits.
+        write_delays: The length of the longest chain of forced writes. If several roles of a node
+            write in one step, these are separate writes, but only one delay.
+        counted: The message types that count. If it is empty, all types count. Protocols use it to
+            leave out heartbeats, elections, and acknowledgements that nobody waits for.
+        spontaneous_write_delays: The write delays with the setting `spontaneous`, if the protocol
+            has that setting.
+        exceptions: The amount to add to a quantity, for sizes so small that its formula does not
+            hold.
     """
 
     messages: int
@@ -59,7 +63,7 @@ class Cost(msgspec.Struct, frozen=True, kw_only=True):
     exceptions: Mapping[str, int] = {}
 
     def exact(self, quantity: str) -> int:
-        """The value of a formula, corrected by its exception, if any."""
+        """Return the value of a quantity, including its correction from `exceptions`."""
         general: int = getattr(self, quantity)
         return general + self.exceptions.get(quantity, 0)
 
@@ -69,7 +73,7 @@ Pricing = Callable[..., Cost]
 
 
 def formulas(cost: Pricing) -> dict[str, str]:
-    """Each quantity's formula as it stands in the code, such as "4·acceptors + learners".
+    """Return the source text of each quantity's formula, such as "4·acceptors + learners".
 
     Raises UsageError unless the function is a single `return Cost(…)` after its docstring.
     """
@@ -86,7 +90,7 @@ def formulas(cost: Pricing) -> dict[str, str]:
 
 
 def sentence(cost: Pricing) -> str:
-    """All formulas in one sentence, for people."""
+    """Describe all formulas of a protocol's cost in one sentence."""
     parts = []
     for name, text in formulas(cost).items():
         words = QUANTITIES[name]

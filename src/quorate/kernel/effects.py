@@ -10,7 +10,7 @@ from quorate.kernel.values import Message, NodeId, Output, Timer
 
 
 class Change(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """The new value of a durable field; for a Map, its Delta."""
+    """The new value of a durable field. If the field is a `Map`, the value is a `Delta`."""
 
     field: str
     value: Any

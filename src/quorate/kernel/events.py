@@ -54,14 +54,14 @@ class Choice(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
 
 
 class InstanceOutput(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """`role`, an instance that the actor runs within its process, emitted `output`."""
+    """The event that `role`, an instance of a protocol that the actor runs, emitted `output`."""
 
     role: NodeId
     output: Output
 
 
 class At(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """`event` as a Timed actor gets it: with the time on the node's own drifting clock."""
+    """An event for a `Timed` actor, with the time on the node's own clock, which may drift."""
 
     at_ms: int
     event: Event
@@ -96,7 +96,7 @@ TraceEvent = Event | Crash
 
 
 def core(event: Any) -> Any:
-    """The event without its For and At wrappers."""
+    """Return the event without its For and At wrappers."""
     while type(event) is For or type(event) is At:
         event = event.event
     return event

@@ -11,7 +11,7 @@ BYTES_SHOWN = 24
 
 
 def brief(value: Any) -> str:
-    """A value as a person would write it."""
+    """Format a value compactly, for a report or a diagram."""
     if value is None:
         return "–"
     if isinstance(value, enum.Enum):

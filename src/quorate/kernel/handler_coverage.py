@@ -12,17 +12,24 @@ from typing import Any, ClassVar
 from quorate.errors import UsageError
 
 Noted = tuple[str, ...]
-"""("took", role class, message class); ("refused", role class, message class) if it has no handler;
-("rang", role class, timer); ("output", class, its module); ("lost", sender, receiver, message
-class)."""
+"""One kind of thing that has happened. The kernel records these:
+
+- ("took", role class, message class): a handler received the message.
+- ("refused", role class, message class): the role has no handler for the message.
+- ("rang", role class, timer): the timer expired.
+- ("output", class, its module): a role emitted the output.
+- ("lost", sender, receiver, message class): the receiver of the message does not exist.
+"""
 
 noted: set[Noted] = set()
 
 
 class HandlerTable(dict[type, Callable[..., None]]):
-    """An actor class's handlers for the messages that have arrived; `fallback` handles the rest.
+    """Maps each message class that an actor class has received to its handler.
 
-    It is filled on first use, so that noting a kind of message costs nothing after that.
+    An entry is added, and recorded in `noted`, when the first message of its class arrives. Later
+    messages of that class therefore cost only a lookup. A message that has no handler goes to
+    `fallback`.
     """
 
     instances: ClassVar[list[HandlerTable]] = []

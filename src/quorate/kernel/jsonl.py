@@ -10,26 +10,29 @@ import msgspec
 
 
 def lines(encoder: msgspec.json.Encoder, *values: object) -> bytes:
-    """Each value as a line."""
+    """Encode each value as one line of JSON."""
     return b"".join([_line(encoder, value) for value in values])
 
 
 def _line(encoder: msgspec.json.Encoder, value: object) -> bytes:
     text = encoder.encode(value)
-    # Encoders write null for what JSON lacks. Most records have one, for a cause that is not known.
-    if text.count(b"null") > text.endswith(b'"cause":null}'):
+    # The encoder writes infinity and NaN as null, so a line with a null is encoded again, more
+    # slowly. Most records end with a null for an unknown cause, which is certainly not a float.
+    expected_nulls = int(text.endswith(b'"cause":null}'))
+    if text.count(b"null") > expected_nulls:
         plain = msgspec.to_builtins(value, enc_hook=encoder.enc_hook, order="deterministic")
         text = msgspec.json.encode(_with_float_objects(plain))
     return text + b"\n"
 
 
 def value_of(text: bytes) -> Any:
-    """The value in a line. Raises msgspec.DecodeError, or UnicodeDecodeError."""
+    """Decode one line. Invalid input raises msgspec.DecodeError or UnicodeDecodeError."""
     value = msgspec.json.decode(text)
     return json.loads(text, object_hook=_number) if b'{"$float":' in text else value
 
 
 def _with_float_objects(value: Any) -> Any:
+    """Return a copy of plain data in which infinity and NaN are replaced by objects."""
     if isinstance(value, dict):
         return {name: _with_float_objects(member) for name, member in value.items()}
     if isinstance(value, list | tuple):
@@ -39,4 +42,5 @@ def _with_float_objects(value: Any) -> Any:
 
 
 def _number(found: dict[str, Any]) -> Any:
+    """Convert a {"$float": …} object back to a float, and return any other object unchanged."""
     return float(found["$float"]) if found.keys() == {"$float"} else found

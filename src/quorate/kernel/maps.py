@@ -117,6 +117,7 @@ class Map(Generic[K, V]):
         return new
 
     def _since_touching(self, keys: tuple[K, ...]) -> tuple[Any, ...] | None:
+        """Return the value of `_since` for a map that is made from this one by changing `keys`."""
         if self._since is None or len(self._since) > TOUCHED_MAX:
             return None
         return (self._since or (self,)) + keys
@@ -267,7 +268,7 @@ class Map(Generic[K, V]):
 
 
 class _Superseded(Map[K, V]):
-    """A large map that has handed its entries on."""
+    """A large map whose dict now belongs to a later map. It keeps only an undo record."""
 
     __slots__ = ()
 

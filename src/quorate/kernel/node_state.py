@@ -27,10 +27,16 @@ LEAVING = (Send, Emit)
 
 
 class NodeState:
-    """An actor between two steps, its armed timers and open choices, and what a crash would leave.
+    """The state of a node between two steps, including what is needed to simulate a crash.
 
-    `unforced`: earlier values of the lazy fields that a crash could restore, oldest first.
-    `undurable`: for each forced write that may not be on disk, the actor and `unforced` before it.
+    Attributes:
+        initial: The actor as it was configured. A crash resets volatile fields to its values.
+        actor: The actor after its latest step.
+        timers: The running timers, by role and name.
+        choices: The options of each open choice, by role and key.
+        unforced: Earlier values of the lazy fields that a crash could restore, oldest first.
+        undurable: An entry for each forced write that may not be on disk yet. The entry has the
+            values of `actor` and `unforced` from before that write.
     """
 
     __slots__ = ("actor", "choices", "initial", "timers", "undurable", "unforced")
@@ -41,7 +47,7 @@ class NodeState:
         self.forget()
 
     def forget(self) -> None:
-        """Lose everything that a crash takes, except for state of the actor."""
+        """Clear the timers, the choices and the pending writes, but leave the actor unchanged."""
         self.timers: dict[tuple[NodeId, Timer], Any] = {}  # by role and name
         self.choices: dict[tuple[NodeId, str], tuple[int | str, ...]] = {}
         self.unforced: tuple[Any, ...] = ()
@@ -61,7 +67,9 @@ class NodeState:
         forced = forces(effects)
         if forced:
             self.undurable.append((before, self.unforced))
-        self.unforced = () if forced else (*self.unforced, before.lazy())
+            self.unforced = ()  # a forced write also makes the earlier lazy writes durable
+        else:
+            self.unforced = (*self.unforced, before.lazy())
         return forced
 
     def perform(self, role: NodeId, effect: Effect) -> None:
@@ -76,7 +84,11 @@ class NodeState:
             noted.add(("lost", role, effect.to, type(effect.msg).__name__))
 
     def use(self, role: NodeId, event: object) -> bool:
-        """Use up the timer or choice that `event` is about. Returns False if there is none."""
+        """Remove the timer that `event` expires, or the choice that it answers.
+
+        Return False if the node has no such timer or choice. For any other kind of event, return
+        True.
+        """
         if type(event) is Timeout:
             return self.timers.pop((role, event.timer), None) is not None
         if type(event) is Choice:
@@ -85,33 +97,40 @@ class NodeState:
         return True
 
     def losable(self, undone: int = 0) -> int:
-        """How many unforced writes a crash can lose besides the latest `undone` forced ones."""
+        """Count the unforced writes that a crash can lose if it loses `undone` forced writes."""
         return len(self.undurable[-undone][1] if undone else self.unforced)
 
     def remains(self, undone: int, forgets: int) -> Actor:
-        """What a restart finds after a crash that lost so many forced and unforced writes."""
+        """Return the actor as a restart would find it after a crash.
+
+        The crash loses the latest `undone` forced writes, and then `forgets` unforced writes.
+        """
         if undone > len(self.undurable) or forgets > self.losable(undone):
             raise UsageError(
                 f"a crash cannot lose more writes than were pending, got undone={undone} and "
                 f"forgets={forgets}"
             )
-        actor, unforced = self.undurable[-undone] if undone else (self.actor, self.unforced)
-        return actor.restart(self.initial, (*unforced, actor.lazy())[-1 - forgets])
+        if undone:
+            actor, unforced = self.undurable[-undone]
+        else:
+            actor, unforced = self.actor, self.unforced
+        lazy_history = (*unforced, actor.lazy())
+        return actor.restart(self.initial, lazy_history[-1 - forgets])
 
     def crash(self, event: Crash) -> None:
-        """Lose what `event` says. Raises UsageError if it says more than there was to lose."""
+        """Apply a crash. Raise UsageError if it loses more writes than are pending."""
         self.actor = self.remains(event.undone, event.forgets)
         self.forget()
 
 
 def by_role(me: NodeId, effects: Iterable[Effect]) -> Iterator[tuple[NodeId, Effect]]:
-    """The effects of node `me`, each with the role that caused it."""
+    """Yield each effect of the node `me`, together with the role that caused it."""
     for effect in effects:
         yield (effect.role, effect.effect) if type(effect) is By else (me, effect)
 
 
 def forces(effects: tuple[Effect, ...]) -> bool:
-    """Whether a step's writes must be on disk before its sends and outputs may leave."""
+    """Return whether a step's writes must be on disk before its sends and outputs may leave."""
     for effect in effects:
         inner = unwrapped(effect)
         if type(inner) is not Persist:
@@ -122,7 +141,10 @@ def forces(effects: tuple[Effect, ...]) -> bool:
 
 
 def until_send(effects: tuple[Effect, ...], sent: int) -> tuple[Effect, ...]:
-    """The effects of a step that crashed after `sent` sends, up to just before the next send."""
+    """Return the effects that happen if a step crashes after it has sent `sent` messages.
+
+    These are all effects that come before the next send.
+    """
     sends = 0
     for index, effect in enumerate(effects):
         if type(unwrapped(effect)) is Send:

@@ -45,7 +45,7 @@ def require_member(me: str, nodes: tuple[str, ...]) -> None:
 
 
 def _readings(value: object) -> Iterator[object]:
-    """The possible meanings of a text, the most literal first."""
+    """Yield the values that a user's text may stand for, starting with the most literal one."""
     yield value
     if isinstance(value, str):
         with suppress(ValueError, SyntaxError, TypeError):  # for nested lists, for example
@@ -56,6 +56,7 @@ def _readings(value: object) -> Iterator[object]:
 
 
 def _describe(hint: Any) -> str:
+    """Describe the values of a type, to complete the sentence "the setting must be …"."""
     if hint is bool:
         return "true or false"
     if isinstance(hint, type) and issubclass(hint, enum.Enum):
@@ -65,6 +66,7 @@ def _describe(hint: Any) -> str:
 
 
 def unquoted(text: str) -> str:
-    """The text without surrounding spaces and quotes, which some shells pass on."""
+    """Remove the spaces and quotes around a text. Some shells pass the quotes on."""
     text = text.strip()
-    return text[1:-1] if len(text) > 1 and text[0] == text[-1] and text[0] in "'\"" else text
+    is_quoted = len(text) > 1 and text[0] == text[-1] and text[0] in "'\""
+    return text[1:-1] if is_quoted else text

@@ -91,8 +91,10 @@ class Process(Actor, gc=False):
     def restart(self, initial: Self, lazy: tuple[Any, ...] | None = None) -> Self:
         kept = self.lazy() if lazy is None else lazy
         actors = [
-            actor.restart(first, part)
-            for actor, first, part in zip(self.actors, initial.actors, kept, strict=True)
+            actor.restart(configured, lazy_values)
+            for actor, configured, lazy_values in zip(
+                self.actors, initial.actors, kept, strict=True
+            )
         ]
         return msgspec.structs.replace(initial, actors=tuple(actors))
 
@@ -116,12 +118,15 @@ def instance(role: NodeId, name: str) -> NodeId:
 
 
 def runner_of(role: NodeId) -> NodeId:
-    """The role that runs `role` as an instance; "" if none does."""
+    """Return the role that runs `role` as an instance, or "" if `role` is not an instance."""
     return role.rpartition(".")[0]
 
 
 def placed(roles: Iterable[Actor], node_of: Callable[[NodeId], NodeId]) -> tuple[Actor, ...]:
-    """The roles on their nodes; roles that share a node become a Process with its name."""
+    """Place each role on the node that `node_of` names, and return one actor for each node.
+
+    Roles that share a node become a `Process` with the node's name.
+    """
     nodes: dict[NodeId, list[Actor]] = {}
     for role in roles:
         nodes.setdefault(node_of(role.me), []).append(role)
@@ -131,27 +136,27 @@ def placed(roles: Iterable[Actor], node_of: Callable[[NodeId], NodeId]) -> tuple
 
 
 def roles_of(actor: Actor) -> tuple[Actor, ...]:
-    """The roles on a node: those of a Process, or the actor itself."""
+    """Return the roles of a `Process`. Any other actor is its own only role."""
     return actor.actors if isinstance(actor, Process) else (actor,)
 
 
 def reads_clock(actor: Actor) -> bool:
-    """Whether a role on a node is `Timed`, so that the events of the node need a time."""
+    """Return whether a role on a node is `Timed`, so that the events of the node need a time."""
     return any(isinstance(role, Timed) for role in roles_of(actor))
 
 
 def address(actor: Actor, role: NodeId, event: Event) -> Event:
-    """`event`, wrapped as needed to reach `role` on `actor`."""
+    """Return the event that delivers `event` to `role`, which is one of the roles of `actor`."""
     return For(role, event) if isinstance(actor, Process) else event
 
 
 def unwrapped(effect: Effect) -> Effect:
-    """The effect itself, without its role."""
+    """Return an effect without the `By` wrapper that names its role."""
     return effect.effect if type(effect) is By else effect
 
 
 def messages_of(actors: tuple[Actor, ...]) -> tuple[type, ...]:
-    """The types of message that any of `actors` handles, by name."""
+    """Return the message types that any of `actors` handles, sorted by name."""
     kinds = {
         kind
         for actor in actors

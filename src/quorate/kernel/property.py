@@ -130,7 +130,10 @@ class Property(msgspec.Struct, frozen=True):
 
 
 def grouped(per: Callable[[Output], Hashable], state: GlobalState) -> list[GlobalState]:
-    """A state, split into groups of outputs that are judged separately."""
+    """Split a state into one state for each key that `per` gives to its outputs.
+
+    Outputs whose key is None are left out. Each of the states has all actors.
+    """
     groups: dict[Hashable, list[tuple[NodeId, Output]]] = {}
     for node, output in state.emitted:
         if (about := per(output)) is not None:
@@ -139,20 +142,24 @@ def grouped(per: Callable[[Output], Hashable], state: GlobalState) -> list[Globa
 
 
 def truth(name: str, answer: object) -> bool:
-    """A predicate's answer as a bool. Raises UsageError for a value that is always true."""
+    """Convert the result of the predicate of the property `name` to a bool.
+
+    Raise UsageError for a result that is true whatever the state is, such as a generator.
+    """
     if answer is True or answer is False:
         return answer
-    many = isinstance(answer, list | tuple | set) and any(type(item) is bool for item in answer)
-    if many or isinstance(answer, Iterator | Awaitable) or callable(answer):
-        raise UsageError(
-            f"property {name!r} must return a bool, got {type(answer).__name__} (always true): "
-            + (
-                "add the parentheses to call the function"
-                if callable(answer)
-                else "use all(…) or any(…)"
-            )
-        )
-    return bool(answer)
+    has_bools = isinstance(answer, list | tuple | set) and any(
+        type(item) is bool for item in answer
+    )
+    if callable(answer):
+        advice = "add the parentheses to call the function"
+    elif has_bools or isinstance(answer, Iterator | Awaitable):
+        advice = "use all(…) or any(…)"
+    else:
+        return bool(answer)
+    raise UsageError(
+        f"property {name!r} must return a bool, got {type(answer).__name__} (always true): {advice}"
+    )
 
 
 def always(

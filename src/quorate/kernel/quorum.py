@@ -17,7 +17,7 @@ from quorate.kernel.values import NodeId
 
 
 class VoteStatus(enum.Enum):
-    """How a vote stands."""
+    """Whether a vote is won, lost or still undecided."""
 
     PENDING = "pending"
     WON = "won"
@@ -34,7 +34,7 @@ class QuorumSystem(msgspec.Struct, frozen=True, tag=True, cache_hash=True):
     nodes: tuple[NodeId, ...]
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
-        """Define the quorums. Protocols call `won`, which ignores votes of strangers.
+        """Define the quorums. Protocols call `won`, which ignores the votes of non-members.
 
         Args:
             voters: Some of the members.
@@ -45,7 +45,7 @@ class QuorumSystem(msgspec.Struct, frozen=True, tag=True, cache_hash=True):
         raise NotImplementedError
 
     def verdict(self, yes: frozenset[NodeId], no: frozenset[NodeId] = frozenset()) -> VoteStatus:
-        """Tell how a vote stands.
+        """Tell whether a vote is won, lost or still undecided.
 
         Args:
             yes: The nodes that voted for it.

@@ -23,10 +23,11 @@ _TEXT = msgspec.json.Encoder(enc_hook=encode_hook, order="deterministic")
 
 
 class Header(msgspec.Struct, frozen=True, kw_only=True):
-    """Where a trace comes from, so that its world can be built again.
+    """The origin of a trace, from which its world can be built again.
 
-    `loop`: the record, counted from 0, from which the run can repeat itself forever. `lies`: what
-    traitors may say, and to whom, in place of the world's own; messages are plain data here.
+    If the run can repeat forever, `loop` is the index of the record at which the repetition starts.
+    `lies` lists the receivers and messages that each traitor may use, and replaces the world's own
+    list. These messages are stored as plain data.
     """
 
     format: int = FORMAT
@@ -45,9 +46,14 @@ class Header(msgspec.Struct, frozen=True, kw_only=True):
 class Record(msgspec.Struct, frozen=True, gc=False):
     """One step: its time, its node, what happened, and a digest of its effects.
 
-    `at_us`: µs since the start, or the step's index. `cause`: the index of the step that sent the
-    message received, if known. `lost`: the `message_digest` of each message that this step sent
-    and that is known to have been lost.
+    Attributes:
+        at_us: The microseconds since the start, or the step's index in a trace without times.
+        node: The node that took the step.
+        event: The event that the node handled, or its crash.
+        digest: The hash of the step's effects.
+        line: The effects in readable form.
+        cause: The index of the step that sent the received message, if that is known.
+        lost: The `message_digest` of each message of this step that is known to have been lost.
     """
 
     at_us: int
@@ -64,7 +70,7 @@ class Record(msgspec.Struct, frozen=True, gc=False):
 
 
 class Note(msgspec.Struct, frozen=True, gc=False):
-    """Something that happened to the network or to nodes, in words, but was not a step.
+    """A description of something that happened to the network or to nodes between two steps.
 
     In a trace without times, `at_us` is the number of steps that come before the note.
     """

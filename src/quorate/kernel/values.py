@@ -55,7 +55,10 @@ class Output(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
 
 
 class Request(Output, frozen=True):
-    """An output by which a client asks for something. Its next other output is the answer."""
+    """An output by which a client asks for something.
+
+    The response is the client's next output that is not a request.
+    """
 
 
 class Ballot(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
@@ -99,7 +102,11 @@ _ATOMS = (int, float, str, bytes, bool, type(None), None, Ellipsis)
 
 
 def refuse_mutable(owner: type, field: str, hint: Any, extra: tuple[type, ...] = ()) -> None:
-    """Raise UsageError, naming class and field, unless `hint` admits only immutable values."""
+    """Raise UsageError unless the annotation `hint` admits only immutable values.
+
+    The error names `owner` and `field`. Subclasses of the `extra` classes are accepted without a
+    check of their fields.
+    """
     hint = getattr(hint, "__value__", getattr(hint, "__supertype__", hint))  # of a type alias
     origin = typing.get_origin(hint)
     args = typing.get_args(hint)

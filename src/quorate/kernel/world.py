@@ -146,19 +146,7 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
 
     def __post_init__(self) -> None:
         _check_fields(self)
-        hosts = self.hosts()
-        names = [role.me for process in self.processes for role in roles_of(process)]
-        names += [node.me for i, node in enumerate(self.processes) if hosts.get(node.me) != i]
-        names += [observer.me for observer in self.observers]
-        twice = sorted({name for name in names if names.count(name) > 1})
-        if twice:
-            raise UsageError(f"roles must have unique names, got {twice[0]!r} twice")
-        for name, host in hosts.items():
-            if hosts.get(runner_of(name), host) != host:
-                raise UsageError(
-                    f"{name!r} must run in the same process as {runner_of(name)!r}, because the "
-                    "dot makes it an instance of that role: rename it"
-                )
+        _check_names(self)
         for kind in {type(observer) for observer in self.observers}:
             for field, hint in annotations_of(kind, include_extras=True).items():
                 refuse_mutable(kind, field, hint)
@@ -172,7 +160,7 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
         return {role.me: i for i, node in enumerate(self.processes) for role in roles_of(node)}
 
     def may_crash(self, process: Actor) -> bool:
-        """Apply `crashable`.
+        """Tell whether `crashable` allows a node to crash.
 
         Args:
             process: One of `processes`.
@@ -181,6 +169,24 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
             Whether faults may affect it.
         """
         return self.crashable is None or process.me in self.crashable
+
+
+def _check_names(world: World) -> None:
+    """Raise UsageError if a name is used twice, or an instance is not on its runner's node."""
+    hosts = world.hosts()
+    names = [role.me for process in world.processes for role in roles_of(process)]
+    # A node may have the name of one of its own roles, but not that of a role elsewhere.
+    names += [node.me for index, node in enumerate(world.processes) if hosts.get(node.me) != index]
+    names += [observer.me for observer in world.observers]
+    twice = sorted({name for name in names if names.count(name) > 1})
+    if twice:
+        raise UsageError(f"roles must have unique names, got {twice[0]!r} twice")
+    for name, host in hosts.items():
+        if hosts.get(runner_of(name), host) != host:
+            raise UsageError(
+                f"{name!r} must run in the same process as {runner_of(name)!r}, because the "
+                "dot makes it an instance of that role: rename it"
+            )
 
 
 def _check_fields(world: World) -> None:
