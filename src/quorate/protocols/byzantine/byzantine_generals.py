@@ -87,6 +87,7 @@ class Subordinate(Actor):
             ctx.output(Decided(self.verdict()))
 
     def verdict(self) -> str:
+        """Return the order to obey after the last round."""
         raise NotImplementedError
 
     def is_path(self, path: Path, src: NodeId) -> bool:
@@ -101,7 +102,7 @@ class Subordinate(Actor):
         )
 
     def beyond(self, path: Path) -> frozenset[NodeId]:
-        """The lieutenants that are not on a path."""
+        """Return the other lieutenants that have not yet relayed the order on a path."""
         return self.lieutenants.difference(path, (self.me,))
 
 
@@ -125,7 +126,10 @@ class Lieutenant(Subordinate):
         return self.obtained((self.commander,))
 
     def obtained(self, path: Path) -> str:
-        """The order that the last general on a path sent, by majority: OM(m), steps 2 and 3."""
+        """Determine by majority which order the last general on a path sent.
+
+        These are steps 2 and 3 of OM(m). A missing order counts as retreat.
+        """
         own = self.told.get(path) or RETREAT
         if len(path) > self.faults:
             return own
@@ -133,8 +137,11 @@ class Lieutenant(Subordinate):
 
 
 def majority(orders: list[str]) -> str:
-    """The order that more than half of them agree on, otherwise retreat, the default."""
-    return next((order for order in set(orders) if 2 * orders.count(order) > len(orders)), RETREAT)
+    """Return the order that makes up more than half of `orders`, or retreat if none does."""
+    for order in set(orders):
+        if 2 * orders.count(order) > len(orders):
+            return order
+    return RETREAT
 
 
 PROPERTIES = (agreement, obedience, decision, full_termination)
@@ -142,14 +149,14 @@ PROPERTIES = (agreement, obedience, decision, full_termination)
 
 
 def names(generals: int, faults: int) -> tuple[NodeId, ...]:
-    """Commander p1 and lieutenants p2…. Raises UsageError for impossible numbers."""
+    """Name the commander p1 and the lieutenants p2…. Raise UsageError for impossible numbers."""
     require_at_least(2, generals=generals)
     require_at_least(0, faults=faults)
     return tuple(f"p{i}" for i in range(1, generals + 1))
 
 
 def roles(me: NodeId, generals: tuple[NodeId, ...], order: str, faults: int) -> tuple[Actor, ...]:
-    """The role of one general; the first of them is the commander."""
+    """Return the role of the general `me`. The first of `generals` is the commander."""
     commander, *rest = generals
     if me == commander:
         return (Commander(me, frozenset(rest), order),)
@@ -159,7 +166,7 @@ def roles(me: NodeId, generals: tuple[NodeId, ...], order: str, faults: int) -> 
 def lies(
     generals: tuple[NodeId, ...], faults: int, traitor: NodeId
 ) -> tuple[tuple[NodeId, Says], ...]:
-    """All messages that a traitor can send: either order, along every path, to anyone."""
+    """Return all messages that a traitor can send: either order, along every path, to anyone."""
     commander, *lieutenants = generals
     others = [name for name in lieutenants if name != traitor]
     if traitor == commander:
@@ -177,13 +184,16 @@ def lies(
 
 
 def paths(generals: int, longest: int) -> int:
-    """The number of paths of up to `longest` generals: (n-1) + (n-1)(n-2) + …"""
+    """Return the number of paths of up to `longest` generals: (n-1) + (n-1)(n-2) + …"""
     return sum(perm(generals - 1, length) for length in range(1, longest + 1))
 
 
 def world(generals: int = 4, faults: int = 1, order: str = ATTACK, traitors: str = "p3") -> World:
-    """Commander p1 and lieutenants p2…. `traitors`: their names, separated by commas; `faults`: the
-    number of traitors to tolerate."""
+    """Build the commander p1 and lieutenants p2….
+
+    `traitors` has the names of the actual traitors, separated by commas. `faults` is the number of
+    traitors that the algorithm is configured to tolerate.
+    """
     everyone = names(generals, faults)
     if paths(generals, faults + 1) > MESSAGES_MAX:
         raise UsageError(

@@ -176,8 +176,8 @@ class Coordinator(Actor):
 class Participant(Actor):
     """Prepares, pre-commits and commits, and takes over if the coordinator is silent.
 
-    `succession`: all participants, in the order in which they take over. `begins`: this one
-    prepares without being asked. `world` describes `asks` and `takes_over`.
+    `succession` lists all participants in the order in which they take over. With `begins`, this
+    participant prepares without being asked. `world` describes `asks` and `takes_over`.
     """
 
     coordinator: NodeId
@@ -201,8 +201,11 @@ class Participant(Actor):
     def status(self) -> Status:
         if self.outcome is not None:
             return Status(self.outcome.value)
-        prepared = Status.UNCERTAIN if self.prepared else Status.WORKING
-        return Status.PRECOMMITTED if self.precommitted else prepared
+        if self.precommitted:
+            return Status.PRECOMMITTED
+        if self.prepared:
+            return Status.UNCERTAIN
+        return Status.WORKING
 
     # The three phases.
 
@@ -275,6 +278,7 @@ class Participant(Actor):
     # The termination protocol, run by a participant that takes over.
 
     def take_over(self, ctx: Context) -> None:
+        """Replace the silent coordinator, and start to collect the states of the participants."""
         self.states = Map({self.me: self.status})
         ctx.broadcast(self.others if self.asks else (), StateReq())
         ctx.set_timer("collect", COLLECT_MS)
@@ -322,6 +326,7 @@ class Participant(Actor):
             self.finish(ctx, Outcome.COMMITTED)
 
     def finish(self, ctx: Context, outcome: Outcome) -> None:
+        """Log an outcome that this participant has decided, and send it to the others."""
         self.concluded = outcome
         self.end(ctx, outcome)
         ctx.broadcast(self.others, NOTIFICATIONS[outcome])
@@ -329,6 +334,7 @@ class Participant(Actor):
     # The recovery protocol, run by a participant that has restarted.
 
     def recover(self, ctx: Context) -> None:
+        """Repeat a logged decision, abort if not prepared, or else ask for the outcome."""
         if self.concluded is not None:
             self.finish(ctx, self.concluded)  # the notifications may have been lost in the crash
         elif not self.prepared:
@@ -378,9 +384,10 @@ def world(
 ) -> World:
     """Coordinator tm, and participants rm1…, of which the first prepares without a request.
 
-    `asks`: a participant that takes over asks for the others' states; otherwise it decides by its
-    own. `takes_over`: there is a termination protocol. `spontaneous`: all prepare without a
-    request; `colocated`: tm shares a node with rm1.
+    With `takes_over`, the participants run the termination protocol. With `asks`, a participant
+    that takes over asks for the states of the others; otherwise it decides by its own state. With
+    `spontaneous`, all participants prepare without a request. With `colocated`, tm shares a node
+    with rm1.
     """
     names = tuple(f"rm{i}" for i in range(1, participants + 1))
     first = names if spontaneous else names[:1]

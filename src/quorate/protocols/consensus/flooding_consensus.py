@@ -53,8 +53,9 @@ class Back(Message, frozen=True):
 class Node(Actor):
     """Ends a round once each other node has sent its values or failed.
 
-    `initial_value`: the value to propose; None: it arrives as a `Invoke`. `suspect_ms`: the timeout
-    of round 1; 0: it learns of failures only from restarted nodes.
+    The node proposes `initial_value`. If that is None, it waits for an `Invoke` with the value.
+    `suspect_ms` is the timeout of round 1. If it is 0, the node has no timeouts, and learns of a
+    failure only when the failed node restarts.
     """
 
     group: Threshold  # the nodes needed for the others to go on
@@ -93,6 +94,7 @@ class Node(Actor):
     # Rounds.
 
     def begin(self, ctx: Context, round: int) -> None:
+        """Start a round by sending all known values to the other nodes."""
         self.round = round
         ctx.broadcast(self.others, Values(round, self.known))
         self.set_timer(ctx)
@@ -101,8 +103,8 @@ class Node(Actor):
     def set_timer(self, ctx: Context) -> None:
         if self.suspect_ms:
             # Nodes may start a round as far apart as the sum of all earlier timeouts.
-            patience = self.suspect_ms << self.round - 1
-            ctx.set_timer("suspect", (patience, patience))
+            timeout_ms = self.suspect_ms << (self.round - 1)
+            ctx.set_timer("suspect", (timeout_ms, timeout_ms))
 
     def on_values(self, ctx: Context, src: NodeId, m: Values) -> None:
         if m.round < self.round:
@@ -113,6 +115,7 @@ class Node(Actor):
         self.listen(ctx)
 
     def missing(self) -> frozenset[NodeId]:
+        """Return the nodes whose values this node still awaits in the current round."""
         heard = {node for round, node, _ in self.heard if round == self.round}
         return frozenset(self.group.nodes) - heard - self.failed - {self.me}
 
@@ -137,6 +140,7 @@ class Node(Actor):
         ctx.output(Decided(min(self.known)))
 
     def leave(self) -> None:
+        """Stop taking part, by moving beyond the last round."""
         self.round = self.rounds + 1
         self.heard = frozenset()
         self.failed = frozenset()
@@ -202,7 +206,10 @@ PROPERTIES = (agreement, plain_agreement, validity, decision, full_termination)
 
 
 def world(nodes: int = 4, faults: int = 0, suspect_ms: int = SUSPECT_MS) -> World:
-    """Nodes n1… with a value each. `faults`: the failures to tolerate; 0: all but one node."""
+    """Build nodes n1…, each of which proposes its own value.
+
+    `faults` is the number of failures to tolerate. If it is 0, all nodes but one may fail.
+    """
     return _world(nodes, faults or nodes - 1, suspect_ms, synchronous=True)
 
 
@@ -219,7 +226,8 @@ def mistaken(nodes: int = 3, faults: int = 1, crashes: int = 0) -> World:
 def patient(votes: str = "abc", waits: int = 0, crashes: int = 1) -> World:
     """Every node waits for all others: safe, but it blocks until all have recovered.
 
-    `votes`: a letter for each node; `waits`: the number of values to wait for; 0: all.
+    `votes` has one letter for each node, which is the value that it proposes. `waits` is the number
+    of values to wait for, and 0 means all of them.
     """
     names = tuple(f"n{i}" for i in range(1, len(votes) + 1))
     group = Threshold(names, waits or len(votes))

@@ -75,8 +75,10 @@ class Patience(enum.StrEnum):
 
 
 class Watch(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """The state that a detector keeps of another node. `tries`: pings sent in the open probe; 0:
-    none is open."""
+    """The state that a detector keeps about another node.
+
+    `tries` counts the pings of the current probe, and is 0 between two probes.
+    """
 
     incarnation: int = 0
     suspected: bool = False
@@ -114,6 +116,7 @@ class Monitor(Detector):
         return self.watches[node].answered
 
     def note(self, node: NodeId, **news: int) -> None:
+        """Update the given fields of the `Watch` of a node."""
         self.watches = self.watches.put(node, msgspec.structs.replace(self.watches[node], **news))
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -125,6 +128,7 @@ class Monitor(Detector):
         self.begin(ctx)
 
     def begin(self, ctx: Context) -> None:
+        """Start to monitor the other nodes. Each detector defines this."""
         raise NotImplementedError
 
     def on_back(self, ctx: Context, src: NodeId, m: Back) -> None:
@@ -135,16 +139,20 @@ class Monitor(Detector):
         self.hear(ctx, src, m.incarnation)
 
     def supersede(self, ctx: Context, incarnation: int) -> None:
-        """Begin an incarnation above one that the others know, and that the disk has lost.
+        """Continue with an incarnation number above `incarnation`, which another node has seen.
 
-        They would otherwise ignore this node, and suspect it forever.
+        A node that has lost its disk counts its incarnations from 1 again. Unless it skipped ahead,
+        the others would ignore it, and suspect it forever.
         """
         self.incarnation = incarnation + 1
         ctx.output(Began(self.incarnation))
 
     def hear(self, ctx: Context, node: NodeId, incarnation: int) -> None:
-        """Trust a node from which a message arrived; a higher incarnation shows that it had
-        failed."""
+        """Trust a node, because a message from it has arrived.
+
+        If its incarnation has grown, the node has failed and restarted in the meantime. Otherwise
+        any suspicion of it was a mistake.
+        """
         watch = self.watches[node]
         gone = 0 < watch.incarnation < incarnation
         if gone and not watch.suspected:
@@ -162,6 +170,7 @@ class Monitor(Detector):
         self.note(node, suspected=True, answered=0)
 
     def waits_ms(self, node: NodeId) -> int:
+        """Return the timeout for a node. With `Patience.GROWS`, each mistake doubles it."""
         grown = self.watches[node].mistakes if self.patience is Patience.GROWS else 0
         return self.wait_ms << grown
 
@@ -209,6 +218,7 @@ class Node(Monitor):
         self.pause(ctx, node)
 
     def pause(self, ctx: Context, node: NodeId) -> None:
+        """End the current probe of a node, and schedule the next one."""
         self.note(node, tries=0)
         ctx.set_timer((PROBE, node), REST_MS)
 
@@ -240,8 +250,11 @@ class Node(Monitor):
 def world(
     nodes: int = 3, patience: Patience = Patience.GROWS, wait_ms: int = 20, probes: int = 0
 ) -> World:
-    """Nodes n1…, which monitor each other. `wait_ms`: the initial timeout; `probes`: the maximum;
-    0: unlimited."""
+    """Build nodes n1…, which monitor each other.
+
+    `wait_ms` is the initial timeout. `probes` limits how often one node probes another, and 0 means
+    no limit.
+    """
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     group = Threshold(names, 1)
     return World(

@@ -76,7 +76,7 @@ class Client(Timed):
     lease_ms: int  # shorter than the term by the maximum clock drift
     renewals: int
     tries_max: int = 0
-    looks: bool = True
+    looks: bool = True  # whether it checks its clock again immediately before a write
     round: Stable[int] = 0  # otherwise two of its leases could have one token
     tries: int = 0
     asked_ms: int = -1  # by its own clock; -1: no request is open
@@ -109,6 +109,7 @@ class Client(Timed):
             self.end(ctx)
 
     def ask(self, ctx: Context) -> None:
+        """Ask all acceptors to grant or renew the lease, and record the time of the request."""
         self.asked_ms = ctx.at_ms
         self.grants = frozenset()
         ctx.broadcast(self.quorum.nodes, Request(self.token, self.asked_ms))
@@ -131,6 +132,7 @@ class Client(Timed):
             ctx.set_timer("renew", (self.lease_ms // 3, self.lease_ms // 2))
 
     def holds(self, ctx: Context) -> bool:
+        """Return whether the lease is still valid by this client's clock."""
         return ctx.at_ms < self.until_ms
 
     def use(self, ctx: Context, timer: str) -> None:
@@ -141,12 +143,14 @@ class Client(Timed):
         ctx.set_timer("write" if timer == "work" else "work", WORK_MS)
 
     def end(self, ctx: Context) -> None:
+        """Stop using a lease that has expired, and schedule the next attempt."""
         self.until_ms = 0
         self.asked_ms = -1
         ctx.cancel_timer("renew")
         self.pause(ctx)
 
     def pause(self, ctx: Context) -> None:
+        """Schedule the next attempt to acquire the lease, unless all attempts are used up."""
         if not self.tries_max or self.tries < self.tries_max:
             ctx.set_timer("seek", RETRY_MS)
 
@@ -157,7 +161,10 @@ class Client(Timed):
         self.round = m.token.round
 
     def give_up(self, ctx: Context) -> None:
-        """Release all acceptors, of which competing clients may have some, and retry later."""
+        """Abandon this attempt, release its grants, and retry later.
+
+        Competing clients may each have grants from some acceptors, so that none has a majority.
+        """
         self.asked_ms = -1
         ctx.broadcast(self.quorum.nodes, Release(self.token))
         ctx.cancel_timer("give up")
@@ -176,7 +183,11 @@ class Acceptor(Timed):
             self.until_ms = ctx.at_ms + self.term_ms
 
     def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
-        if m.token < self.promised or (m.token > self.promised and ctx.at_ms < self.until_ms):
+        # A higher token has to wait until the current grant expires. Otherwise c2 could collect a
+        # majority while c1 still relied on its lease. The same token is a renewal.
+        is_outdated = m.token < self.promised
+        is_taken = m.token > self.promised and ctx.at_ms < self.until_ms
+        if is_outdated or is_taken:
             return ctx.send(src, Nack(self.promised))
         self.promised = m.token
         self.until_ms = ctx.at_ms + self.term_ms
@@ -209,10 +220,11 @@ def world(
     tries: int = 0,
     looks: bool = True,
 ) -> World:
-    """Clients c1…, acceptors a1…, and resource r. `drift_ppm`: the assumed maximum drift.
+    """Build clients c1…, acceptors a1… and the resource r.
 
-    `tries`: the attempts of each client; 0: unlimited. `looks`: a client checks its clock again
-    right before it writes.
+    `drift_ppm` is the maximum clock drift that the clients allow for. `tries` limits the attempts
+    of each client, and 0 means no limit. With `looks`, a client checks its clock again immediately
+    before it writes.
     """
     quorum = Majority(tuple(f"a{i}" for i in range(1, acceptors + 1)))
     settings = (quorum, "r", lease_ms(term_ms, drift_ppm), renewals, tries, looks)
@@ -223,7 +235,10 @@ def world(
 
 
 def small(acceptors: int = 1, drift_ppm: int = CLOCKS.drift_ppm, looks: bool = True) -> World:
-    """Two clients with one attempt each. `drift_ppm`: the drift allowed for, not the actual one."""
+    """Build two clients with one attempt each.
+
+    `drift_ppm` is the drift that the clients allow for. The actual drift is that of `CLOCKS`.
+    """
     base = world(2, acceptors, 250, drift_ppm, renewals=0, tries=1, looks=looks)
     clocks = msgspec.structs.replace(CLOCKS, assumed_ppm=drift_ppm)
     return msgspec.structs.replace(base, clocks=clocks)

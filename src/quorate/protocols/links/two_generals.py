@@ -40,7 +40,7 @@ class General(Actor):
     letters: int
     needs: int
     ordered: bool = False
-    had: int = 0
+    had: int = 0  # the number of the latest letter that it has received
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         ctx.set_timer("dawn", DAWN_MS)
@@ -69,7 +69,8 @@ PROPERTIES = (obedience, both_attack, one_alone, punctuality)
 def world(letters: int = 4, ordered: bool = True) -> World:
     """Generals a and b, each of which attacks only if it received the last letter sent to it.
 
-    `letters`: the maximum number of letters; `ordered`: a has the order to attack.
+    The generals exchange at most `letters` letters. With `ordered`, general a starts with the order
+    to attack.
     """
     last = {"a": letters - letters % 2, "b": letters - 1 + letters % 2}
     return World(

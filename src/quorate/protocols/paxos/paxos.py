@@ -136,7 +136,7 @@ class Proposer(Actor):
     promises: frozenset[tuple[NodeId, Vote | None]] = frozenset()
     proposal: str = ""  # the value in its Accept; it is chosen only once a quorum has voted for it
     accepted: frozenset[NodeId] = frozenset()
-    refused: int = 0
+    refused: int = 0  # the highest round that a Nack has reported
     retry_ms: tuple[int, int] = RETRY_MS
 
     @property
@@ -154,6 +154,7 @@ class Proposer(Actor):
             self.prepare(ctx)
 
     def prepare(self, ctx: Context) -> None:
+        """Start phase 1 in a round above any that this proposer has used or seen in a `Nack`."""
         round = max(self.round, self.refused) + 1
         if self.rounds_max and round > self.rounds_max:
             return ctx.ignore("no rounds left")
@@ -238,33 +239,39 @@ def world(
 ) -> World:
     """Proposers p1…, acceptors a1… and learners l1…, each on a node of its own.
 
-    `rounds`: the maximum; 0: unlimited. `thrifty`: each proposer asks one majority, not all
-    acceptors. `retry_ms`: the least timeout of a round; the greatest is twice that.
+    `rounds` is the highest round, and 0 means no limit. With `thrifty`, each proposer asks only one
+    majority of the acceptors. The timeout of a round is between `retry_ms` and twice that.
     """
-    names = tuple(f"a{i}" for i in range(1, acceptors + 1))
-    heard = tuple(f"l{i}" for i in range(1, learners + 1))
-    leads = []
+    acceptor_names = tuple(f"a{i}" for i in range(1, acceptors + 1))
+    learner_names = tuple(f"l{i}" for i in range(1, learners + 1))
+    proposer_roles = []
     for i in range(proposers):
-        asked: QuorumSystem = Majority(names)
+        asked: QuorumSystem = Majority(acceptor_names)
         if thrifty:
-            turned = names[i % acceptors :] + names[: i % acceptors]
-            asked = Threshold(turned[: acceptors // 2 + 1], acceptors // 2 + 1)
+            first = i % acceptors
+            rotated = acceptor_names[first:] + acceptor_names[:first]
+            majority = acceptors // 2 + 1
+            asked = Threshold(rotated[:majority], majority)
         quorums = Flexible(asked, asked)
         retry = (retry_ms, 2 * retry_ms)
-        leads.append(Proposer(f"p{i + 1}", quorums, heard, f"v{i + 1}", rounds, retry_ms=retry))
+        proposer_roles.append(
+            Proposer(f"p{i + 1}", quorums, learner_names, f"v{i + 1}", rounds, retry_ms=retry)
+        )
+    interchangeable = () if thrifty else (acceptor_names, learner_names)
     return World(
-        processes=(*leads, *map(Acceptor, names), *map(Learner, heard)),
+        processes=(*proposer_roles, *map(Acceptor, acceptor_names), *map(Learner, learner_names)),
         properties=PROPERTIES,
         crashes=crashes,
-        crashable=frozenset(names) | {lead.me for lead in leads},
+        crashable=frozenset(acceptor_names) | {proposer.me for proposer in proposer_roles},
         bounds=(f"each proposer leads rounds 1 to {rounds}",) if rounds else (),
-        symmetry=tuple(tuple((me,) for me in alike) for alike in (names, heard) if not thrifty),
+        symmetry=tuple(tuple((name,) for name in names) for names in interchangeable),
         bounded=_ran_out if rounds else None,
         rounds=frozenset({"round", "refused"}),
     )
 
 
 def _ran_out(state: GlobalState) -> bool:
+    """Return whether a proposer has reached its last round without a decision."""
     leads = state.roles(Proposer)
     return any(p.round == p.rounds_max and p.phase is not Phase.DONE for p in leads)
 
@@ -323,6 +330,7 @@ def flexible(
 
 
 def _chosen_for_good(state: GlobalState) -> bool:
+    """Return whether all decisions and later ballots keep a value that a majority voted for."""
     acceptors = list(state.roles(Acceptor))
     votes = [acceptor.vote for acceptor in acceptors if acceptor.vote is not None]
     for vote in votes:

@@ -104,9 +104,9 @@ def world(
 ) -> World:
     """Replicas r1… and clients c1…, each of which requests `operations`, one after the other.
 
-    `signed`: signatures in place of MACs; `interval`: requests between checkpoints; `window`: the
-    length of the log; `views`: the maximum; 0: unlimited. `tentative`: replicas reply before a
-    request is committed; `reads`: every second operation is read-only.
+    `Group` describes `signed`, `interval`, `window` and `resends`. `views` is the last view, and 0
+    means no limit. With `tentative`, replicas reply before a request is committed. With `reads`,
+    every second operation is read-only.
     """
     group = replace(group_of(nodes, signed, interval, window, views, resends), reads=reads)
     role = TentativeReplica if tentative else Replica
@@ -123,9 +123,11 @@ def world(
 
 
 def small(traitors: int = 1) -> World:
-    """One view and one sequence number, with a Byzantine primary and client, and more Byzantine
-    replicas if `traitors` says so: they send any vote for two requests. There are no timeouts, so
-    that the checker can explore all states."""
+    """Build a world with one view and one sequence number, which the checker can fully explore.
+
+    The client and the first `traitors` replicas, starting with the primary, are Byzantine. Those
+    replicas may send any vote for either of two requests. There are no timeouts.
+    """
     group = group_of(4, True, 2, 2, 1, False)
     replicas = [Replica(name, group, timer_running=True) for name in group.nodes]
     return World(
@@ -203,8 +205,10 @@ def shipped_small(traitors: int = 1, views: int = 0, crashes: int = 0) -> World:
 def _conflicting_votes(
     group: Group, traitors: int, stamp: Stamp | None = None
 ) -> dict[NodeId, tuple[tuple[NodeId, Message], ...]]:
-    """What the first `traitors` replicas may send: every vote for two requests of the Byzantine
-    client c1, both at sequence number 1."""
+    """Return the messages that the first `traitors` replicas may send.
+
+    These are all votes for two requests of the Byzantine client c1, both at sequence number 1.
+    """
     lies: dict[NodeId, list[tuple[NodeId, Message]]] = {n: [] for n in group.nodes[:traitors]}
     for to in group.nodes[1:]:
         for op in (b"a", b"b"):

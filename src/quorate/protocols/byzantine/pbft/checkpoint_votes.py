@@ -22,12 +22,12 @@ CheckpointId = tuple[int, bytes]
 
 
 def checkpoint_id(snapshot: Snapshot) -> CheckpointId:
-    """The id of one of a replica's own checkpoints."""
+    """Return the id of one of a replica's own checkpoints."""
     return snapshot.seq, own_digest(snapshot)
 
 
 def checkpoint_ids(checkpoints: Map[int, Snapshot]) -> tuple[CheckpointId, ...]:
-    """The ids of a replica's own checkpoints, in ascending order."""
+    """Return the ids of a replica's own checkpoints, in ascending order."""
     return tuple([(seq, own_digest(snapshot)) for seq, snapshot in checkpoints.sorted()])
 
 
@@ -43,10 +43,15 @@ class CheckpointVotes(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     def add(self, group: Group, src: NodeId, m: Checkpoint) -> Self:
         """Record a vote. Only a replica's first vote for a sequence number counts."""
-        known = dict(((m.seq, m.digest), *(self.latest.get(src) or ())))
+        known = dict(self.latest.get(src) or ())
+        known.setdefault(m.seq, m.digest)
         most = group.window // group.interval + 1
         # Of the votes that are not at a multiple of the interval, only the newest is kept.
-        kept = [c for c in sorted(known.items()) if c[0] % group.interval == 0 or c[0] == m.seq]
+        kept = [
+            (seq, digest)
+            for seq, digest in sorted(known.items())
+            if seq % group.interval == 0 or seq == m.seq
+        ]
         return replace(self, latest=self.latest.put(src, tuple(kept)[-most:]))
 
     def without(self, node: NodeId) -> Self:
@@ -54,9 +59,9 @@ class CheckpointVotes(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return replace(self, latest=self.latest.drop([node]))
 
     def distinct(self) -> set[CheckpointId]:
-        """The checkpoints that any replica has announced."""
+        """Return the checkpoints that any replica has announced."""
         return {checkpoint for votes in self.latest.values() for checkpoint in votes}
 
     def holders(self, checkpoint: CheckpointId) -> frozenset[NodeId]:
-        """The replicas that have announced a checkpoint."""
+        """Return the replicas that have announced a checkpoint."""
         return frozenset(node for node, votes in self.latest.items() if checkpoint in votes)

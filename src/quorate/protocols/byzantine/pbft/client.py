@@ -63,6 +63,7 @@ class Client(Actor):
         self.invoke(ctx, m)
 
     def invoke(self, ctx: Context, m: Invoke) -> None:
+        """Begin an operation: send a read to all replicas, or a request to the primary."""
         self.operation = Operation(self.me, m.timestamp, m.op)
         if self.group.reads and m.read_only:
             self.is_reading = True
@@ -79,6 +80,7 @@ class Client(Actor):
             self.send_request(ctx, self.operation, self.group.nodes)
 
     def send_request(self, ctx: Context, operation: Operation, to: tuple[NodeId, ...]) -> None:
+        """Ask the replicas `to` to order an operation, and schedule any retry."""
         self.is_reading = False
         ctx.output(Requested(operation.client, operation.timestamp, operation.op))
         seal = self.group.seal_retry if to == self.group.nodes else self.group.seal

@@ -55,8 +55,11 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     @property
     def margin_ms(self) -> int:
-        """The maximum by which a stamp can be ahead of a renewal's stamp, beyond the real time that
-        has passed since the renewal was sent."""
+        """The time that is added to the TTL of a lease, to allow for inaccurate stamps.
+
+        The difference between a later stamp and that of a renewal exceeds the real time since the
+        renewal was sent by at most this margin.
+        """
         # A faulty primary stamps the grant of a lease as early as r2 accepts, `lag_ms` behind r2's
         # clock. It stamps the next batch as late as r3 accepts, `skew_ms` ahead of r3's clock,
         # which may itself be `skew_ms` ahead of r2's. With a smaller margin, the lease would
@@ -76,11 +79,11 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return QUEUE_FACTOR * self.wait_limit_ms
 
     def extension_ms(self, delay_ms: int) -> int:
-        """The extension that a stamp needs if messages take `delay_ms`."""
+        """Return the extension that a stamp needs if messages take `delay_ms`."""
         return max(delay_ms - self.delay_ms, 0)
 
     def stamp(self, now_ms: int, extension_ms: int = 0) -> Stamp:
-        """The stamp of a primary whose clock shows `now_ms`."""
+        """Return the stamp of a primary whose clock shows `now_ms`."""
         return Stamp(now_ms, self.margin_ms, self.settings, extension_ms)
 
     def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:

@@ -60,16 +60,17 @@ class Delays(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return replace(self, peaks=self.peaks.drop([node]), reports=self.reports.drop([node]))
 
     def measured_ms(self, faults: int) -> int:
-        """The delay that this replica reports."""
+        """Return the delay that this replica reports, which is the peak that f + 1 peers reach."""
         return _reached_by_a_correct_one(self.peaks.values(), faults)
 
     def expected_ms(self, faults: int) -> int:
-        """The delay to allow for. It is 0 in a healthy cluster."""
+        """Return the delay that timeouts must allow for. It is 0 in a healthy cluster."""
         reports = (*self.reports.values(), self.measured_ms(faults))
         return HEADROOM * _reached_by_a_correct_one(reports, faults)
 
 
 def _reached_by_a_correct_one(delays_ms: Iterable[int], faults: int) -> int:
+    """Return the highest delay that remains without the `faults` highest ones, or 0."""
     # If the highest delay counted, the faulty primary r1 could backdate its statuses, or report a
     # delay of minutes, and then hold each request for the longest timeout without being replaced.
     # The f + 1 highest delays include one of a correct replica.

@@ -70,7 +70,7 @@ class Decisions(msgspec.Struct, frozen=True, gc=False):
         return replace(self, askers=self.askers.put(src, executed + FORWARDED_MAX))
 
     def waiting_for(self, seq: int) -> tuple[NodeId, ...]:
-        """The replicas that have asked for a decision before it was made."""
+        """Return the replicas that have asked for a decision before it was made."""
         return tuple(n for n, last in self.askers.sorted() if last - FORWARDED_MAX < seq <= last)
 
     def above(self, stable: int) -> Self:

@@ -79,7 +79,7 @@ class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return self.clock is not None
 
     def primary(self, view: int) -> NodeId:
-        """The primary of a view, chosen round-robin."""
+        """Return the primary of a view, chosen round-robin."""
         return self.nodes[view % len(self.nodes)]
 
     def seal(self, ctx: Context, content: C) -> Signed[C] | Authenticated[C]:
@@ -97,7 +97,7 @@ class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 def group_of(
     nodes: int, signed: bool, interval: int, window: int, views: int, resends: bool
 ) -> Group:
-    """A group of replicas r1, r2, … that run the paper's protocol on the built-in counter."""
+    """Configure replicas r1, r2, … to run the paper's protocol on the built-in counter."""
     strong, weak = quorums(replica_names(nodes))
     if not 0 < interval <= window:
         raise UsageError(f"interval must be between 1 and window ({window}), got {interval}")
@@ -105,12 +105,12 @@ def group_of(
 
 
 def replica_names(nodes: int) -> tuple[NodeId, ...]:
-    """The names r1, r2, … of the replicas in the catalogue's worlds."""
+    """Return the names r1, r2, … of the replicas in the catalogue's worlds."""
     return tuple(f"r{i}" for i in range(1, nodes + 1))
 
 
 def quorums(names: tuple[NodeId, ...]) -> tuple[Byzantine, Threshold]:
-    """The strong and the weak quorums of n replicas, f = ⌊(n - 1)/3⌋ of them Byzantine."""
+    """Return the strong and the weak quorums of n replicas, f = ⌊(n - 1)/3⌋ of them Byzantine."""
     # A quorum has ⌈(n + f + 1)/2⌉ replicas, which is 2f + 1 only if n = 3f + 1. Among five
     # replicas, two sets of three may share just the faulty one, and commit different batches.
     faults = (len(names) - 1) // 3

@@ -45,8 +45,10 @@ class MinThroughput(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         """Raise the requirement if the primary met it, and halve it for the next one if not."""
         if self.is_missed(count, is_waiting):
             return replace(self, required=max(self.required // 2, 1))
-        done = count - self.count_before
-        return replace(self, required=min(max(self.required, done // 2), done) + 1)
+        executed = count - self.count_before
+        raised = max(self.required, executed // 2)
+        # After an idle period, the requirement is only just above what was actually executed.
+        return replace(self, required=min(raised, executed) + 1)
 
     def next_period(self, count: int, is_waiting: bool) -> Self:
         """Begin a period."""

@@ -19,12 +19,12 @@ ViewChangeBodies = Mapping[NodeId, ViewChangeBody]
 
 
 def bodies_of(votes: Iterable[ViewChange]) -> ViewChangeBodies:
-    """The content of these view changes, by author."""
+    """Return the content of these view changes, by author."""
     return {vote.sealed.author: vote.sealed.content for vote in votes}
 
 
 def choose(group: Group, bodies: ViewChangeBodies) -> ViewStart | None:
-    """The start of the new view, or None while more view changes are needed.
+    """Return the start of the new view, or None while more view changes are needed.
 
     The view changes of all correct replicas suffice.
     """
@@ -46,8 +46,11 @@ def choose(group: Group, bodies: ViewChangeBodies) -> ViewStart | None:
 
 
 def checkpoint(group: Group, bodies: ViewChangeBodies) -> tuple[int, bytes] | None:
-    """The highest checkpoint that f + 1 replicas list, and above which 2f + 1 still have their
-    log."""
+    """Choose the checkpoint from which the view starts, or return None if none qualifies.
+
+    This is the highest checkpoint that f + 1 replicas list, and above which a quorum still has its
+    log.
+    """
     candidates = []
     for listed in {checkpoint for body in bodies.values() for checkpoint in body.checkpoints}:
         have = frozenset(node for node, body in bodies.items() if listed in body.checkpoints)
@@ -61,7 +64,7 @@ def checkpoint(group: Group, bodies: ViewChangeBodies) -> tuple[int, bytes] | No
 
 
 def request(group: Group, bodies: ViewChangeBodies, seq: int) -> bytes | None:
-    """The digest chosen for a sequence number, or None while more view changes are needed."""
+    """Choose the digest for a sequence number. Return None if more view changes are needed."""
     with_log = {node: body for node, body in bodies.items() if body.stable < seq}
     votes = {node: dict(body.prepared).get(seq) for node, body in bodies.items()}
     for vote in sorted({vote for vote in votes.values() if vote is not None}, reverse=True):
@@ -82,10 +85,12 @@ def request(group: Group, bodies: ViewChangeBodies, seq: int) -> bytes | None:
 
 
 def _allows(mine: Vote | None, vote: Vote) -> bool:
+    """Return whether a replica that has prepared `mine` counts for `vote` in condition A1."""
     return mine is None or mine.view < vote.view or mine == vote
 
 
 def _vouches(body: ViewChangeBody, seq: int, vote: Vote) -> bool:
+    """Return whether the author of a view change counts for `vote` in condition A2."""
     mine = (known for at, known in body.pre_prepared if at == seq)
     return any(known.digest == vote.digest and known.view >= vote.view for known in mine)
 
@@ -99,9 +104,11 @@ def are_valid(group: Group, bodies: ViewChangeBodies, view: int) -> bool:
 
 
 def is_well_formed(group: Group, body: ViewChangeBody) -> bool:
-    """Return whether a correct replica can have sent this: all votes are of earlier views and
-    within the window, with at most one prepared for each number and one pre-prepared for each
-    digest."""
+    """Return whether a correct replica can have sent this view change.
+
+    All its votes must be from earlier views and within the window. For each sequence number, it may
+    have one prepared vote, and one pre-prepared vote for each digest.
+    """
     top = body.stable + group.window
     votes = (*body.prepared, *body.pre_prepared)
     unique_keys: tuple[list[object], ...] = (

@@ -50,11 +50,11 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return replace(self, requests=requests, arrivals=self.arrivals.drop(clients))
 
     def count_from(self, now_ms: int) -> Self:
-        """Hold only the waiting from now on against the primary."""
+        """Restart the waiting times, so that the primary is not blamed for earlier waiting."""
         return replace(self, since_ms=now_ms)
 
     def completed_by(self, results: Iterable[Performed]) -> list[NodeId]:
-        """The clients whose requests these results complete. A client's last result counts."""
+        """Return the clients whose pending request is no newer than their last result."""
         last = {result.client: result.timestamp for result in results}
         return [
             client
@@ -63,7 +63,7 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         ]
 
     def in_order(self, group: Group) -> list[Sealed]:
-        """The requests; with a clock, ticks first and the others in order of arrival."""
+        """List the requests. With a clock, ticks come first, and then the others by arrival."""
         clients = sorted(self.requests)
         if group.clock:
             clients.sort(
@@ -76,11 +76,11 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return client in group.nodes and self.requests[client].content.op == TICK
 
     def first_arrival_ms(self, clients: Iterable[NodeId], now_ms: int) -> int:
-        """When the first of these clients' requests arrived, or `now_ms` if there is none."""
+        """Return the earliest arrival of these clients' requests, or `now_ms` if there is none."""
         return min(map(self.arrivals.__getitem__, clients), default=now_ms)
 
     def last_arrival_ms(self, batch: Batch, now_ms: int) -> int:
-        """A time by which all operations of a batch had certainly been requested."""
+        """Return a time by which all operations of a batch had certainly been requested."""
         times = []
         for operation in (sealed.content for sealed in batch):
             known = self.requests.get(operation.client)
@@ -89,7 +89,7 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return max(times)
 
     def waited_ms(self, now_ms: int) -> int:
-        """How long the oldest request has waited for this primary."""
+        """Return how long the oldest request has waited for this primary."""
         if not self.arrivals:
             return 0
         return now_ms - max(min(self.arrivals.values()), self.since_ms)
@@ -102,8 +102,14 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         A long wait alone does not count, or overload would replace one correct primary after
         another.
         """
-        return self.waited_ms(now_ms) > clock.queue_ms or any(
-            (now_ms if self.is_tick(group, client) else served_ms) - max(came_ms, self.since_ms)
-            > clock.wait_limit_ms
-            for client, came_ms in self.arrivals.items()
-        )
+        if self.waited_ms(now_ms) > clock.queue_ms:
+            return True
+        for client, arrived_ms in self.arrivals.items():
+            waiting_since_ms = max(arrived_ms, self.since_ms)
+            if self.is_tick(group, client):
+                neglected_ms = now_ms - waiting_since_ms
+            else:
+                neglected_ms = served_ms - waiting_since_ms
+            if neglected_ms > clock.wait_limit_ms:
+                return True
+        return False

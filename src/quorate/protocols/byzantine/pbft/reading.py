@@ -41,7 +41,7 @@ class Reading(msgspec.Struct, frozen=True, gc=False):
         return replace(self, replies=self.replies.put(src, reply))
 
     def accepted(self, group: Group) -> ReadReply | None:
-        """The reply to accept, if any. Its version is verified only if `needs_version`."""
+        """Return the reply to accept, if any. Its version is verified only if `needs_version`."""
         return self._supported(group, frozenset())
 
     def is_hopeless(self, group: Group) -> bool:
@@ -50,7 +50,7 @@ class Reading(msgspec.Struct, frozen=True, gc=False):
         return not group.strong.won(silent) and self._supported(group, silent) is None
 
     def _supported(self, group: Group, silent: frozenset[NodeId]) -> ReadReply | None:
-        """A reply that has enough support if the `silent` replicas agree with it."""
+        """Return a reply that has enough support if the `silent` replicas agree with it."""
         replies = self.replies.items()
         for _, reply in self.replies.sorted():
             if reply.result is None:

@@ -190,16 +190,16 @@ class Replica(Actor):
         return 0 < seq - self.stable_seq <= self.group.window
 
     def accepted(self, seq: int) -> bytes | None:
-        """The digest pre-prepared at `seq` in this view."""
+        """Return the digest pre-prepared at `seq` in this view."""
         votes = self.pre_prepared.get(seq) or ()
         return next((vote.digest for vote in votes if vote.view == self.view), None)
 
     def voters(self, votes: Votes, seq: int, vote: Vote) -> frozenset[NodeId]:
-        """The replicas that sent this vote."""
+        """Return the replicas that sent this vote."""
         return frozenset(node for node in self.group.nodes if votes.get((seq, node)) == vote)
 
     def missing(self) -> tuple[bytes, ...]:
-        """The digests of the batches that this replica must execute but does not have."""
+        """Return the digests of the batches that this replica must execute but does not have."""
         after = range(self.state.seq + 1, self.last + 1)
         wanted = (self.accepted(seq) for seq in after)
         return tuple(d for d in wanted if d and d not in self.batches)
@@ -253,8 +253,11 @@ class Replica(Actor):
             ctx.set_timer("view", (timeout_ms, timeout_ms))
 
     def view_timeout_ms(self, delay_ms: int) -> int:
-        """The view timeout if messages take `delay_ms`. It doubles with each view that made no
-        progress, so that it eventually exceeds the delays of the network."""
+        """Return the view timeout for messages that take `delay_ms`.
+
+        The timeout doubles with each view that made no progress, so that it eventually exceeds the
+        delays of the network.
+        """
         first_ms = max(self.group.timeout_ms, PHASES * delay_ms)
         doubled_ms = first_ms << min(self.attempts, DOUBLINGS_MAX)
         return min(doubled_ms, self.group.timeout_ms << DOUBLINGS_MAX)
@@ -335,7 +338,7 @@ class Replica(Actor):
             ctx.output(found)
 
     def queue(self) -> list[Sealed]:
-        """The pending requests, in the order in which they are proposed."""
+        """Return the pending requests, in the order in which they are proposed."""
         return self.pending.in_order(self.group)
 
     def propose(self, ctx: Context) -> None:
@@ -343,7 +346,8 @@ class Replica(Actor):
         if not self.leads:
             return
         seq = self.last + 1
-        if seq > min(self.stable_seq + self.group.window, self.state.seq + PIPELINE):
+        high_water_mark = self.stable_seq + self.group.window
+        if seq > high_water_mark or seq > self.state.seq + PIPELINE:
             return
         open_seqs = range(self.state.seq + 1, seq)
         ordered = {
@@ -424,7 +428,7 @@ class Replica(Actor):
     # Time (see `clock`, `delays` and `pending`).
 
     def now_ms(self, ctx: Context) -> int:
-        """This replica's clock, in milliseconds."""
+        """Return this replica's clock, in milliseconds."""
         return ctx.at_ms
 
     @property
@@ -433,12 +437,12 @@ class Replica(Actor):
         return self.delays.expected_ms(self.group.strong.faults)
 
     def adapted(self, clock: Clock) -> Clock:
-        """The clock for timeouts: with the measured delay, if that exceeds the configured one."""
+        """Return `clock` with the measured delay, if that exceeds the configured delay."""
         delay_ms = self.expected_delay_ms
         return replace(clock, delay_ms=delay_ms) if delay_ms > clock.delay_ms else clock
 
     def new_stamp(self, ctx: Context) -> Stamp | None:
-        """The stamp for a batch that is proposed now."""
+        """Return the stamp for a batch that is proposed now."""
         clock = self.group.clock
         if clock is None:
             return None
@@ -509,8 +513,10 @@ class Replica(Actor):
         # of which has prepared A, and assign the sequence number to B. A quorum of commits proves
         # that f + 1 correct replicas have prepared A, and every new view hears from one of them.
         if self.prepared.get(seq) != vote:
-            both = {self.me, self.group.primary(self.view)}
-            if not self.group.strong.won(self.voters(self.prepares, seq, vote) | both):
+            # The pre-prepare counts as the primary's vote, and this replica has voted too.
+            implied = {self.me, self.group.primary(self.view)}
+            voters = self.voters(self.prepares, seq, vote) | implied
+            if not self.group.strong.won(voters):
                 return
             self.prepared = self.prepared.put(seq, vote)
             ctx.output(Prepared(self.view, seq, accepted))
@@ -531,13 +537,13 @@ class Replica(Actor):
             self.serve_reads(ctx)
 
     def committed(self, seq: int) -> bytes | None:
-        """The digest that is committed at `seq`, if this replica knows it."""
+        """Return the digest that is committed at `seq`, if this replica knows it."""
         if seq in self.decisions.known:
             return self.decisions.known[seq]
         return None if self.leaving else self.committed_in_view(seq)
 
     def committed_in_view(self, seq: int) -> bytes | None:
-        """The digest that is prepared at `seq` in this view, if a quorum has sent its commit."""
+        """Return the digest prepared at `seq` in this view, if a quorum has sent commits for it."""
         vote = self.prepared.get(seq)
         if vote is None or vote.view != self.view:
             return None
@@ -546,6 +552,8 @@ class Replica(Actor):
 
     def execute_batch(self, ctx: Context, chosen: bytes) -> None:
         """Execute the next batch, or have the host execute it."""
+        is_stored = chosen == NULL or chosen in self.batches
+        ctx.require(is_stored, "a replica executes only a batch that it has")
         seq = self.state.seq + 1
         # A request can be committed twice: a client retries it across a view change, or a faulty
         # primary replays it. The last timestamp of each client is part of the replicated state, so
@@ -625,6 +633,7 @@ class Replica(Actor):
     # Checkpoints (section 4.3): the log is truncated once a quorum has the state.
 
     def take_checkpoint(self, ctx: Context) -> None:
+        """Store and announce a checkpoint, if one is due at the current sequence number."""
         if self.state.seq % self.group.interval:
             return
         self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
@@ -640,7 +649,7 @@ class Replica(Actor):
             self.fetch(ctx)
 
     def holders(self, checkpoint: CheckpointId) -> frozenset[NodeId]:
-        """The replicas that have announced this checkpoint, and this one if it has it."""
+        """Return the replicas that have announced this checkpoint, and this one if it has it."""
         seq, state_digest = checkpoint
         others = self.checkpoint_votes.holders(checkpoint)
         mine = self.checkpoints.get(seq)
@@ -654,13 +663,9 @@ class Replica(Actor):
             self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
         # Once the log is gone, the checkpoint is the only way to catch up, and a replica fetches
         # only a checkpoint that f + 1 others announce. A quorum includes that many correct ones.
-        own = checkpoint_ids(self.checkpoints)
-        shared = [
-            checkpoint[0]
-            for checkpoint in own[1:]
-            if self.group.strong.won(self.holders(checkpoint))
-        ]
-        seq = max(shared, default=0)
+        _stable, *later = checkpoint_ids(self.checkpoints)
+        shared = [own for own in later if self.group.strong.won(self.holders(own))]
+        seq, _ = max(shared, default=(0, NULL))
         if seq > self.stable_seq:
             self.collect_garbage(seq)
             if not self.leaving:  # the window has moved
@@ -675,6 +680,7 @@ class Replica(Actor):
 
     def collect_garbage(self, stable: int) -> None:
         """Drop everything that the stable checkpoint at `stable` makes unnecessary."""
+        assert stable in self.checkpoints, "the log is truncated only at a stored checkpoint"
         self.checkpoints = self.checkpoints.drop([s for s in self.checkpoints if s < stable])
         self.pre_prepared = self.pre_prepared.drop([s for s in self.pre_prepared if s <= stable])
         self.prepared = self.prepared.drop([s for s in self.prepared if s <= stable])
@@ -804,7 +810,7 @@ class Replica(Actor):
         self.try_new_view(ctx)
 
     def view_change_body(self) -> ViewChangeBody:
-        """The content of this replica's view change."""
+        """Return the content of this replica's view change."""
         return ViewChangeBody(
             self.view,
             self.stable_seq,
@@ -995,8 +1001,11 @@ class Replica(Actor):
         ctx.set_timer("status", (periods * STATUS_MS[0], periods * STATUS_MS[1]))
 
     def status_periods(self) -> int:
-        """The number of periods until the next status. While messages are merely queued, each
-        status makes the others resend them, and so lengthens the queue."""
+        """Return the number of periods until the next status, which grows with the delay.
+
+        In a slow cluster, messages are queued rather than lost. Each status makes the others resend
+        them, and so lengthens the queue.
+        """
         clock = self.group.clock
         if clock is None:
             return 1
@@ -1009,8 +1018,10 @@ class Replica(Actor):
         self.host = self.host.after_period(is_behind)
 
     def reached(self) -> int:
-        """The sequence number up to which this replica needs no votes: those that it has executed,
-        and the committed ones that wait for its host."""
+        """Return the sequence number up to which this replica needs no more votes.
+
+        This covers the executed batches, and the committed batches that wait for the host.
+        """
         seq = self.state.seq
         while not self.host.is_ready() and self.committed_in_view(seq + 1) is not None:
             seq += 1
@@ -1053,7 +1064,7 @@ class Replica(Actor):
         return self.may_send(to, self.resent_bytes(self.accepted(seq) if self.leads else None))
 
     def resent_bytes(self, batch: bytes | None) -> int:
-        """The charge for a message that carries the batch with this digest, or no batch."""
+        """Return the charge for a message that carries the batch with this digest, or no batch."""
         return resend_limit.message_bytes(self.batches.get(batch or NULL) or ())
 
     def resend_view_change(self, ctx: Context, to: NodeId, status: Status) -> None:
@@ -1148,7 +1159,7 @@ class Replica(Actor):
         self.readers = self.readers.put(src, (barrier, m))
 
     def read_barrier(self) -> int:
-        """The last batch that must be executed here before a read that arrives now is served."""
+        """Return the last batch that this replica must execute before it serves a new read."""
         # r1, r2 and r3 commit a write, and its client gets their replies. Then r2 crashes, and
         # restarts from a checkpoint before the write. If r2 served a read at once, its reply would
         # match those of the lagging r4 and the faulty r1, and a quorum would report the old value.

@@ -23,12 +23,12 @@ Usage = Map[NodeId, int]
 
 
 def charged(usage: Usage, node: NodeId, size_bytes: int) -> Usage:
-    """The usage after `size_bytes` more were sent to a peer."""
+    """Return the usage after `size_bytes` more were sent to a peer."""
     return usage.put(node, (usage.get(node) or 0) + size_bytes)
 
 
 def after_period(usage: Usage) -> Usage:
-    """The usage at the start of the next period: only the excess is carried over."""
+    """Return the usage at the start of the next period: only the excess is carried over."""
     return Map((node, size - PERIOD_BYTES) for node, size in usage.sorted() if size > PERIOD_BYTES)
 
 
@@ -38,10 +38,10 @@ def is_exhausted(usage: Usage, node: NodeId) -> bool:
 
 
 def message_bytes(batch: Batch) -> int:
-    """The charge for a message that carries this batch."""
+    """Return the charge for a message that carries this batch."""
     return MESSAGE_BYTES + sum(MESSAGE_BYTES + len(sealed.content.op) for sealed in batch)
 
 
 def snapshot_bytes(snapshot: Snapshot) -> int:
-    """The charge for the protocol's part of a checkpoint."""
+    """Return the charge for the protocol's part of a checkpoint."""
     return RESPONSE_BYTES + sum(len(done.result) for done in snapshot.latest)

@@ -24,7 +24,7 @@ READ_ONLY = b""
 
 
 def digest(value: object) -> bytes:
-    """A collision-resistant digest of a message or a batch, the same in every process."""
+    """Return a collision-resistant digest of a message or a batch, the same in every process."""
     return hashlib.blake2b(msgspec.msgpack.encode(value), digest_size=32).digest()
 
 
@@ -72,7 +72,7 @@ class Stamp(msgspec.Struct, frozen=True, array_like=True, cache_hash=True, gc=Fa
 
 
 def batch_digest(batch: Batch, stamp: Stamp | None = None) -> bytes:
-    """The digest of a batch and its stamp, which does not depend on signatures or MACs."""
+    """Return the digest of a batch and its stamp, which does not depend on signatures or MACs."""
     if not batch:
         return NULL
     operations = tuple(sealed.content for sealed in batch)
@@ -80,7 +80,7 @@ def batch_digest(batch: Batch, stamp: Stamp | None = None) -> bytes:
 
 
 def batch_of(waiting: list[Sealed]) -> Batch:
-    """The first requests waiting, as many as fit into a message."""
+    """Form a batch from as many of the first waiting requests as fit into a message."""
     batch = []
     size = 0
     for sealed in waiting[:BATCH_MAX]:
@@ -107,12 +107,12 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     service: bytes = b""
 
     def last_result(self, client: NodeId) -> Performed:
-        """The last result of a client."""
+        """Return the last result of a client, or an empty one with timestamp 0 if none is kept."""
         known = (done for done in self.latest if done.client == client)
         return next(known, Performed(client, 0, b"", b""))
 
     def fresh(self, batch: Batch) -> tuple[Operation, ...]:
-        """The operations of a batch that have not been executed, in order."""
+        """Return the operations of a batch that have not been executed, in order."""
         latest = {done.client: done.timestamp for done in self.latest}
         new = []
         for operation in (sealed.content for sealed in batch):
@@ -124,7 +124,7 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     def after(
         self, operations: tuple[Operation, ...], results: tuple[bytes, ...], service: bytes
     ) -> tuple[Snapshot, tuple[Performed, ...]]:
-        """The next snapshot, and the results of the operations.
+        """Return the next snapshot, and the results of the operations.
 
         `results` are those of the host's service, or empty for the built-in counter.
         """
@@ -150,13 +150,19 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
 @functools.lru_cache(maxsize=16)
 def own_digest(snapshot: Snapshot) -> bytes:
-    """The digest of one of a replica's own checkpoints. It is cached: a checkpoint may have
-    megabytes of results, and is compared with every vote that a faulty replica sends."""
+    """Return the digest of one of a replica's own checkpoints.
+
+    The digest is cached, because a checkpoint may have megabytes of results, and is compared with
+    every vote that a faulty replica sends.
+    """
     return digest(snapshot)
 
 
 def _recent(latest: dict[NodeId, Performed]) -> tuple[Performed, ...]:
-    """The most recent results that fit into the limit, each with a minimum size."""
+    """Return the most recent results that fit into `LATEST_BYTES_MAX`.
+
+    Each result counts as at least `EACH_BYTES_MIN` bytes.
+    """
     room = LATEST_BYTES_MAX
     kept = []
     for done in reversed(latest.values()):

@@ -56,12 +56,12 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return type(self)(self.latest.drop([node]), acks, self.started.drop([node]))
 
     def beyond(self, view: int) -> dict[NodeId, int]:
-        """The replicas that have left for a later view than this, and the view of each."""
+        """Map each replica that has left for a view after `view` to that later view."""
         views = ((node, m.sealed.content.view) for node, m in self.latest.items())
         return {node: later for node, later in views if later > view}
 
     def view_to_join(self, group: Group, view: int) -> int | None:
-        """The view to move to without waiting for a timeout, if there is one."""
+        """Return the view to move to without waiting for a timeout, if there is one."""
         # If one view change were enough, a faulty replica could depose every primary. Among f + 1
         # there is a correct replica, and taking the lowest of their views keeps the faulty one
         # from skipping ahead of all correct replicas.
@@ -74,14 +74,17 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return group.strong.won(frozenset(self.beyond(view - 1)))
 
     def acknowledgers(self, group: Group, m: ViewChange) -> frozenset[NodeId]:
-        """The replicas that have acknowledged a view change, and so confirm its author."""
+        """Return the replicas that have acknowledged a view change, and so confirm its author."""
         body = m.sealed.content
         vote = Vote(body.view, digest(body))
         return frozenset(n for n in group.nodes if self.acks.get((m.sealed.author, n)) == vote)
 
     def verifiable(self, group: Group, view: int) -> tuple[ViewChange, ...]:
-        """The view changes that the primary of a view may start it with. The backups can verify
-        their authors: each is signed, or the primary's own, or has convinced a quorum."""
+        """Return the view changes with which the primary of a view may start that view.
+
+        The backups must be able to verify their authors. So each view change must be signed, or be
+        the primary's own, or have convinced a quorum.
+        """
         primary = group.primary(view)
         return tuple(
             m
@@ -95,8 +98,10 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         )
 
     def verifies(self, group: Group, me: NodeId, m: NewView) -> bool:
-        """Return whether each view change of a new view convinces this replica, or has convinced
-        f + 1 others."""
+        """Return whether the replica `me` can trust the authors of a new view's view changes.
+
+        Each view change must convince that replica itself, or have convinced f + 1 others.
+        """
         # Otherwise the faulty primary of the new view could forge view changes in which r3 and r4
         # have prepared nothing, and so erase a committed batch.
         primary = group.primary(m.view)

@@ -103,10 +103,10 @@ def world(
     primary: bool = True,
     views: int = 0,
 ) -> World:
-    """Members n1…, of which the first `speakers` multicast `messages` each; 0 speakers: all.
+    """Build members n1…, of which the first `speakers` multicast `messages` messages each.
 
-    `crashing`: the first members may crash for good; `views`: the maximum; 0: unlimited; `primary`:
-    only one side of a partition goes on, otherwise each does.
+    If `speakers` is 0, all members multicast. The first `crashing` members may crash permanently.
+    `Group` describes `uniform`, `direct`, `beats`, `primary` and `views`.
     """
     quorum = crash_tolerant_votes(nodes, crashing)
     group = Group(quorum, nodes, uniform, direct, beats, views, 0, primary, MODEL_TIMEOUT_MS)

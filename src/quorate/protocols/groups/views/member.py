@@ -90,6 +90,7 @@ class Member(Actor, Generic[P, S]):
 
     @property
     def is_wedged(self) -> bool:
+        """Whether this member has stopped sending and delivering, because the view is changing."""
         return self.view is not None and self.view.number == self.pledge.view
 
     @property
@@ -130,9 +131,11 @@ class Member(Actor, Generic[P, S]):
     # The interface to the protocol above: it calls `multicast`, and overrides the others.
 
     def multicast(self, ctx: Context, payload: P) -> None:
-        """Send a payload to all members of the view, this one included, in FIFO order. During a
-        view change it is queued for the next view; payloads queued before this node joins are
-        dropped."""
+        """Send a payload to all members of the view, including this one, in FIFO order.
+
+        During a view change, the payload is queued for the next view. Payloads that were queued
+        before this node joins are dropped.
+        """
         self.outbox += (payload,)
         self.pump(ctx)
 
@@ -156,8 +159,7 @@ class Member(Actor, Generic[P, S]):
         raise NotImplementedError
 
     def adopt(self, ctx: Context, state: S) -> None:
-        """Replace this node's state by that of a member, since it joins; `installed` is called
-        next."""
+        """Replace the state of this joining node with a member's. `installed` is called next."""
         raise NotImplementedError
 
     def excluded(self, ctx: Context) -> None:
@@ -227,7 +229,11 @@ class Member(Actor, Generic[P, S]):
         return False
 
     def pump(self, ctx: Context) -> None:
-        """Send and deliver all that is possible, unless a caller up the stack does."""
+        """Send the queued payloads, and deliver the multicasts that are ready.
+
+        The layer above may multicast during a delivery. That nested call returns at once, and the
+        outer call sends the payload.
+        """
         if self.pumping or self.view is None or self.is_wedged:
             return
         self.pumping = True
@@ -236,6 +242,7 @@ class Member(Actor, Generic[P, S]):
         self.pumping = False
 
     def send_next(self, ctx: Context) -> bool:
+        """Multicast the first queued payload. Return False if there is none."""
         if not self.outbox:
             return False
         payload, *rest = self.outbox
@@ -291,7 +298,10 @@ class Member(Actor, Generic[P, S]):
             self.pump(ctx)
 
     def require_held(self, sender: NodeId, count: int) -> None:
-        """Stop unless this member has the multicasts that another member knows it to have had."""
+        """Raise StateLost if this member has received fewer than `count` multicasts of `sender`.
+
+        Another member has reported `count`, and knows that this member once had that many.
+        """
         # With an empty disk, a node takes itself for its first incarnation. It would wait forever
         # for multicasts that the others have dropped, and they would ignore its own as duplicates.
         if count > self.held_of(sender).count:
@@ -301,8 +311,10 @@ class Member(Actor, Generic[P, S]):
             )
 
     def settle(self, ctx: Context, sender: NodeId) -> None:
-        """Update the number of stable multicasts of a sender, and announce it if that is this
-        node."""
+        """Update how many multicasts of `sender` are stable, that is, received by all members.
+
+        If acknowledgements go only to the sender, the sender announces the new number.
+        """
         assert self.view is not None
         count = min(self.has.get((node, sender)) or 0 for node in self.view.members)
         if count <= (self.settled.get(sender) or 0):
@@ -330,7 +342,11 @@ class Member(Actor, Generic[P, S]):
         return False
 
     def pass_up(self, ctx: Context, sender: NodeId, payload: P) -> None:
-        self.passed = self.passed.put(sender, (self.passed.get(sender) or 0) + 1)
+        passed = self.passed.get(sender) or 0
+        ctx.require(
+            self.held_of(sender).base <= passed, "a multicast is kept until it is delivered"
+        )
+        self.passed = self.passed.put(sender, passed + 1)
         self.trim(sender)
         self.handle_multicast(ctx, sender, payload)
 
@@ -354,6 +370,7 @@ class Member(Actor, Generic[P, S]):
             self.report_if_blocked(ctx)
 
     def report_if_blocked(self, ctx: Context) -> None:
+        """Emit `Blocked` after `BLOCKED_BEATS` consecutive heartbeats without a usable view."""
         if self.leaving or not (self.obstacle or self.is_wedged):
             self.blocked_beats = 0
         elif self.blocked_beats < BLOCKED_BEATS:
@@ -364,8 +381,11 @@ class Member(Actor, Generic[P, S]):
                 ctx.output(Blocked(f"{cause}: {remedy}"))
 
     def hears(self, ctx: Context, src: NodeId, number: int) -> bool:
-        """Restart the timeout of a member. Return False if its view is later than this node's,
-        which then joins again."""
+        """Note that `src` is alive in the view with this number, and restart its timeout.
+
+        Return False if that view is later than this node's. This node then asks to join again,
+        unless it is leaving.
+        """
         if self.view is not None and number > self.view.number:
             if self.leaving:
                 self.view = None
@@ -407,8 +427,11 @@ class Member(Actor, Generic[P, S]):
     # View changes.
 
     def review(self, ctx: Context) -> None:
-        """Start or continue a view change if it is necessary and possible, and no member of higher
-        rank does."""
+        """Start or continue a view change, if one is needed and this member should lead it.
+
+        The leader is the first member of the view that is not suspected. It acts only if enough
+        members remain for the group to continue.
+        """
         if self.view is None:
             return
         trusted = [node for node in self.view.members if node not in self.suspects]
@@ -420,7 +443,7 @@ class Member(Actor, Generic[P, S]):
             self.begin(ctx)
 
     def answers_ballot(self, m: Report[P] | Agree) -> bool:
-        """Return whether this answers the open ballot of this member."""
+        """Return whether a message responds to the ballot that this member is leading."""
         return self.leads and (m.view, m.ballot) == (self.pledge.view, self.ballot)
 
     def may_continue(self, stay: Collection[NodeId], left: Collection[NodeId] = ()) -> bool:
@@ -429,6 +452,7 @@ class Member(Actor, Generic[P, S]):
         return not self.group.primary or self.view.continues(stay, left)
 
     def is_last(self, view: View) -> bool:
+        """Return whether a view is the last one that `Group.views` allows."""
         return 0 < self.group.views <= view.number
 
     # Phase 1: all members stop, and report their multicasts and votes.
@@ -468,8 +492,10 @@ class Member(Actor, Generic[P, S]):
         ctx.send(m.ballot.proposer, self.promise(m))
 
     def promise(self, m: Wedge) -> Report[P]:
-        """Promise a ballot, stop delivering in this view, and report its multicasts; none, if this
-        node has crashed since or has not joined yet."""
+        """Promise a ballot, stop delivering in this view, and return the report for the leader.
+
+        The report has no multicasts if this node has restarted, or has not joined yet.
+        """
         vote = self.pledge.vote if self.pledge.view == m.view else None
         self.pledge = Pledge(m.view, m.ballot, vote)
         held = None
@@ -490,7 +516,8 @@ class Member(Actor, Generic[P, S]):
     def propose(self, ctx: Context) -> None:
         """Propose a change, once all members that are not suspected have reported."""
         assert self.view is not None
-        if self.proposal is not None or set(self.view.members) - self.suspects - {*self.reports}:
+        awaited = set(self.view.members) - self.suspects - set(self.reports)
+        if self.proposal is not None or awaited:
             return
         self.proposal = self.conclude()
         if self.proposal is not None:
@@ -513,19 +540,27 @@ class Member(Actor, Generic[P, S]):
         votes = [report.vote for report in reports.values() if report.vote is not None]
         if votes and self.group.primary:
             return max(votes, key=lambda vote: vote.ballot).change
-        had = {node: report.held for node, report in reports.items() if report.held is not None}
-        incarnations = {
-            node: view.incarnation(node) for node in view.members if node in had.keys() - left
-        }
+
+        # The members that still have their state come first in the next view, in the same order.
+        held = {node: report.held for node, report in reports.items() if report.held is not None}
+        staying = held.keys() - left
+        incarnations = {node: view.incarnation(node) for node in view.members if node in staying}
         if not incarnations:
             return None  # no member that goes on has the state
-        blank = {node: report.incarnation for node, report in reports.items() if node not in had}
-        joining = {**dict(self.joining.sorted()), **blank}
+
+        # A node that has reported without any state joins in the same way as a new node.
+        stateless = {
+            node: report.incarnation for node, report in reports.items() if node not in held
+        }
+        joining = dict(self.joining.sorted()) | stateless
         for node in sorted(joining.keys() - incarnations - left):
             incarnations[node] = joining[node]
-        of_senders = zip(*had.values(), strict=True)
-        rest = tuple(reduce(Held.union, of_sender) for of_sender in of_senders)
-        return Change(rest, self.group.next(view, self.me, incarnations))
+
+        # The flush includes every multicast that any report has. If n1 has delivered a message of
+        # the crashed n3 and n2 has not received it, n2 must deliver it before the next view.
+        by_sender = zip(*held.values(), strict=True)
+        flush = tuple(reduce(Held.union, copies) for copies in by_sender)
+        return Change(flush, self.group.next(view, self.me, incarnations))
 
     def on_propose(self, ctx: Context, src: NodeId, m: Propose[P]) -> None:
         if not self.knows(src):
@@ -537,6 +572,7 @@ class Member(Actor, Generic[P, S]):
         ctx.send(src, self.agree(m))
 
     def agree(self, m: Propose[P]) -> Agree:
+        """Vote for a proposed view change, and return the response for the leader."""
         self.pledge = Pledge(m.view, m.ballot, Vote(m.ballot, m.change))
         return Agree(m.view, m.ballot)
 
@@ -625,6 +661,7 @@ class Member(Actor, Generic[P, S]):
     # Total failure: no node has a view, so nobody can admit the others.
 
     def announce_stateless(self, ctx: Context) -> None:
+        """Tell the first node of the group if every node has asked to join."""
         known = self.joining.put(self.me, self.incarnation)
         if all(node in known for node in self.group.nodes):
             incarnations = tuple(known[node] for node in self.group.nodes)

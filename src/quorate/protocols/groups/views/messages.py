@@ -26,13 +26,19 @@ TIMEOUT_MS_MIN = 100
 
 
 class Group(msgspec.Struct, frozen=True):
-    """The configuration of a group. The first `members` of the quorum's nodes form the first view.
+    """The configuration of a group.
 
-    `uniform`: a multicast is delivered once it is stable. `direct`: members acknowledge multicasts
-    to each other, not only to the sender. `beats`: there are heartbeats and retransmissions.
-    `views` and `rounds`: limits of views, and of ballots in each change; 0: unlimited. `primary`:
-    only a side of a partition with a majority of the votes goes on; otherwise each side does, until
-    they merge. `timeout_ms`: how long a member may be silent before the others suspect it.
+    Attributes:
+        quorum: The nodes of the group, and the number of votes that each has.
+        members: How many of the nodes, counted from the first, form the first view.
+        uniform: Whether a multicast is delivered only once all members have received it.
+        direct: Whether members acknowledge a multicast to each other, and not only to its sender.
+        beats: Whether members send heartbeats and resend lost messages.
+        views: The number of the last view. 0 means no limit.
+        rounds: The maximum number of rounds in each view change. 0 means no limit.
+        primary: Whether only the side of a partition that has a majority of the votes continues.
+            Otherwise each side continues, until the sides merge.
+        timeout_ms: How long a member may be silent before the others suspect it.
     """
 
     quorum: Weighted
@@ -88,13 +94,15 @@ class Group(msgspec.Struct, frozen=True):
         return self.quorum.nodes
 
     def first(self) -> View:
+        """Return the view in which the group starts."""
         count = self.members
         return View(1, self.nodes[:count], (0,) * count, self.quorum.weights[:count])
 
     def next(self, view: View, leader: NodeId, incarnations: dict[NodeId, int]) -> View:
-        """Return the next view, with these members by rank.
+        """Return the view that follows `view`. Its members are the keys of `incarnations`.
 
-        If each side of a partition goes on, its number is unique to `leader`.
+        The order of the keys is the rank of the members. If each side of a partition may continue,
+        the view gets a number that only `leader` can use.
         """
         number = view.number + 1
         count = len(self.nodes)
@@ -110,8 +118,8 @@ class Group(msgspec.Struct, frozen=True):
     def after_total_failure(self, reached: int, incarnations: tuple[int, ...]) -> View:
         """Return a view of all nodes, later than any that was installed.
 
-        `reached`: the latest view whose change a node remembers; one more view may have followed
-        that.
+        `reached` is the latest view whose change any node remembers. That change may have installed
+        one more view, so the result skips a view.
         """
         everyone = dict(zip(self.nodes, incarnations, strict=True))
         last = self.next(View(reached, (), (), ()), self.nodes[0], everyone)
@@ -119,8 +127,10 @@ class Group(msgspec.Struct, frozen=True):
 
 
 class Held(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
-    """The multicasts of one sender in a view: `base` stable ones that were dropped, and those after
-    them."""
+    """The multicasts that a member has received from one sender in the current view.
+
+    The first `base` of them are stable, and have been dropped. `messages` has the later ones.
+    """
 
     base: int = 0
     messages: tuple[P, ...] = ()
@@ -134,7 +144,11 @@ class Held(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
         return Held(count, self.messages[count - self.base :]) if count > self.base else self
 
     def union(self, other: Held[P]) -> Held[P]:
-        """Return the union of both: each has all multicasts that the other dropped."""
+        """Combine the multicasts that two members hold of the same sender.
+
+        The result has no gap, because a member drops only multicasts that all members have
+        received.
+        """
         if other.base < self.base:
             return other.union(self)
         return Held(self.base, (*self.messages, *other.without(self.count).messages))

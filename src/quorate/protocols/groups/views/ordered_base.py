@@ -132,8 +132,11 @@ class Speaker(Member[P, Log]):
 
 
 def crash_tolerant_votes(nodes: int, crashing: int) -> Weighted:
-    """Votes of n1…, of which the first `crashing` together have fewer than any other node: their
-    crashes leave a majority, and one of the others has every message."""
+    """Assign votes to nodes n1… so that the first `crashing` of them may all crash.
+
+    Together, those nodes have fewer votes than any other single node. Their crashes therefore leave
+    a majority, and one of the other nodes has every message.
+    """
     names = tuple(NodeId(f"n{i}") for i in range(1, nodes + 1))
     weights = tuple(1 if at < crashing else crashing + 1 for at in range(nodes))
     return Weighted(names, weights, sum(weights) - crashing)
@@ -150,9 +153,12 @@ def multicast_world(
     leavers: int = 0,
     text: str = "",
 ) -> World:
-    """A world in which `speakers` members multicast `messages` each: the first ones, the last
-    ones if negative, all if 0. The first `crashing` may crash, and the first `leavers` leave.
-    `text`: that of every message; by default, all differ."""
+    """Build a world in which some members multicast `messages` messages each.
+
+    A positive `speakers` selects that many members from the start, a negative one selects them from
+    the end, and 0 selects all. The first `crashing` members may crash, and the first `leavers`
+    members leave. If `text` is given, every message has that text. Otherwise all messages differ.
+    """
     members = tuple(role(name, group, keep=None) for name in group.nodes)
     for member in members[:leavers]:
         member.leaves = True
@@ -174,7 +180,7 @@ def multicast_world(
 
 
 def worlds(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> dict[str, WorldMaker]:
-    """The worlds of an ordered multicast: `main`, `small` for the checker, and `equal`."""
+    """Return the worlds of an ordered multicast: `main`, `small` for the checker, and `equal`."""
 
     def main(
         nodes: int = 3,

@@ -118,6 +118,7 @@ class Client(Actor):
         self.offer(ctx)
 
     def offer(self, ctx: Context) -> None:
+        """Propose the next value that has not been chosen, if any is left."""
         if self.done == self.count:
             return ctx.cancel_timer("offer")
         value = self.value()
@@ -173,8 +174,8 @@ def rivals(
 ) -> World:
     """n1 and n2 compete for leadership, each with a client on its node; n3 accepts, and may crash.
 
-    `rounds`: how many n1 leads; n2 leads one. `second`: the replicas that n2 asks. A quorum has two
-    of the replicas asked in phase 1, and `phase2` of them in phase 2.
+    n1 leads up to `rounds` rounds, and n2 leads one. `second` names the replicas that n2 asks. A
+    quorum consists of two of the asked replicas in phase 1, and of `phase2` of them in phase 2.
     """
 
     def replica(node: NodeId, asks: tuple[NodeId, ...], rounds: int) -> Replica:

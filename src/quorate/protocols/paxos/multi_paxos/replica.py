@@ -440,7 +440,8 @@ class Replica(Actor):
         self.decide_in_order(ctx)
 
     def skip_to(self, snapshot: Snapshot) -> None:
-        """Take all slots up to a snapshot from another replica as decided."""
+        """Install a snapshot from another replica, and treat all slots in it as decided."""
+        assert snapshot.slot > self.decided, "a snapshot never takes back a decision"
         self.in_flight = self.in_flight[snapshot.slot - self.decided :]
         self.decided = snapshot.slot
         self.use_snapshot(snapshot)

@@ -74,16 +74,18 @@ def world(
     wfr: bool = True,
     mw: bool = True,
 ) -> World:
-    """Replicas s1…, of which s1 is the primary, and a session c1… for each word of `tasks`: w for a
-    write, r for a read, all of one key.
+    """Build replicas s1…, of which s1 is the primary, and one session for each word of `tasks`.
 
-    `near`: the number of replicas that a session uses, nearest first; 0: all. `keep`: committed
-    writes kept in a log; `batch`: writes in an update. `ryw`, `mr`, `wfr`, `mw`: the session
-    guarantees asked for; each of the others is violated in some run.
+    In a word, w is a write and r is a read. All operations use the same key. A session uses its
+    `near` nearest replicas, or all replicas if `near` is 0. `Replica` describes `keep` and `batch`.
+
+    `ryw`, `mr`, `wfr` and `mw` select the session guarantees: read your writes, monotonic reads,
+    writes follow reads, and monotonic writes. A guarantee that is not selected is violated in some
+    run.
     """
     words = enumerate(tasks.split(), start=1)
-    turned = tuple(_tasks(f"c{index}", word) for index, word in words)
-    return store(turned, replicas, near, keep, batch, Guarantees(ryw, mr, wfr, mw))
+    sessions = tuple(_tasks(f"c{index}", word) for index, word in words)
+    return store(sessions, replicas, near, keep, batch, Guarantees(ryw, mr, wfr, mw))
 
 
 def small(

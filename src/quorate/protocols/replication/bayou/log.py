@@ -27,9 +27,9 @@ Request = tuple[NodeId, int]
 
 
 class Change(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """Binds `key` to `value`, if `query`, another key, is bound to `expected`.
+    """Sets `key` to `value`, provided that the key `query` has the value `expected`.
 
-    Without a query it is unconditional; `expected` None: not bound.
+    Without a `query`, the change is unconditional. If `expected` is None, `query` must be absent.
     """
 
     key: str
@@ -39,9 +39,15 @@ class Change(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
 
 class Write(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """A write. The first of `changes` is the update, with its dependency check; the others are the
-    merge procedure, of which the first whose check succeeds is applied on a conflict. `reads`: how
-    many operations of the session just before this one were reads."""
+    """A write, with its dependency check and its merge procedure.
+
+    Attributes:
+        dot: The stamp, which is the time of acceptance and the replica that accepted the write.
+        request: The session and the number of its operation.
+        changes: The intended update, followed by the alternatives that form the merge procedure.
+            Only the first change whose check succeeds is applied.
+        reads: How many operations of the session immediately before this one were reads.
+    """
 
     dot: Dot
     request: Request
@@ -58,7 +64,7 @@ class Span(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
 
 
 def merged(spans: Iterable[Span]) -> tuple[Span, ...]:
-    """The same operations in as few spans as possible: usually one."""
+    """Join adjacent spans. The result is usually a single span."""
     # The latest number alone is not enough. Without monotonic writes, write 2 may be ordered before
     # write 1, which would then be dropped as a duplicate, although it was acknowledged.
     result: list[Span] = []
@@ -78,7 +84,7 @@ class Base(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     done: Map[NodeId, tuple[Span, ...]] = Map()
 
     def span_of(self, request: Request) -> Span | None:
-        """The span that includes an operation, if that has taken effect."""
+        """Return the span that includes an operation, if that has taken effect."""
         return _span_of(self.done, request)
 
 
@@ -106,7 +112,7 @@ class Update(Message, frozen=True):
 
 
 def joined(*vectors: Iterable[tuple[NodeId, int]]) -> Vector:
-    """The union of version vectors: the writes that any of them covers."""
+    """Return the union of version vectors: the writes that any of them covers."""
     latest: dict[NodeId, int] = {}
     for vector in vectors:
         for node, time in vector:
@@ -134,7 +140,7 @@ class Log(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     @staticmethod
     def replay(base: Base, writes: Sequence[Write]) -> Base:
-        """The state after applying `writes`, in this order, to `base`."""
+        """Return the state after applying `writes`, in this order, to `base`."""
         items = base.items
         done = base.done
         for write in writes:
@@ -170,15 +176,15 @@ class Log(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return joined(self.base.vector, ((write.dot[1], write.dot[0]) for write in self.writes))
 
     def accept(self, write: Write) -> Self:
-        """This log with a new write, which is stamped later than all others."""
+        """Return this log with a new write, which is stamped later than all others."""
         return msgspec.structs.replace(self, writes=(*self.writes, write))
 
     def commit(self) -> Self:
-        """This log with all tentative writes committed, in their order, by the primary."""
+        """Return this log with all tentative writes committed. Only the primary does this."""
         return msgspec.structs.replace(self, committed=len(self.writes))
 
     def omit(self, keep: int) -> Self:
-        """This log without committed writes except the last `keep`."""
+        """Return this log with all but the last `keep` committed writes moved into the base."""
         gone = max(self.committed - keep, 0)
         if not gone:
             return self
@@ -186,8 +192,12 @@ class Log(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return self._with(base, self.writes[gone:], self.committed - gone)
 
     def missing(self, have: Have, most: int) -> Update | None:
-        """The first `most` writes and commitments that the sender of `have` lacks, in an order that
-        preserves the prefix property. If the log omits some of them, the base is included."""
+        """Return an update for the sender of `have`, or None if the sender lacks nothing.
+
+        The update has at most `most` writes and commitments, in an order that preserves the prefix
+        property. If the sender lacks writes that this log omits, the update includes the base. A
+        committed write that the sender already holds is sent as its stamp alone.
+        """
         base = self.base if self.base.count > have.committed else None
         after = base.count if base else have.committed
         vector = joined(have.vector, base.vector) if base else have.vector
@@ -200,12 +210,13 @@ class Log(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return Update(base, after, short, tuple(tentative))
 
     def learn(self, update: Update) -> Self:
-        """This log with the writes and commitments of an update."""
+        """Return this log with the writes and commitments of an update added."""
         log = self
         if update.base is not None and update.base.count > log.csn:
             vector = update.base.vector
             left = (w for w in log.writes[log.committed :] if not holds(vector, w.dot))
             log = self._with(update.base, tuple(left), 0)
+        assert update.after <= log.csn, "an update leaves no gap in the committed writes"
         vector = log.vector
         committed = list(log.writes[: log.committed])
         tentative = {write.dot: write for write in log.writes[log.committed :]}

@@ -67,10 +67,12 @@ class Refused(Message, frozen=True):
 class Replica(Actor):
     """Accepts writes, orders them, and exchanges them with other replicas (anti-entropy).
 
-    `keep`: committed writes kept in the log; `batch`: writes in an update; `drains`: after a full
-    update, it asks for the next at once. `tells_each_change`: it outputs `Held`, which has the
-    whole database, for each change, as the properties need; otherwise once in a round of
-    anti-entropy.
+    The log keeps the last `keep` committed writes, and an update carries at most `batch` writes.
+    With `drains`, a replica that receives a full update asks for the next one at once.
+
+    The output `Held` contains the whole database. With `tells_each_change`, the replica emits it
+    after each change, as the properties require. Otherwise it emits it at most once in each round
+    of anti-entropy.
     """
 
     peers: tuple[NodeId, ...]
@@ -117,6 +119,7 @@ class Replica(Actor):
         self.writes = self.writes.put(self.now.count, write)
 
     def grown(self, ctx: Context) -> None:
+        """React to new writes in the log: commit them if this is the primary, and report them."""
         if self.primary:
             self.log = self.log.commit()
             self.committed = self.log.committed
@@ -125,6 +128,7 @@ class Replica(Actor):
             self.tell(ctx)
 
     def tell(self, ctx: Context) -> None:
+        """Emit the current log and database as a `Held` output."""
         log = self.log
         dots = tuple(write.dot for write in log.writes)
         ctx.output(Held(log.base.count, dots, log.csn, tuple(self.now.items.sorted())))
@@ -153,7 +157,7 @@ class Replica(Actor):
             ctx.ignore("not the current operation")
 
     def clock(self) -> int:
-        """The latest time of any write that this replica holds."""
+        """Return the latest time of any write that this replica holds."""
         return max((time for _, time in self.now.vector), default=0)
 
     # Anti-entropy.
@@ -190,7 +194,7 @@ class Replica(Actor):
             ctx.send(src, Have(self.now.vector, self.log.csn))
 
     def require_own_past(self, other: NodeId, has: Have) -> None:
-        """Stop if another replica has stamps or commitments of this one that this one lacks."""
+        """Raise StateLost if `other` has writes or commitments that this replica made and lost."""
         # With an empty disk, a replica would use its stamps again. The others would believe that
         # they hold the new writes, and never ask for them.
         if not holds(self.now.vector, (dict(has.vector).get(self.me, 0), self.me)):

@@ -54,7 +54,7 @@ class Session(Caller[Task]):
     guarantees: Guarantees = ALL
     number: int = 0
     open: bool = False
-    at: int = 0
+    at: int = 0  # the index in `replicas` of the replica that it uses
     written: Vector = ()
     read: Vector = ()
     reads: int = 0  # since its last write
@@ -82,6 +82,7 @@ class Session(Caller[Task]):
         self.pause(ctx)
 
     def pause(self, ctx: Context) -> None:
+        """Schedule the next configured task, or begin the next operation of the program."""
         if self.number < len(self.tasks):
             ctx.set_timer("call", PAUSE_MS)
         self.call_next(ctx)
@@ -101,17 +102,23 @@ class Session(Caller[Task]):
         self.ask(ctx)
 
     def ask(self, ctx: Context) -> None:
+        """Send the current operation to a replica, with the writes that the replica must hold."""
         task = self.task
-        of = self.guarantees
-        reads = of.monotonic_reads
-        writes = of.read_your_writes
+        replica = self.replicas[self.at]
+        guarantees = self.guarantees
         if task.changes:
-            reads = of.writes_follow_reads
-            writes = of.monotonic_writes
-        needs = joined(self.read if reads else (), self.written if writes else ())
-        ask = Put(self.number, needs, task.changes, self.reads) if task.changes else None
-        ctx.send(self.replicas[self.at], ask or Get(self.number, needs, task.key))
+            needs = self.needs(guarantees.writes_follow_reads, guarantees.monotonic_writes)
+            ctx.send(replica, Put(self.number, needs, task.changes, self.reads))
+        else:
+            needs = self.needs(guarantees.monotonic_reads, guarantees.read_your_writes)
+            ctx.send(replica, Get(self.number, needs, task.key))
         ctx.set_timer("elsewhere", TIMEOUT_MS)
+
+    def needs(self, after_reads: bool, after_writes: bool) -> Vector:
+        """Return the writes that a replica must hold to follow this session's reads or writes."""
+        read = self.read if after_reads else ()
+        written = self.written if after_writes else ()
+        return joined(read, written)
 
     def on_refused(self, ctx: Context, src: NodeId, m: Refused) -> None:
         if not self.is_open(m.number):
