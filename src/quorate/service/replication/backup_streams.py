@@ -11,8 +11,11 @@ from quorate.service.store.state_machine import StateMachine, encode
 
 
 def snapshot_parts(machine: StateMachine) -> Generator[SnapshotPart, None, None]:
-    """Yield a snapshot in parts, followed by an empty part. The snapshot is taken when the first
-    part is requested, and the store may keep changing afterwards."""
+    """Yield a snapshot in parts, followed by an empty part.
+
+    The snapshot is taken when the first part is requested, and the store may keep changing
+    afterwards.
+    """
     revision = machine.revision
     keys = len(machine.keyspace)
     with machine.snapshot() as (header, chunks):

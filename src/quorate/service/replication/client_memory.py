@@ -22,7 +22,7 @@ READ_BYTES = 100
 
 
 def memory_of(read: messages.Query | messages.Watch) -> int:
-    """The memory that is charged for a query or a watch."""
+    """Return the memory that is charged for a query or a watch."""
     if isinstance(read, messages.Watch):
         return WATCH_BYTES + len(read.start) + len(read.end)
     return QUERY_BYTES + READ_BYTES * len(read.reads) + len(messages.encode_body(read))
@@ -42,7 +42,7 @@ class ClientMemory:
         self._machine = machine
 
     def has_room(self, requester: Requester) -> bool:
-        """Whether the user of a client may make this replica keep more."""
+        """Return whether the user of a client may make this replica keep more."""
         user = self.users.get(requester, "")
         held_bytes = self.by_user.get(user, 0)
         if held_bytes <= RESERVE_BYTES:

@@ -39,7 +39,7 @@ class DiskQuota:
         return ENTRY_BYTES_MAX
 
     def admits(self, write: Write, size: int) -> bool:
-        """Whether there is room for a write of `size` bytes.
+        """Return whether there is room for a write of `size` bytes.
 
         Writes that may grow the store are rejected, large ones first, before the next snapshot
         would no longer fit. Other writes, such as deletes, are accepted while the log has room.
@@ -57,7 +57,7 @@ class DiskQuota:
         return not any(map(may_grow_store, write.commands))
 
     def fits(self, size: int) -> bool:
-        """Whether the disk has room for `size` bytes in addition to the next snapshot."""
+        """Return whether the disk has room for `size` bytes in addition to the next snapshot."""
         estimate = self._spare_bytes - self._used_bytes
         if size > estimate or self._used_bytes > RECHECK_BYTES or self._node.disk_is_full:
             self._spare_bytes = self._snapshots.spare_bytes(self._machine)

@@ -74,7 +74,7 @@ class RangeIndex(Generic[T]):
             self._root = _join(*_split(self._root, node))
 
     def containing(self, key: bytes) -> list[IndexedRange[T]]:
-        """The ranges that contain a key."""
+        """Return the ranges that contain a key."""
         found: list[IndexedRange[T]] = []
         _search(self._root, key, found)
         return found
@@ -95,7 +95,7 @@ def _search(node: IndexedRange[T] | None, key: bytes, found: list[IndexedRange[T
 def _split(
     node: IndexedRange[T] | None, pivot: IndexedRange[T]
 ) -> tuple[IndexedRange[T] | None, IndexedRange[T] | None]:
-    """The trees of the nodes before `pivot` and after it. `pivot` itself is in neither."""
+    """Split a tree into the nodes before `pivot` and those after it. `pivot` is in neither."""
     if node is None:
         return None, None
     if node is pivot:
@@ -108,7 +108,7 @@ def _split(
 
 
 def _join(before: IndexedRange[T] | None, after: IndexedRange[T] | None) -> IndexedRange[T] | None:
-    """One tree of two. All nodes of `before` sort before those of `after`."""
+    """Join two trees into one. All nodes of `before` must sort before those of `after`."""
     if before is None or after is None:
         return before or after
     if before.priority > after.priority:

@@ -67,8 +67,11 @@ class Compactor:
         self._logged_bytes = 0  # since the latest snapshot began
 
     def start(self) -> None:
-        """Compact a log that consists mostly of the records written at each start. Nothing else
-        would truncate the log of a service that is often restarted but never written to."""
+        """Compact the log if it consists mostly of the records that are written at each start.
+
+        Nothing else would truncate the log of a service that is often restarted but never written
+        to.
+        """
         if not self._saving and self._node.log_bytes > LOG_BYTES_MIN + 2 * self._logged_bytes:
             self._node.compact()
 
@@ -85,7 +88,7 @@ class Compactor:
             self._begin_saving()
 
     def admits(self, size: int) -> bool:
-        """Whether the log has room in memory for a write of `size` bytes."""
+        """Return whether the log has room in memory for a write of `size` bytes."""
         # Nothing else ties writes to the speed of snapshots. Clients that replace large values
         # would make the log outgrow the memory, however small the store is. The kernel would kill
         # the replicas, and again at each start, when they read that log.

@@ -42,16 +42,21 @@ class MemoryLimit:
         self._announced_s = -RESEND_S
 
     def tune_allocator(self) -> None:
-        """Make the whole process thrifty if memory is scarce. Call this if it is the replica's."""
+        """Make the allocator return large blocks to the system, if memory is scarce.
+
+        This affects the whole process, so call it only in a process that belongs to the replica.
+        """
         if self.size_bytes <= SCARCE_BYTES:
             release_large_blocks()
 
     def capacity(self) -> Capacity:
-        """What this replica has room for."""
+        """Return the largest quota and history that fit into this replica's memory."""
         return capacity_of(self.size_bytes, self._machine.keyspace.history.bytes_max)
 
     def should_announce(self) -> bool:
-        """Whether to announce the limit now. A limit with room for a full store is not announced.
+        """Return whether to announce the limit now.
+
+        A limit that has room for a full store is announced only to replace an earlier one.
 
         Call this after each entry. That repeats a lost announcement before the store has grown by
         much, and costs an idle cluster nothing.

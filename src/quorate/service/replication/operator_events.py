@@ -66,10 +66,10 @@ class OperatorEvents:
         self.record(kind, text, logging.WARNING)
 
     def count(self, kind: EventKind) -> int:
-        """The total number of events of a kind, including those that were not logged."""
+        """Return the total number of events of a kind, including those that were not logged."""
         return self._streams[kind].count
 
     def recent(self) -> list[OperatorEvent]:
-        """The latest events of each kind, oldest first."""
+        """Return the latest events of each kind, oldest first."""
         events = [event for stream in self._streams.values() for event in stream.recent]
         return sorted(events, key=lambda event: event.time)

@@ -33,7 +33,7 @@ class TimeSlice:
         self._until: float | None = None
 
     def is_over(self) -> bool:
-        """Whether the time is used up. The first call in an iteration starts the slice."""
+        """Return whether the time is used up. The first call in an iteration starts the slice."""
         if self._until is None:
             self._until = time.monotonic() + TIME_SLICE_S
             asyncio.get_running_loop().call_soon(self._reset)
@@ -41,8 +41,10 @@ class TimeSlice:
         return time.monotonic() >= self._until
 
     def resume_later(self, work: Callable[[], None]) -> asyncio.TimerHandle:
-        """Call `work` in the next iteration if this slice is over; otherwise after a short delay,
-        in which clients may read more."""
+        """Schedule `work` for the next iteration of the event loop, if this slice is over.
+
+        Otherwise `work` runs after a short delay, in which clients may read more.
+        """
         delay_s = 0 if self.is_over() else RETRY_S
         return asyncio.get_running_loop().call_later(delay_s, work)
 
@@ -79,8 +81,7 @@ class ReadResponder:
         self._charges.refund_client(requester)
 
     def _send(self, requester: Requester, frames: Iterator[messages.ReadResponse]) -> bool:
-        """Send frames as long as the client accepts them and the slice lasts. Returns whether all
-        were sent."""
+        """Send frames while the client reads and the slice lasts. Returns whether all were sent."""
         for frame in frames:
             requester.send(frame)
             if requester.unsent_bytes > UNSENT_BYTES_MAX or self._slice.is_over():

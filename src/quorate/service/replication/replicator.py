@@ -159,11 +159,11 @@ class Replicator(abc.ABC):
     @staticmethod
     @abc.abstractmethod
     def initial_state(config: Config) -> Actor:
-        """The state of the protocol's actor on a replica with an empty disk."""
+        """Return the state of the protocol's actor on a replica with an empty disk."""
 
     @staticmethod
     def security(config: Config) -> NodeSecurity:
-        """How the node authenticates itself. By default, by a secret that all replicas share."""
+        """Return how the node authenticates itself. By default, all replicas share a secret."""
         # The generation is part of the name. Suppose that n3 was only unreachable while the others
         # were restored from Monday's backup. It has the same secret, and a longer log of another
         # history. If it could connect, it would be elected, and mix that log into the new store.
@@ -196,7 +196,7 @@ class Replicator(abc.ABC):
     # Callbacks of the node.
 
     def protocol_clock_ms(self) -> int:
-        """The time that is passed to the protocol's actor, in milliseconds."""
+        """Return the time that is passed to the protocol's actor, in milliseconds."""
         return clock_ms()
 
     @abc.abstractmethod
@@ -254,7 +254,7 @@ class Replicator(abc.ABC):
 
     @abc.abstractmethod
     def status(self) -> ProtocolStatus:
-        """The state of this replica in the protocol."""
+        """Return the state of this replica in the protocol."""
 
     @property
     def term(self) -> int:
@@ -277,42 +277,42 @@ class Replicator(abc.ABC):
         """The number of open watches."""
 
     def unready_reason(self) -> str | None:
-        """Why this replica is not ready to do its part in the cluster, or None if it is ready."""
+        """Return why this replica cannot do its part in the cluster, or None if it is ready."""
         status = self.status()
         if status.role is messages.ReplicaRole.JOINING:
             return "this replica cannot vote: it has not joined the cluster yet, or was removed"
         return None if status.leader else "this replica has no known leader"
 
     def scrub_status(self) -> messages.ScrubStatus:
-        """The results of the checks for corrupted files."""
+        """Return the results of the checks for corrupted files."""
         return messages.ScrubStatus()
 
     @abc.abstractmethod
     def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
-        """The progress of the snapshot that this replica is downloading, if any."""
+        """Return the progress of the snapshot that this replica is downloading, if any."""
 
     def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
-        """The digests of the checkpoints that each replica has announced. Only PBFT has these."""
+        """Return the digests of the checkpoints that each replica has announced, under PBFT."""
         return {}
 
     def leader_address(self) -> str:
-        """The address to redirect clients to; "" if this replica leads or no leader is known."""
+        """Return the leader's address for clients; "" if this replica leads or knows no leader."""
         leader = self.status().leader
         return "" if leader == self.config.node else self.endpoints().get(leader, "")
 
     def endpoints(self) -> dict[NodeId, str]:
-        """The client address of each member."""
+        """Return the client address of each member."""
         return self.config.clients()
 
     def peers(self) -> dict[NodeId, str]:
-        """The peer address of each member."""
+        """Return the peer address of each member."""
         return {name: replica.peer for name, replica in self.config.replicas.items()}
 
     def members(self) -> dict[NodeId, messages.MemberRole]:
-        """The role of each member."""
+        """Return the role of each member."""
         return dict.fromkeys(sorted(self.config.replicas), messages.MemberRole.VOTER)
 
 
 def clock_ms() -> int:
-    """This replica's monotonic clock. Clients express the deadlines of their writes in it."""
+    """Read this replica's monotonic clock, in which clients express the deadlines of writes."""
     return time.monotonic_ns() // 1_000_000

@@ -22,5 +22,5 @@ class Requester(Protocol):
 
 
 def not_leader() -> ServiceError:
-    """The error that redirects a client to another replica."""
+    """Return the error that redirects a client to another replica."""
     return error_for(Code.NOT_LEADER, "this replica is not the leader")

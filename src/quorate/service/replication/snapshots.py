@@ -85,19 +85,22 @@ class Record(Message, frozen=True):
     size_bytes: int = 0
 
     def responds_to(self, request: FetchRecord) -> bool:
-        """Whether this is the response to `request`, and not a duplicate of an earlier response."""
+        """Return whether this responds to `request`, and is not a copy of an earlier response."""
         begins = self.offset == 0 and (self.slot > request.slot or not self.slot)
         return begins or (self.slot, self.offset) == (request.slot, request.offset)
 
 
 def snapshot_files(directory: Path, suffix: str = SUFFIX) -> list[Path]:
-    """The snapshots in a directory, the latest last. Ignores other files."""
+    """Return the snapshots in a directory, the latest last. Ignores other files."""
     return sorted(path for path in directory.glob("*" + suffix) if path.stem.isdecimal())
 
 
 def _decode(decode: Callable[[bytes], T], body: bytes) -> T:
-    """Decode a record. Raises UsageError, not StorageError, if another version wrote it: the
-    record's checksum was valid, so the file is not damaged."""
+    """Decode a record of a snapshot.
+
+    Raises UsageError, and not StorageError, if that fails. The record's checksum was valid, so the
+    file is not damaged: another version of Quorate has written it.
+    """
     try:
         return decode(body)
     except DECODE_ERRORS as error:
@@ -191,8 +194,10 @@ class SnapshotReader:
         return time.monotonic() < self._fetched_s + KEEP_FETCHED_S
 
     def records(self, start: int = 0) -> Iterator[tuple[bytes, int]]:
-        """Yield each record from offset `start`, with the offset of the next one. Raises
-        StorageError on reaching a damaged part of the file."""
+        """Yield each record from offset `start`, with the offset of the next one.
+
+        Raises StorageError on reaching a damaged part of the file.
+        """
         for body, end in wal_segment.records(self._data, self._salt, start or self._first):
             # Pages that were read would count as this process's memory, and nearly double it.
             files.release_pages(self._data)
@@ -202,7 +207,7 @@ class SnapshotReader:
         raise StorageError(f"{self.path} is damaged: {_DATA_LOST}")
 
     def record_at(self, offset: int) -> Record:
-        """The record at an offset, for another replica. Its slot is 0 if it cannot be read."""
+        """Return the record at an offset, for another replica. Its slot is 0 if it is damaged."""
         try:
             body, end = next(self.records(offset))
         except StorageError as error:
@@ -225,7 +230,7 @@ def open_snapshot(path: Path) -> SnapshotReader:
 
 
 def snapshot_bytes(machine: StateMachine) -> int:
-    """The approximate size of a snapshot of the store, with its leases, sessions and history."""
+    """Estimate the size of a snapshot of the store, with its leases, sessions and history."""
     keyspace = machine.keyspace
     records = len(keyspace) + len(keyspace.history) + len(machine.leases)
     session_bytes = machine.sessions.memory_bytes // 4  # they take less room when encoded
@@ -243,13 +248,18 @@ class SnapshotStore:
         self._fetched_s = -CATCH_UP_S  # when another replica last fetched a record
 
     def load(self) -> StateMachine:
-        """The store of the latest snapshot, or an empty one if there is none. Raises StorageError,
-        or UsageError if another version wrote the snapshot."""
+        """Return the store of the latest snapshot, or an empty one if there is none.
+
+        Raises StorageError, or UsageError if another version wrote the snapshot.
+        """
         snapshot = self.read()
         return StateMachine() if snapshot is None else StateMachine.restored(*snapshot)
 
     def read(self) -> tuple[Header, Iterator[SnapshotChunk]] | None:
-        """The latest snapshot, if any. This call and the iterator raise the errors of `load`."""
+        """Return the header and the chunks of the latest snapshot, or None if there is none.
+
+        Both this call and the iterator raise the errors of `load`.
+        """
         self._disk.enter(self._directory)
         for name in (SAVING_FILE, FETCHING_FILE):  # left by a process that was killed
             with contextlib.suppress(OSError):
@@ -269,8 +279,11 @@ class SnapshotStore:
         *,
         on_progress: OnProgress = no_progress,
     ) -> tuple[int, bytes]:
-        """Write a snapshot of `machine` as it is now, while it keeps running. Skips the delays when
-        `urgent()` is true. Returns the slot and the members. Raises OSError."""
+        """Write a snapshot of `machine` as it is now, while it keeps running.
+
+        The delays between chunks are skipped while `urgent()` is true. Returns the slot and the
+        members of the snapshot. Raises OSError.
+        """
         keys = len(machine.keyspace)
         with machine.snapshot() as (header, chunks):
             await self.write(
@@ -306,7 +319,7 @@ class SnapshotStore:
         self._open(header.slot)
 
     def serve(self, request: FetchRecord) -> Record:
-        """The response to another replica's request."""
+        """Return the response to another replica's request."""
         self._fetched_s = time.monotonic()
         latest = self._latest
         for reader in (latest, self._older):
@@ -378,8 +391,10 @@ class SnapshotStore:
             self._older = None
 
     def spare_bytes(self, machine: StateMachine) -> int:
-        """The free disk space that would remain after another snapshot. The space of a snapshot
-        that is being written counts as free."""
+        """Return the free disk space that would remain after another snapshot.
+
+        The space of a snapshot that is being written counts as free.
+        """
         self._close_older()
         free = free_bytes(self._directory)
         with contextlib.suppress(FileNotFoundError):

@@ -32,12 +32,12 @@ OnQueueChecked = Callable[[Any, messages.QueueWatch, bytes | None], None]
 
 
 def knows_revision(machine: StateMachine, watch: messages.Watch) -> bool:
-    """Whether the revision from which a watch resumes belongs to this store's history."""
+    """Return whether the revision from which a watch resumes belongs to this store's history."""
     return watch.store_id in (0, machine.store_id) and watch.since <= machine.revision
 
 
 def _resumes(watch: messages.Watch) -> bool:
-    """Whether a watch needs the changes after a revision."""
+    """Return whether a watch needs the changes after a revision."""
     return watch.since != messages.NO_REVISION and not isinstance(watch, messages.QueueWatch)
 
 
@@ -77,7 +77,7 @@ class _ChangesByKey:
         self._positions.update(range(first, len(self._changes)))
 
     def select(self, start: bytes, end: bytes, since: int) -> list[Change]:
-        """The changes to a range after revision `since`, in their original order."""
+        """Return the changes to a range after revision `since`, in their original order."""
         positions = sorted(self._positions.irange_key(start, end or None, (True, False)))
         return [self._changes[at] for at in positions if self._changes[at][2] > since]
 
@@ -120,12 +120,14 @@ class Watchers:
         return sum(map(len, self._watches.values()))
 
     def is_watched(self, key: bytes) -> bool:
-        """Whether a client may be waiting for a change of this key."""
+        """Return whether a client may be waiting for a change of this key."""
         return bool(self._lagging or self._in_sync.containing(key))
 
     def add(self, requester: Requester, request: messages.Watch, *, snapshot: bool = False) -> None:
-        """Send a snapshot or the changes since a revision, and then new ones as they happen. With
-        `snapshot`, the items as they were at that revision precede the changes."""
+        """Start a watch: send a snapshot or the changes since a revision, and then new changes.
+
+        With `snapshot`, the items as they were at that revision precede the changes.
+        """
         self.remove(requester, request.id)
         if not self._watches:
             self._notified = self._machine.revision
@@ -326,13 +328,7 @@ class Watchers:
             if self._is_compacted(watch.revision):
                 self._reject_compacted(watch)
                 return
-            if watch.needs_snapshot:
-                watch.needs_snapshot = False
-                watch.pages = self._snapshot(request, watch.revision)
-            else:
-                changes = self._changes_since(request, watch.revision)
-                watch.pages = self._paginate(request, changes, self._notified)
-                watch.revision = self._notified
+            watch.pages = self._next_pages(watch)
         for page in islice(watch.pages, CONSECUTIVE_PAGES_MAX):
             watch.requester.send(page)
             if not page.more:
@@ -341,6 +337,15 @@ class Watchers:
             if not self._may_send(watch.requester):
                 break
         self._backlogs.add(watch.requester, watch, BACKLOG_BYTES)
+
+    def _next_pages(self, watch: _Watch) -> _Pages:
+        """Return the snapshot that a lagging watch needs, or else the changes that it lacks."""
+        if watch.needs_snapshot:
+            watch.needs_snapshot = False
+            return self._snapshot(watch.request, watch.revision)
+        changes = self._changes_since(watch.request, watch.revision)
+        watch.revision = self._notified
+        return self._paginate(watch.request, changes, self._notified)
 
     def _check_queue(self, watch: _Watch, request: messages.QueueWatch) -> None:
         """End a lagging QueueWatch, or let it wait for a change to the keys directly ahead."""
@@ -378,18 +383,18 @@ class Watchers:
             watch.requester.send(notice)
 
     def _is_compacted(self, revision: int) -> bool:
-        """Whether some of the changes after a revision are no longer known."""
+        """Return whether some of the changes after a revision are no longer known."""
         return revision < self._machine.keyspace.history.known_since
 
     def _changes_since(self, request: messages.Watch, since: int) -> list[Change]:
-        """The changes to a watch's range after a revision that is not compacted."""
+        """Return the changes to a watch's range after a revision that is not compacted."""
         history = self._machine.keyspace.history
         if self._recent is None or since < self._recent.since:
             self._recent = _ChangesByKey(history.after(since), since)
         return self._recent.select(request.start, request.end, since)
 
     def _snapshot(self, request: messages.Watch, revision: int) -> _Pages:
-        """All items of a watch's range at one revision, however long it takes to send them."""
+        """Yield pages with all items of a watch's range at one revision, however long it takes."""
         with self._machine.keyspace.cursor(request.start, request.end, revision) as chunks:
             items = (
                 (key, item, item[MOD_REVISION], None) for chunk in chunks for key, item in chunk
@@ -403,7 +408,7 @@ class Watchers:
         revision: int,
         is_snapshot: bool = False,
     ) -> _Pages:
-        """Pages that take a watch to `revision`. A page may end in the middle of a revision."""
+        """Yield the pages that take a watch to `revision`. A page may end within a revision."""
         store_id = self._machine.store_id
         events: list[messages.WatchEvent] = []
         size = 0

@@ -9,7 +9,10 @@ from quorate.service.api import messages
 
 
 class LeaseRevoked(NamedTuple):
-    """A lease was revoked, and not by its holder. `lock_keys` are the keys of locks that it had."""
+    """A lease was revoked by someone other than its holder.
+
+    `lock_keys` are the keys that the lease had in the queues of locks.
+    """
 
     lease: int
     owner: str
@@ -30,7 +33,7 @@ class ObjectDeletion(NamedTuple):
 
 
 class ObjectImport(NamedTuple):
-    """An import has marked an object or a state machine. `key` is that of the marker."""
+    """An object or a state machine was imported. `key` is the marker that the import deletes."""
 
     key: bytes
 

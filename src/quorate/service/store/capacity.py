@@ -26,7 +26,10 @@ class Capacity(NamedTuple):
 
 
 def capacity_of(memory_bytes: int, history_bytes: int) -> Capacity:
-    """What fits into `memory_bytes` (0: no limit), if the history may use `history_bytes`."""
+    """Return the largest quota and history for a replica with `memory_bytes` (0: no limit).
+
+    `history_bytes` is the configured limit of the history. A low one leaves more for the quota.
+    """
     if not memory_bytes:
         return Capacity()
     total = max((memory_bytes - PROCESS_BYTES) * CAPACITY_PERCENT // 100, CAPACITY_BYTES_MIN)

@@ -82,7 +82,10 @@ class Cursor:
                 return
 
     def _next_live_keys(self) -> tuple[list[bytes], bytes | None]:
-        """The next chunk of the store's current keys, and its last key (None if no more follow)."""
+        """Return the next chunk of the store's current keys, and the key at which it ends.
+
+        That key is None if the chunk reaches the end of the range.
+        """
         at_start = self._position is None
         remaining = self._items.irange(
             self._start if at_start else self._position, self._end or None, (at_start, False)
@@ -97,8 +100,10 @@ class Cursor:
         return keys, keys[-1] if len(keys) == CHUNK_ITEMS else None
 
     def _next_preserved_keys(self, last: bytes | None) -> tuple[list[bytes], bytes | None]:
-        """The preserved keys up to `last`, and where the chunk ends. That is before `last` if many
-        items were changed or removed."""
+        """Return the preserved keys up to `last`, and the key at which the chunk ends.
+
+        The chunk ends before `last` if the preserved items alone exceed CHUNK_BYTES.
+        """
         keys = []
         size = 0
         for key, item in self._preserved.items():

@@ -34,7 +34,7 @@ Transact = Callable[[Put | Delete | Txn], Result]
 
 
 def enqueue(machine: Machine, command: Enqueue, transact: Transact) -> Result:
-    """Execute an Enqueue."""
+    """Add an etcd client's key to the queue of a lock, unless its lease already has one there."""
     queue = command.queue
     lease = command.lease
     if lease not in machine.leases:
@@ -70,14 +70,14 @@ def enqueue(machine: Machine, command: Enqueue, transact: Transact) -> Result:
 
 
 def proclaim(machine: Machine, command: Proclaim, transact: Transact) -> Result:
-    """Execute a Proclaim."""
+    """Replace the value of the user's own key in a queue."""
     if (rejection := _check_owner(machine, command.key)) is not None:
         return rejection
     return transact(Put(command.key, command.value, keep_lease=True))
 
 
 def dequeue(machine: Machine, command: Dequeue, transact: Transact) -> Result:
-    """Execute a Dequeue."""
+    """Delete the user's own key from a queue. With `if_waiting`, the first key is not deleted."""
     if (rejection := _check_owner(machine, command.key)) is not None:
         return rejection
     place = QueueKey.parse(command.key)
@@ -88,13 +88,15 @@ def dequeue(machine: Machine, command: Dequeue, transact: Transact) -> Result:
 
 
 def _check_owner(machine: Machine, key: bytes) -> Result | None:
-    """The result of a command on a key that does not exist or belongs to someone else."""
+    """Return the rejection for a key that is missing or is another user's, and otherwise None."""
     if (item := machine.keyspace.get(key)) is None:
         return _rejected(machine)
     # The permission for a lock lets a user queue for it, but not remove others. If Bob could delete
     # Alice's key, he would get the lock while Alice, whose lease is still valid, goes on using it.
     lease = item[LEASE]
-    return machine.check_lease(lease, protects_reserved=True) if lease else Code.PERMISSION_DENIED
+    if not lease:
+        return Code.PERMISSION_DENIED
+    return machine.check_lease(lease, protects_reserved=True)
 
 
 def _rejected(machine: Machine) -> WriteResult:

@@ -73,21 +73,21 @@ class History:
         self._recorded = []
 
     def take_recorded(self) -> list[Change]:
-        """The changes since the last call, or since `start_recording`."""
+        """Return the changes since the last call, or since `start_recording`."""
         recorded = self._recorded or []
         self._recorded = []
         return recorded
 
     def stop_recording(self) -> None:
-        """Undo `start_recording`."""
+        """Stop keeping new changes for `take_recorded`, and drop those that were not taken."""
         self._recorded = None
 
     def after(self, revision: int) -> list[Change]:
-        """The known changes after a revision, oldest first. Older changes are not scanned."""
+        """Return the known changes after a revision, oldest first. Older ones are not scanned."""
         return self._changes[bisect_right(self._changes, revision, key=_revision_of) :]
 
     def count_after(self, revision: int) -> int:
-        """The number of known changes after a revision."""
+        """Return the number of known changes after a revision."""
         return len(self._changes) - bisect_right(self._changes, revision, key=_revision_of)
 
     def trim(self) -> None:
@@ -116,8 +116,10 @@ class History:
         self.known_since = max(self.known_since, last)
 
     def check_invariants(self, revision: int, get: Callable[[bytes], StoredItem | None]) -> None:
-        """Raise ProtocolBug unless the history leads up to the store's `revision`, and to the items
-        that `get` returns. Call this between commands."""
+        """Raise ProtocolBug unless the history is consistent. Call this between commands.
+
+        The history must lead up to the store's `revision`, and to the items that `get` returns.
+        """
         require(
             self.compacted - 1 <= self.known_since <= self.compacted <= revision,
             "the oldest readable revision is known, and not in the future",
@@ -145,6 +147,6 @@ class History:
 
 
 def change_size(change: Change) -> int:
-    """The size of the key and the old value of a change."""
+    """Return the size of the key and the old value of a change."""
     key, _, _, old = change
     return len(key) if old is None else len(key) + len(old[VALUE])

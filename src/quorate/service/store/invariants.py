@@ -15,7 +15,7 @@ from quorate.errors import ProtocolBug
 
 
 def violation(invariant: str) -> ProtocolBug:
-    """The error that stops a replica. `invariant` says what should have been true."""
+    """Return the error that stops a replica. `invariant` says what should have been true."""
     return ProtocolBug(f"invariant violated: {invariant}")
 
 

@@ -92,7 +92,7 @@ class Keyspace:
         return bool(self._cursors)
 
     def get(self, key: bytes) -> StoredItem | None:
-        """The item at a key."""
+        """Return the item of a key, or None if the key does not exist."""
         item: StoredItem | None = self._items.get(key)
         return item
 
@@ -177,7 +177,7 @@ class Keyspace:
         )
 
     def leased_keys(self) -> dict[int, set[bytes]]:
-        """The keys of each lease, according to the items. This scans all items."""
+        """Return the keys of each lease, according to the items. This scans all items."""
         keys: dict[int, set[bytes]] = {}
         for key, item in dict.items(self._items):
             if item[LEASE]:
@@ -196,13 +196,16 @@ class Keyspace:
         return items
 
     def keys(self, start: bytes, end: bytes | None, limit: int) -> list[bytes]:
-        """The first keys of a range. If `end` is None, the range is the one key `start`."""
+        """Return the first `limit` keys of a range. An `end` of None selects only `start`."""
         if end is None:
             return [start] if start in self._items else []
         return list(islice(self._items.irange(start, end or None, (True, False)), limit))
 
     def key_before(self, key: bytes, distance: int) -> bytes | None:
-        """The key that is so many places before `key`, found without visiting those in between."""
+        """Return the key that is `distance` places before `key`, or None if there are too few.
+
+        The keys in between are not visited.
+        """
         index = self._items.bisect_left(key) - distance
         return self._items.peekitem(index)[0] if index >= 0 else None
 
@@ -214,8 +217,10 @@ class Keyspace:
             yield key, self._items[key]
 
     def page(self, query: Range, page_bytes: int) -> tuple[list[Item], bool]:
-        """The first items of a range, about `page_bytes` at most, and whether more follow. The
-        revision of the query must be within the history."""
+        """Return the first items of a range, up to about `page_bytes`, and whether more follow.
+
+        The revision of the query must be within the history.
+        """
         limit = min(query.limit or PAGE_MAX, PAGE_MAX)
         room = page_bytes
         page: list[Item] = []
@@ -227,7 +232,7 @@ class Keyspace:
         return page, False
 
     def count(self, query: Range) -> int:
-        """The number of keys in a range, without visiting them."""
+        """Return the number of keys in a range, without visiting them."""
         items = self._items
         after: int = items.bisect_left(query.end) if query.end else len(items)
         present: int = max(after - items.bisect_left(query.start), 0)
@@ -246,8 +251,10 @@ class Keyspace:
         return heapq.merge(unchanged, former, reverse=query.reverse)
 
     def _undone(self, query: Range) -> dict[bytes, StoredItem | None]:
-        """The keys of a range that have changed since the query's revision, with their items at
-        that revision."""
+        """Return the old items of the keys in a range that have changed since a query's revision.
+
+        The item is None for a key that did not exist at that revision.
+        """
         if query.revision is None:
             return {}
         start = query.start
@@ -262,8 +269,10 @@ class Keyspace:
     def cursor(
         self, start: bytes = b"", end: bytes = b"", revision: int | None = None
     ) -> Iterator[Iterator[Chunk]]:
-        """The items of a range in chunks, as they are now, or were at a revision that is not
-        compacted. The store may change between chunks."""
+        """Yield an iterator over the chunks of a range. The store may change between chunks.
+
+        The items are as they are now, or as they were at `revision`, which must not be compacted.
+        """
         cursor = Cursor(self._items, start, end)
         if revision is not None:
             for key, _, _, old in self.history.after(revision):

@@ -56,7 +56,10 @@ class StoredLease(
 
 
 def _is_native(key: bytes) -> bool:
-    """Whether a key is reserved, and not the place of an etcd client in the queue of a lock."""
+    """Return whether a key is reserved for a recipe of a native client, such as a lock.
+
+    The key with which an etcd client queues for a lock has the same prefix, but does not count.
+    """
     return key.startswith(RESERVED_PREFIX) and QueueKey.parse(key) is None
 
 
@@ -126,7 +129,7 @@ class Leases:
         return self._leases[id]
 
     def get(self, id: int) -> StoredLease | None:
-        """The lease with this id, if it is live."""
+        """Return the lease with this id, if it is live."""
         return self._leases.get(id)
 
     @property
@@ -135,23 +138,23 @@ class Leases:
         return self._by_expiry[0][0] if self._leases else 0
 
     def next_expired(self, now_ms: int) -> int | None:
-        """The id of the lease that expires first, if it is due at `now_ms`."""
+        """Return the id of the lease that expires first, if it is due at `now_ms`."""
         return self._by_expiry[0][1] if 0 < self.next_expiry_ms <= now_ms else None
 
     def key_count(self, id: int) -> int:
-        """The number of keys attached to a lease."""
+        """Return the number of keys attached to a lease."""
         return len(self._keys.get(id, ()))
 
     def keys(self, id: int) -> list[bytes]:
-        """The keys of a lease, in order."""
+        """Return the keys of a lease, in order."""
         return sorted(self._keys.get(id, ()))
 
     def is_reserved(self, id: int) -> bool:
-        """Whether a native client's reserved key, such as that of a lock, has this lease."""
+        """Return whether a native client's reserved key, such as that of a lock, has this lease."""
         return id in self._reserved_keys
 
     def ids(self) -> list[int]:
-        """The ids of all leases, in order of expiry."""
+        """Return the ids of all leases, in order of expiry."""
         return [id for _, id in self._by_expiry]
 
     def grant(
@@ -262,8 +265,10 @@ class Leases:
         self.counts = self._count_by_owner()
 
     def check_invariants(self, leased_keys: Mapping[int, set[bytes]]) -> None:
-        """Raise ProtocolBug unless the table is consistent with itself and with `leased_keys`, the
-        keys whose items name each lease. Call this between commands."""
+        """Raise ProtocolBug unless the leases are consistent. Call this between commands.
+
+        `leased_keys` has the keys of each lease according to the items of the store.
+        """
         require(leased_keys.keys() <= self._leases.keys(), "the lease of each key is live")
         require(leased_keys == self._keys, "a lease lists exactly the keys that name it")
         by_expiry = sorted((lease.expires_ms, id) for id, lease in self._leases.items())
@@ -286,5 +291,5 @@ class Leases:
         return dict(self._leases), self._keys
 
     def snapshot(self) -> list[StoredLease]:
-        """All leases as they are now. Their keys can be derived from the items."""
+        """Return all leases as they are now. Their keys can be derived from the items."""
         return list(self._leases.values())

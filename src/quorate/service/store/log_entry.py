@@ -79,8 +79,10 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
 
 
 def new_origin() -> int:
-    """A unique id for this process, made of the time and random bits. The origin of the first
-    entry in a log becomes the id of the store."""
+    """Return a unique id for this process, which is made of the time and random bits.
+
+    The origin of the first entry in a log becomes the id of the store.
+    """
     return new_id(int(1000 * time.time()), secrets.randbits(RANDOM_BITS))
 
 

@@ -66,9 +66,9 @@ class Permissions:
 
     def personalize(self, request: RequestT) -> RequestT:
         """Return the request with this user in each WhoAmI."""
-        if not isinstance(request, messages.Query) or messages.WhoAmI not in map(
-            type, request.reads
-        ):
+        if not isinstance(request, messages.Query):
+            return request
+        if messages.WhoAmI not in map(type, request.reads):
             return request
         me = messages.WhoAmI(self.identity.user)
         reads = [me if type(read) is messages.WhoAmI else read for read in request.reads]

@@ -90,7 +90,7 @@ class SessionQuota(Protocol):
     user: str
 
     def has_room_for_sessions(self) -> bool:
-        """Whether the user's sessions may use more memory."""
+        """Return whether the user's sessions may use more memory."""
 
 
 class _KeptDetails(NamedTuple):
@@ -105,7 +105,7 @@ class Sessions:
 
     Attributes:
         memory_bytes: The approximate memory that all sessions and their results use.
-        memory_by_owner: The same for each owner that has a session.
+        memory_by_owner: The memory that the sessions of each owner use.
         has_evicted: Whether `evict_idle` has ever evicted a session.
     """
 
@@ -193,7 +193,7 @@ class Sessions:
         return results
 
     def will_execute(self, batch: Write, owner: str) -> bool:
-        """Whether `execute_once` will accept all commands of a batch, however full the store is."""
+        """Return whether `execute_once` will accept a whole batch, however full the store is."""
         session = self._sessions.get(batch.session)
         is_open = session is not None and session.owner == owner
         return is_open and batch.first + len(batch.commands) <= batch.floor + GUARANTEED_COMMANDS
@@ -337,8 +337,10 @@ class Sessions:
         self._changed_details = {}
 
     def take_changed_sessions(self) -> dict[int, tuple[int, Session] | None]:
-        """The entries of `snapshot` that have changed since the last call, with None for those
-        that were removed. The others are the last entries of `snapshot`, in the same order."""
+        """Return the sessions that have changed since the last call, with None for removed ones.
+
+        The sessions that still exist are the last entries of `snapshot`, in the same order.
+        """
         ids = self._changed_sessions or {}
         changed = {
             id: (id, _copy(self._sessions[id])) if id in self._sessions else None for id in ids
@@ -347,7 +349,10 @@ class Sessions:
         return changed
 
     def take_changed_details(self) -> dict[tuple[int, int], Details | None]:
-        """Like `take_changed_sessions`, for the entries of `snapshot_details`."""
+        """Return the entries of `snapshot_details` that have changed since the last call.
+
+        The value is None for an entry that was removed.
+        """
         keys = self._changed_details or {}
         changed = {
             key: (*key, self._details[key][0]) if key in self._details else None for key in keys
@@ -356,29 +361,30 @@ class Sessions:
         return changed
 
     def snapshot(self) -> list[tuple[int, Session]]:
-        """A copy of all sessions, which later commands do not change."""
+        """Return a copy of all sessions, which later commands do not change."""
         return [(id, _copy(session)) for id, session in self._sessions.items()]
 
     def snapshot_details(self) -> list[Details]:
-        """The complete results that are remembered, oldest first."""
+        """Return the complete results that are remembered, oldest first."""
         return [(id, number, details.result) for (id, number), details in self._details.items()]
 
 
 def _note(changed: dict[KeyT, None] | None, key: KeyT) -> None:
+    """Make a key the most recent one in a record of changes, if changes are being tracked."""
     if changed is not None:
         changed.pop(key, None)
         changed[key] = None
 
 
 def _memory_of(session: Session) -> int:
-    """The memory that is charged for a session, without the details of its results."""
+    """Return the memory that is charged for a session, without the details of its results."""
     if session.owner == REMOVED_OWNER:
         return REMOVED_SESSION_BYTES
     return SESSION_BYTES + RESULT_BYTES * len(session.results)
 
 
 def _count_parts(result: WriteResult | RangeResult) -> int:
-    """The number of items and nested results in a result."""
+    """Return the number of items and nested results in a result."""
     if isinstance(result, RangeResult):
         return len(result.items)
     return len(result.previous) + len(result.results) + sum(map(_count_parts, result.results))

@@ -798,8 +798,11 @@ class StateMachine:
         return restorer.finish()
 
     def install(self, other: StateMachine) -> None:
-        """Replace this object's state with a restored one, so that all references to the object
-        see the new state. Open cursors continue to read the previous keyspace."""
+        """Replace this object's state with a restored one.
+
+        All references to this object then see the new state. Open cursors continue to read the
+        previous keyspace.
+        """
         # Not `vars(self).update`: once an object's __dict__ has been requested, CPython no longer
         # specializes access to its attributes, and each write would take noticeably longer.
         for name, value in vars(other).items():
@@ -878,8 +881,10 @@ class Restorer:
         self._users = UserTable()
 
     def take_over(self, former: StateMachine, keys: Iterable[bytes], leases: Iterable[int]) -> None:
-        """Start from the items and leases of `former`, except for the given `keys` and `leases`, so
-        that the chunks need to contain only the differences. `former` is unusable afterwards."""
+        """Start from the items and leases of `former`, except for the given `keys` and `leases`.
+
+        The chunks then need to contain only the differences. `former` is unusable afterwards.
+        """
         self._size_bytes = former.keyspace.size_bytes
         self._items = former.keyspace.release()
         self._leases, self._leased_keys = former.leases.release()

@@ -28,15 +28,18 @@ class MeteredStore(Protocol):
         """The memory that counts towards the store's quota."""
 
     def used_bytes_of(self, user: str) -> int:
-        """The memory that counts towards the quota of a user."""
+        """Return the memory that counts towards the quota of a user."""
 
     def quota_of(self, user: str) -> int | None:
-        """The quota of a user; None if only the store's quota applies."""
+        """Return the quota of a user; None if only the store's quota applies."""
 
 
 def all_usage(machine: MeteredStore) -> list[Usage]:
-    """The usage of each user and of each removed one that still owns something, sorted by name.
-    The first entry is the rest of the store, which belongs to no user."""
+    """Return the usage of each user, sorted by name.
+
+    Removed users are included while they still own something. The first entry is the rest of the
+    store, which belongs to no user.
+    """
     key_bytes = machine.keyspace.owners.memory_bytes
     names = {*machine.users.users, *key_bytes, *machine.leases.counts} - {""}
     named = [
@@ -63,7 +66,7 @@ def all_usage(machine: MeteredStore) -> list[Usage]:
 
 
 def users_at_quota(machine: MeteredStore) -> list[str]:
-    """The users whose puts are rejected because of their own quotas, sorted by name."""
+    """Return the users whose puts are rejected because of their own quotas, sorted by name."""
     return [
         name
         for name in sorted(machine.users.users)
@@ -82,7 +85,7 @@ def users_near_quota(machine: MeteredStore) -> list[str]:
 
 
 def usage_page(machine: MeteredStore, query: messages.ListUsage) -> list[Usage]:
-    """The result of ListUsage."""
+    """Return the usage of the next page of users, after `query.after`."""
     later = [
         usage for usage in all_usage(machine) if query.after is None or usage.user > query.after
     ]
@@ -90,7 +93,7 @@ def usage_page(machine: MeteredStore, query: messages.ListUsage) -> list[Usage]:
 
 
 def lease_page(machine: MeteredStore, query: messages.DescribeLeases) -> list[LeaseInfo]:
-    """The result of DescribeLeases."""
+    """Return the next page of leases in the order of their ids, after `query.after`."""
     ids = (
         lease.id
         for lease in machine.leases.snapshot()

@@ -111,7 +111,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return min((time for time in times if time > now_s), default=math.inf)
 
     def caller(self, name: str) -> Caller:
-        """Return the caller to store with a write of this user that is authorized now."""
+        """Return the `Caller` to log with a write that has just been authorized for this user."""
         return Caller(name, self.user_versions.get(name, 0))
 
     def is_current(self, caller: Caller) -> bool:
@@ -161,7 +161,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         )
 
     def directory(self) -> Directory:
-        """Everything that administrators may see, which excludes the hashes."""
+        """Return the users, roles and tokens for administrators, without the tokens' hashes."""
         return Directory(
             [self.users[name] for name in sorted(self.users)],
             [self.roles[name] for name in sorted(self.roles)],
@@ -251,6 +251,8 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return [user for user in self.users.values() if role in user.roles]
 
     def _invalidate(self, name: str) -> None:
-        """Reject the user's writes that were authorized before this change but follow it in the
-        log; see `StateMachine.write`."""
+        """Reject the user's writes that were authorized before this change, but are logged later.
+
+        `StateMachine.write` makes the check.
+        """
         self.user_versions[name] = self.version

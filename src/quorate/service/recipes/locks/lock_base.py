@@ -107,7 +107,7 @@ class BaseLock(ReadOnlyLock):
 
     @abc.abstractmethod
     def _caller(self) -> Owner:
-        """The calling thread or task, which owns the acquisitions that it makes."""
+        """Return the calling thread or task, which owns the acquisitions that it makes."""
 
     @property
     def _contender(self) -> Contender:
@@ -122,7 +122,7 @@ class BaseLock(ReadOnlyLock):
         return hold
 
     def _view_of(self, hold: Hold) -> Self:
-        """A copy of this lock object that reports on `hold` in every thread and task."""
+        """Return a copy of this lock object that reports on `hold` in every thread and task."""
         view = object.__new__(type(self))
         view.__dict__ = {**self.__dict__, "_viewed": hold}
         return view

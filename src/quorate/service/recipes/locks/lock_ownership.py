@@ -24,7 +24,7 @@ Owner: TypeAlias = "threading.Thread | asyncio.Task[Any] | None"
 
 
 def current_task() -> asyncio.Task[Any] | None:
-    """The running task; None if this thread runs no event loop."""
+    """Return the running task; None if this thread runs no event loop."""
     loop = asyncio._get_running_loop()
     return None if loop is None else asyncio.current_task(loop)
 
@@ -94,7 +94,7 @@ class Holds:
         self._holds.append(hold)
 
     def seen_by(self, caller: Owner) -> Hold | None:
-        """The acquisition whose `token` and `held` the caller sees, if any."""
+        """Return the acquisition whose `token` and `held` the caller sees, if any."""
         holds = self._holds.copy()
         for hold in reversed(holds):
             if hold.owner is caller:
@@ -105,11 +105,16 @@ class Holds:
         return holds[0] if holds and caller not in self._contenders else None
 
     def take_for_release(self, caller: Owner) -> Hold:
-        """The acquisition that `release` ends. Raises UsageError if the caller has none."""
+        """Return the acquisition that `release` ends, and forget it unless it is a block's.
+
+        Raises UsageError if the caller has none.
+        """
         holds = [hold for hold in self._holds.copy() if hold.contender.token]
         own = [hold for hold in holds if hold.owner is caller]
         # Up to Python 3.11, `wait_for(lock.acquire(), …)` acquires in a task of its own.
-        orphans = [h for h in holds if isinstance(h.owner, asyncio.Task) and h.owner.done()]
+        orphans = [
+            hold for hold in holds if isinstance(hold.owner, asyncio.Task) and hold.owner.done()
+        ]
         if not own and not orphans:
             kind = "thread" if isinstance(caller, threading.Thread) else "task"
             raise UsageError(
@@ -121,7 +126,7 @@ class Holds:
         return hold
 
     def take_for_exit(self, caller: Owner) -> Hold:
-        """The acquisition of the `with` block that is exiting.
+        """Remove and return the acquisition of the `with` block that is exiting.
 
         A caller without a block of its own exits a block that another thread or task entered.
         FastAPI does this with a dependency that yields.
@@ -157,12 +162,12 @@ class _Claims:
         self._buckets = buckets
 
     def named(self, name: str) -> list[_Claim]:
-        """The claims of a lock whose leases have not ended."""
+        """Return the claims of a lock whose leases have not ended."""
         claims = self._buckets[hash(name) % self.BUCKETS].get(name, ())
         return [claim for claim in claims if _is_live(claim.lease())]
 
     def with_claim(self, claim: _Claim) -> _Claims:
-        """A copy with one more claim."""
+        """Return a copy with one more claim."""
         at = hash(claim.name) % self.BUCKETS
         bucket = self._buckets[at].copy()
         # An addition to a bucket with several names examines the two that were examined longest
@@ -200,7 +205,7 @@ def claim(contender: Contender) -> None:
 
 
 def own_leases(name: str, *, blocks_thread: bool) -> list[LeasedKey]:
-    """The leases of locks with this name that cannot be released while the caller is waiting."""
+    """Return the leases of locks with this name that cannot be released while the caller waits."""
     task = current_task()
     claims = [
         claim

@@ -58,7 +58,7 @@ class Batcher:
         self._expected = max(self._expected, requests)
 
     def delay_s(self, now: float, waiting: int) -> float:
-        """How long to wait for more requests than `waiting`; 0 to begin the round."""
+        """Return how long to wait for more requests than `waiting`; 0 to begin the round."""
         return 0.0 if waiting >= self._expected else max(self._wait_until - now, 0.0)
 
     def check(self, now: float) -> None:

@@ -17,7 +17,7 @@ SLOW_SYNC_S = 0.1
 SYNCS_PER_ROUND = 4
 """A request and its response may each wait for the fsync in progress, and for the next."""
 SYNC_MAX_S = 2.0
-"""No more is allowed for, so that a leader whose disk hangs still steps down."""
+"""The longest fsync that is allowed for, so that a leader whose disk hangs still steps down."""
 DECAY = 0.8
 MEMORY_S = 10.0
 """For how long a slow fsync counts, unless fast ones follow."""
@@ -42,11 +42,11 @@ class DiskDelay:
             self._synced_at = time.monotonic()
 
     def sync_s(self) -> float:
-        """The seconds to allow for one fsync; 0 for a healthy disk."""
+        """Return the seconds to allow for one fsync; 0 for a healthy disk."""
         is_recent = time.monotonic() < self._synced_at + MEMORY_S
         sync_s = max(self._running_s(), self._sync_s if is_recent else 0.0)
         return 0.0 if sync_s < SLOW_SYNC_S else min(sync_s, SYNC_MAX_S)
 
     def round_s(self) -> float:
-        """The seconds to allow for a request and its response."""
+        """Return the seconds to allow for a request and its response."""
         return SYNCS_PER_ROUND * self.sync_s()

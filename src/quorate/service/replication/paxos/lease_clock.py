@@ -94,7 +94,7 @@ class LeaseClock:
             self._zero_ms = _boot_ms() - self._machine.now_ms
 
     def read(self) -> tuple[int, Stamp]:
-        """The time for the next entry, and a stamp that records how it was measured."""
+        """Return the time for the next entry, and a stamp that records how it was measured."""
         return self._now_ms(), Stamp(self._machine.slot + 1, self._id, self._zero_ms)
 
     def _now_ms(self) -> int:
@@ -112,7 +112,7 @@ class LeaseClock:
         return 0 < leases.next_expiry_ms <= self._started_ms - self._zero_ms and bool(leases)
 
     def schedule(self) -> None:
-        """If this replica is the leader, set the timer for the next expiry or checkpoint."""
+        """If this replica is the leader, set the timer for the next expiry or regular tick."""
         if not (self._machine.leases and self._leads()):
             return
         loop = asyncio.get_running_loop()
@@ -146,7 +146,7 @@ def _boot_ms() -> int:
 
 
 def _clock_id(me: NodeId) -> int:
-    """A number that stays the same as long as readings of this replica's boot clock are comparable.
+    """Return an id that stays the same while readings of this replica's boot clock are comparable.
 
     A boot clock starts at an arbitrary value. If n2, which has been up for a day, counted from a
     reading of n1, which has been up for an hour, the store's time would jump by 23 hours and expire

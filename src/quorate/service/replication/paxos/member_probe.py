@@ -46,8 +46,10 @@ class HealthCheck:
         self._responses: dict[int, asyncio.Queue[dict[NodeId, int]]] = {}  # by ping
 
     async def run(self, is_enough: Callable[[set[NodeId]], bool]) -> dict[NodeId, int]:
-        """Return this replica and the members that respond, once `is_enough` or on timeout. Each
-        has the newest format that it can apply."""
+        """Ask the other members until `is_enough` accepts those that have responded, or time out.
+
+        Returns the newest format that each of them can apply. The result includes this replica.
+        """
         number = next(self._numbers)
         responses = self._responses[number] = asyncio.Queue()
         healthy = {self._me: FORMAT}

@@ -70,16 +70,19 @@ class Membership:
         return Replica(*member.address.removesuffix(ADDED).split())
 
     def peers(self) -> dict[NodeId, str]:
-        """The peer address of each member."""
+        """Return the peer address of each member."""
         return {member.name: self._addresses(member).peer for member in self._members.all}
 
     def endpoints(self) -> dict[NodeId, str]:
-        """The client address of each member; from the configuration until the log has members."""
+        """Return the client address of each member.
+
+        Until the log has members, the addresses are those of the configuration.
+        """
         known = {member.name: self._addresses(member).client for member in self._members.all}
         return known or self._config.clients()
 
     def roles(self) -> dict[NodeId, MemberRole]:
-        """The role of each member."""
+        """Return the role of each member."""
         return {member.name: _role_of(member) for member in self._members.all}
 
     async def change(self, request: Reconfigure, leader: Callable[[], NodeId]) -> None:
@@ -143,7 +146,7 @@ class Membership:
                     await self._changed.wait()
 
     def _message_for(self, request: Reconfigure) -> Message:
-        """The protocol's message for a change. Raises UsageError if the change is invalid."""
+        """Return the protocol's message for a change. Raises UsageError for an invalid change."""
         name = request.node
         if request.action is MemberAction.ADD:
             addresses = f"{request.peer} {request.client}"

@@ -166,7 +166,7 @@ class Proposals:
             del self._queued_by_user[user]
 
     def delay_s(self, now: float) -> float:
-        """How long to wait for more writes before `propose_writes`."""
+        """Return how long to wait for more writes before `propose_writes`."""
         return 0.0 if self._queued_ordered else self.batcher.delay_s(now, len(self._queue))
 
     def propose_writes(self, entry_bytes_max: int) -> None:
@@ -250,11 +250,11 @@ class Proposals:
         self._submit(multi_paxos.Propose(value))
 
     def is_own(self, entry: Entry) -> bool:
-        """Whether this process proposed the entry since it started."""
+        """Return whether this process proposed the entry since it started."""
         return entry.origin == self._origin
 
     def requester_of(self, entry: Entry, batch: int) -> Requester | None:
-        """The client that is waiting for a batch of an entry, if there is one at this replica."""
+        """Return the client that is waiting at this replica for a batch of an entry, if any."""
         is_awaited = self.is_own(entry) and entry.number == self._number and self._proposed
         return self._proposed[batch].requester if is_awaited else None
 
@@ -313,7 +313,10 @@ class Proposals:
         self._queued_bytes = sum(pending.weight for pending in self._queue)
 
     def drop_ordered(self) -> None:
-        """Before `abort`: stop keeping the order of releases, because the leader has changed."""
+        """Treat the queued releases as ordinary writes, because the leader has changed.
+
+        Call this before `abort`, which then rejects them, too.
+        """
         self._queue = deque(
             msgspec.structs.replace(proposal, is_ordered=False) for proposal in self._queue
         )

@@ -30,7 +30,7 @@ matters when thousands disconnect at once."""
 
 
 def read_key(read: Read) -> tuple[type, int]:
-    """What identifies a read among those of its client. All kinds of watches share their ids."""
+    """Return the key of a read among those of its client. All kinds of watches share their ids."""
     return Query if type(read) is Query else Watch, read.id
 
 
@@ -64,7 +64,7 @@ class PendingReads:
         return bool(self._queued) and not self._in_flight
 
     def __bool__(self) -> bool:
-        """Whether any client is waiting for a read."""
+        """Return whether any client is waiting for a read."""
         return bool(self._queued or self._in_flight)
 
     def add(self, requester: Requester, read: Read) -> None:
@@ -86,7 +86,7 @@ class PendingReads:
         self._in_flight.pop(requester, None)
 
     def delay_s(self, now: float) -> float:
-        """How long to wait for more reads before `request_index`."""
+        """Return how long to wait for more reads before `request_index`."""
         return self.batcher.delay_s(now, len(self._queued))
 
     def request_index(self, now: float) -> None:
@@ -108,8 +108,10 @@ class PendingReads:
             self._index = slot
 
     def release(self, applied_slot: int, serve: Callable[[Requester, Read], None]) -> bool:
-        """If the store has reached the read index, finish the round and pass its reads to `serve`.
-        Returns whether the round has finished."""
+        """Finish the round and pass its reads to `serve`, if the store has reached the read index.
+
+        Returns whether the round has finished.
+        """
         if self._index is None or self._index > applied_slot:
             return False
         released = self._in_flight
@@ -121,8 +123,11 @@ class PendingReads:
         return True
 
     def abort(self, leader: str) -> None:
-        """Reject all reads, and redirect their clients to the address `leader`. The round itself
-        continues, because its completion shows that a stalled leader has recovered."""
+        """Reject all reads, and redirect their clients to the address `leader`.
+
+        The round itself continues, because its completion shows that a stalled leader has
+        recovered.
+        """
         for requester, read in _flatten(self._queued) + _flatten(self._in_flight):
             requester.send(ErrorResponse.of(read, not_leader(), leader))
         self._queued = {}

@@ -66,7 +66,7 @@ class Scrubber:
             self._tasks.spawn(self._run())
 
     def status(self) -> ScrubStatus:
-        """What the passes have found."""
+        """Return whether a pass is running, and which files were found damaged or were repaired."""
         damaged = []
         if (snapshot := self._snapshots.latest) is not None and snapshot.is_damaged:
             damaged.append(snapshot.path)

@@ -39,7 +39,7 @@ class AccessControl:
         self._permissions_version = 0
 
     def under(self, root_hash: str) -> AccessControl:
-        """The access control for a batch whose stamp names this `root_token_hash`."""
+        """Return the access control for a batch whose stamp names this `root_token_hash`."""
         # The operator replaces root's token, and restarts n1, which replays its log. If n1 used
         # its new setting, it would deny root's earlier writes that n2 and n3 have applied, and its
         # store would diverge from theirs.
@@ -48,18 +48,20 @@ class AccessControl:
         return AccessControl(self._cluster, root_hash, self._machine)
 
     def verify_ticket(self, client: NodeId) -> str:
-        """The hash of the token for which a client acts, or ""."""
+        """Return the hash of the token for which a client acts, or ""."""
         return token_hash_in(client, self._cluster)
 
     def is_new_root(self, client: NodeId) -> bool:
-        """Whether a client has the configured root token, and the store does not know it yet."""
+        """Return whether a client has the configured root token, and the store still lacks it."""
         if not self._root_hash or self._root_hash in self._machine.users.root_hashes:
             return False
         return self.token_hash(client) == self._root_hash
 
     def adopt_root(self, client: NodeId) -> messages.AdoptRootToken | None:
-        """Add root's token to the store on its first use, and return that change. Call this only
-        for ordered operations."""
+        """Add root's token to the store on its first use, and return that change.
+
+        Call this only for ordered operations.
+        """
         if not self.is_new_root(client):
             return None
         command = messages.AdoptRootToken(self.token_hash(client))
@@ -67,7 +69,7 @@ class AccessControl:
         return command
 
     def is_unauthenticated(self, client: NodeId) -> bool:
-        """Whether a client lacks the valid token that it needs, as far as this replica knows."""
+        """Return whether a client needs a valid token and has none, as far as this store shows."""
         if not self._root_hash or self.is_new_root(client):
             return False
         try:

@@ -94,7 +94,7 @@ class Archive:
         await self._saving.cancel()
 
     def find(self, digest: bytes) -> InnerNode | None:
-        """The checkpoint with this digest."""
+        """Return the checkpoint with this digest."""
         return next((kept.tree for kept in self._kept if kept.tree.digest == digest), None)
 
     def _keep(self, tree: InnerNode) -> None:
@@ -219,7 +219,7 @@ class Archive:
         return sum(size for number, size in self._file_bytes.items() if number <= last)
 
     def _threshold_bytes(self) -> int:
-        """The size of the files of changes at which a snapshot is due."""
+        """Return the size of the files of changes at which a snapshot is due."""
         return max(log_compaction.LOG_BYTES_MIN, self.latest.size_bytes // 2)
 
     async def _save(self, kept: _Kept) -> None:

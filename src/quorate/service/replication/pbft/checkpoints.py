@@ -164,8 +164,11 @@ class Checkpoints:
             self._tasks.spawn(self._transfer())
 
     async def _transfer(self) -> None:
-        """Fetch the requested checkpoint. If a later one has been requested in the meantime, fetch
-        the difference, which takes less time with each round."""
+        """Fetch the requested checkpoint from other replicas, and install it.
+
+        If a later one has been requested in the meantime, fetch the difference, which takes less
+        time with each round.
+        """
         self._events.record(EventKind.SNAPSHOT, "fetching a checkpoint to catch up")
         began = time.monotonic()
         faults = self._replica.group.strong.faults

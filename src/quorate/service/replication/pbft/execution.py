@@ -101,7 +101,7 @@ class Executor:
         )
 
     def format_of(self, replica: NodeId) -> int:
-        """The newest format that a replica can apply, according to its latest announcement."""
+        """Return the newest format that a replica can apply, as it has last announced."""
         return self.machine.announced_formats.get(replica, store_format.FIRST_FORMAT)
 
     def advance_time(self, stamp: Stamp) -> None:
@@ -156,7 +156,7 @@ class Executor:
         return encode_body(responses)
 
     def may_be_replayed(self, write: messages.Write) -> bool:
-        """Whether a write is so old, by its client's clock, that its session may be gone."""
+        """Return whether a write is so old, by its client's clock, that its session may be gone."""
         # A client increments a counter and exits. An hour later a faulty primary orders the same
         # request again, with the client's valid signature. Only the session recognizes it as a
         # duplicate, so closed sessions are never purged here. Once idle sessions are evicted,
@@ -166,8 +166,10 @@ class Executor:
         return is_old and (sessions.is_full or sessions.has_evicted)
 
     def admit_watch(self, client: NodeId, watch: messages.Watch) -> str:
-        """Return the client's user, or "" if authentication is disabled. Raises RequestFailed
-        unless the client currently has permission for this watch."""
+        """Authorize a watch, and return the client's user, or "" if authentication is disabled.
+
+        Raises RequestFailed unless the client currently has permission for this watch.
+        """
         return self._admit_watch(self.access, client, watch)
 
     def _admit_watch(self, access: AccessControl, client: NodeId, watch: messages.Watch) -> str:
@@ -267,13 +269,19 @@ class Executor:
 
 
 def _first_store_id(batch: Ordered, stamp: Stamp) -> int:
-    """The id of a store that begins with this batch. Its random part comes from the names of the
-    clients, so that all replicas compute the same."""
+    """Return the id of a store that begins with this batch.
+
+    Its random part comes from the batch's operations, which include the names of the clients, so
+    all replicas compute the same id.
+    """
     return store_ids.new_id(stamp.time_ms, int.from_bytes(digest(batch.operations)))
 
 
 def _decode_requests(encoded: bytes, format: int) -> Requests | None:
-    """The requests in an operation, with placeholders for what a format lacks; None if invalid."""
+    """Decode the requests in an operation, or return None if the operation is invalid.
+
+    Whatever the store's `format` does not include is replaced by a placeholder.
+    """
     requests = _decode_canonical(encoded)
     if requests is not None and all(
         store_format.is_within(format, request) for request in requests
@@ -293,7 +301,7 @@ def _decode_requests(encoded: bytes, format: int) -> Requests | None:
 
 
 def _decode_canonical(encoded: bytes) -> Requests | None:
-    """The requests in an operation, or None unless every replica would read the same ones."""
+    """Return the requests in an operation, or None if replicas might decode them differently."""
     try:
         requests: Requests = _requests_decoder.decode(encoded)
     except DECODE_ERRORS:
@@ -309,7 +317,7 @@ def _decode_canonical(encoded: bytes) -> Requests | None:
 
 
 def _is_too_deep(command: messages.Command | messages.Range, depth: int = 0) -> bool:
-    """Whether a command, within `depth` transactions, nests more of them than is valid."""
+    """Return whether a command, within `depth` transactions, nests more of them than is valid."""
     if not isinstance(command, messages.Txn):
         return False
     if depth >= messages.TRANSACTION_DEPTH_MAX:

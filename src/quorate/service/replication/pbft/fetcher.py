@@ -167,11 +167,11 @@ class Fetcher:
             await self._note_failure(source)
 
     def choose_source(self) -> NodeId:
-        """The replica to ask next."""
+        """Return the replica to ask next."""
         return min(self._cost_s, key=self._cost_s.__getitem__)
 
     def are_valid(self, pieces: tuple[bytes, ...], digests: list[bytes]) -> bool:
-        """Whether the pieces match the digests, from the first on. There may be fewer pieces."""
+        """Return whether each piece has the digest at its index. There may be fewer pieces."""
         # The root's digest is confirmed by f + 1 replicas, and each verified piece supplies the
         # digests of its children. Without this check, one faulty source could plant any key or
         # user in a replica that catches up, or in a backup.
@@ -204,7 +204,7 @@ class Fetcher:
 
 
 def _read_certified(piece: bytes, digest: bytes) -> merkle.Leaf:
-    """The record in a piece that matches its digest. Raises UsageError if it cannot be decoded."""
+    """Decode the record in a piece whose digest has been verified. Raises UsageError."""
     try:
         return read_record(piece, digest)
     except DECODE_ERRORS as error:

@@ -35,7 +35,7 @@ _size_of = attrgetter("size_bytes")
 
 
 def digest_of(piece: bytes) -> bytes:
-    """The digest of the node that has this piece."""
+    """Return the digest of the node that has this piece."""
     return sha256(piece).digest()
 
 
@@ -52,12 +52,12 @@ class Leaf(msgspec.Struct, frozen=True, eq=False, gc=False):
 
     @staticmethod
     def of(table: int, key: bytes, value: Any) -> Leaf:
-        """A new record."""
+        """Create a record, and compute its digest."""
         piece = b"%c%b" % (table, _encode((key, value)))
         return Leaf(table, key, value, digest_of(piece), len(piece))
 
     def piece(self) -> bytes:
-        """The bytes that the digest covers."""
+        """Return the bytes that the digest covers."""
         return b"%c%b" % (self.table, _encode((self.key, self.value)))
 
 
@@ -71,13 +71,13 @@ class InnerNode(msgspec.Struct, frozen=True, eq=False, gc=False):
 
     @staticmethod
     def of(children: Sequence[Node]) -> InnerNode:
-        """The branch with these children."""
+        """Return the branch with these children."""
         size = sum(map(_size_of, children)) + 1 + _SIZE_BYTES + DIGEST_BYTES * len(children)
         digest = digest_of(_branch_piece(children, size))
         return InnerNode(tuple(children), digest, sum(map(_count_of, children)), size)
 
     def piece(self) -> bytes:
-        """The bytes that the digest covers."""
+        """Return the bytes that the digest covers."""
         return _branch_piece(self.children, self.size_bytes)
 
 
@@ -93,7 +93,7 @@ def _branch_piece(children: Sequence[Node], size_bytes: int) -> bytes:
 
 
 def read_branch(piece: bytes) -> tuple[int, list[bytes]]:
-    """The size of the branch that has this piece, and the digests of its children."""
+    """Return the size of the branch that has this piece, and the digests of its children."""
     starts = range(1 + _SIZE_BYTES, len(piece), DIGEST_BYTES)
     size = int.from_bytes(piece[1 : 1 + _SIZE_BYTES])
     return size, [piece[start : start + DIGEST_BYTES] for start in starts]
@@ -104,7 +104,7 @@ _NO_CHILDREN = (EMPTY,) * (1 << FORK_BITS)
 
 
 def updated(tree: InnerNode, edits: Edits) -> InnerNode:
-    """The tree after some edits. The time depends on the edits, and hardly on the tree's size."""
+    """Return the tree after some edits. The time that this takes hardly depends on its size."""
     return _updated(tree, _placed(edits), 0) if edits else tree
 
 
@@ -176,7 +176,7 @@ def difference(old: InnerNode, new: InnerNode) -> Iterator[tuple[bytes, Leaf | N
 
 
 def node_at(tree: InnerNode, path: bytes) -> Node | None:
-    """The node that is reached by taking the child with each of these numbers in turn."""
+    """Return the node that is reached by taking the child with each of these numbers in turn."""
     node: Node = tree
     try:
         for index in path:

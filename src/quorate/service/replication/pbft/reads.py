@@ -40,7 +40,7 @@ class FastReads:
         self._has_due_lease = has_due_lease
 
     def reply(self, client: NodeId, read: Read) -> ReadReply:
-        """The reply to a client's read."""
+        """Return the reply to a client's read."""
         try:
             result = self._respond(client, _queries.decode(read.op)) if self.is_current() else None
         except (RequestFailed, *DECODE_ERRORS):
@@ -48,14 +48,14 @@ class FastReads:
         return ReadReply(read.timestamp, result, self._machine.revision)
 
     def is_current(self) -> bool:
-        """Whether an ordered read would find the store as it is now."""
+        """Return whether an ordered read would find the store as it is now."""
         # Leases expire only when a batch is executed. If a faulty primary ordered nothing,
         # unordered reads would keep showing the key of an expired lease. Declining makes the client
         # order its read, and that batch expires the lease. The first batch also sets the store id.
         return bool(self._machine.store_id) and not self._has_due_lease()
 
     def _admit(self, client: NodeId, query: messages.Query) -> messages.Query:
-        """The query as it is to be executed. Raises RequestFailed if it is invalid or denied."""
+        """Return the query to execute. Raises RequestFailed if it is invalid or denied."""
         query.validate()
         # The store's time stands still while nothing is ordered, and tokens must expire anyway.
         now_ms = max(self._machine.now_ms, time_of_day_ms())

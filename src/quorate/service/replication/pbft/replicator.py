@@ -202,7 +202,7 @@ class PbftReplicator(Replicator):
         return Origin("", token_hash and token_id(token_hash), self.node.transport.host_of(client))
 
     def _is_recent(self, batch: Ordered) -> bool:
-        """Whether a batch was proposed since this process started, and so is not being replayed."""
+        """Return whether a batch was proposed since this process started, and so is no replay."""
         return batch.stamp is not None and batch.stamp.time_ms >= self._started_ms
 
     def _tick(self) -> None:
@@ -218,5 +218,8 @@ class PbftReplicator(Replicator):
 
 
 def _root_hash(config: Config) -> str:
-    """The one setting that changes what an operation does, and so is agreed on with each batch."""
+    """Return the hash of root's token, or "" if authentication is disabled.
+
+    This is the only setting that changes what an operation does, so each batch includes it.
+    """
     return "" if config.auth is None else config.auth.root_token_hash

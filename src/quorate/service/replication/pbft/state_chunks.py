@@ -137,11 +137,11 @@ class PieceServer:
         reader.delay = loop.call_later(min(delay_s, DELAY_S_MAX), self._respond, peer, reader)
 
     def may_send(self, spent_bytes: float, budget_bytes: int) -> bool:
-        """Whether a peer that has spent so much gets more pieces."""
+        """Return whether a peer that has spent so much gets more pieces."""
         return spent_bytes < budget_bytes
 
     def read(self, tree: InnerNode, paths: tuple[bytes, ...]) -> tuple[bytes, ...]:
-        """The pieces at the first paths, as many as fit into a response."""
+        """Return the pieces at the first paths, as many as fit into a response."""
         pieces = []
         size = 0
         for path in paths:

@@ -75,13 +75,13 @@ _DECODERS: dict[int, msgspec.msgpack.Decoder[Any]] = {
 
 
 def read_record(piece: bytes, digest: bytes) -> Leaf:
-    """The record in a piece that has this digest."""
+    """Return the record in a piece that has this digest."""
     key, value = _DECODERS[piece[0]].decode(memoryview(piece)[1:])
     return Leaf(piece[0], key, value, digest, len(piece))
 
 
 def updated(tree: InnerNode, edits: Mapping[Table, Edits]) -> InnerNode:
-    """The tree after edits of some of its tables."""
+    """Return the tree after edits of some of its tables."""
     return InnerNode.of(
         [merkle.updated(tree.children[table], edits.get(table, {})) for table in Table]
     )
@@ -95,7 +95,10 @@ def difference(old: InnerNode, new: InnerNode) -> Iterator[tuple[Table, bytes, L
 
 
 class _Chain:
-    """The values of a table whose order is state: each has the key before it, and an entry."""
+    """A table whose order is part of the state, as a linked list.
+
+    Each value consists of the key of its predecessor, and an entry.
+    """
 
     def __init__(self, values: _Values) -> None:
         self._values = values
@@ -189,7 +192,10 @@ class StateTree:
         return self.tree
 
     def _history_changes(self) -> _Values:
-        """The history changes at its two ends, so the blocks between them stay as they are."""
+        """Return the records of the history that have changed since the last `refresh`.
+
+        The history changes only at its two ends, so the blocks between them are not compared.
+        """
         history = self._machine.keyspace.history
         first = history.compacted // BLOCK_REVISIONS
         last = max(self._revision // BLOCK_REVISIONS, first + 1)
@@ -228,7 +234,7 @@ class StateTree:
 
 
 def tree_of(header: Header, chunks: Iterable[SnapshotChunk]) -> InnerNode:
-    """The tree of a snapshot. Every digest is computed from the data."""
+    """Return the tree of a snapshot. Every digest is computed from the data."""
     items: _Values = {}
     leases: _Values = {}
     undo: list[Undo] = []
@@ -258,13 +264,13 @@ def tree_of(header: Header, chunks: Iterable[SnapshotChunk]) -> InnerNode:
 
 
 def header_of(tree: InnerNode) -> Header:
-    """The header of a tree."""
+    """Return the header of a tree."""
     header: Header = _values(tree, Table.HEADER)[b""]
     return header
 
 
 def snapshot_of(tree: InnerNode) -> tuple[Header, Iterator[SnapshotChunk]]:
-    """The snapshot of a tree, like that of `StateMachine.snapshot`."""
+    """Return the snapshot of a tree, like that of `StateMachine.snapshot`."""
     owners = _values(tree, Table.OWNERS)
     return header_of(tree), chain(_client_chunks(tree), _key_chunks(tree, owners))
 
@@ -289,7 +295,7 @@ def _key_chunks(tree: InnerNode, owners: dict[bytes, str]) -> Iterator[SnapshotC
 
 
 def key_count(tree: InnerNode) -> int:
-    """How many keys the store of a tree has."""
+    """Return how many keys the store of a tree has."""
     count: int = tree.children[Table.ITEMS].count
     return count
 
@@ -314,7 +320,7 @@ def _edits(table: int, values: _Values) -> Edits:
 
 
 def _changes(present: _Values, wanted: _Values) -> _Values:
-    """The values that differ, with None for those that are gone."""
+    """Return the values that differ, with None for those that are gone."""
     changes: _Values = {key: None for key in present if key not in wanted}
     changes.update((key, value) for key, value in wanted.items() if present.get(key) != value)
     return changes

@@ -22,7 +22,7 @@ SLEEP_MAX_MS = 30_000
 
 
 def time_of_day_ms() -> int:
-    """This host's wall clock, in milliseconds since the epoch."""
+    """Return this host's wall clock, in milliseconds since the epoch."""
     return int(time.time() * 1000)
 
 
@@ -74,16 +74,19 @@ class Ticker:
         self._timer_at = math.inf
 
     def grace_ms(self) -> int:
-        """How long after a lease is due this replica requests a tick. A backup waits so long that
-        any stamp that a correct replica accepts for the tick expires the lease."""
+        """Return how long after a lease is due this replica requests a tick.
+
+        A backup waits until any timestamp that a correct replica would accept for the tick is late
+        enough to expire the lease.
+        """
         return 0 if self._leads() else self._clock.lag_ms + self._clock.skew_ms
 
     def has_due_lease(self) -> bool:
-        """Whether a lease has expired by this host's clock, and waits for a batch to remove it."""
+        """Return whether a lease has expired by this host's clock, but is still in the store."""
         return bool(self._machine.leases) and self._late_ms() >= 0
 
     def _late_ms(self) -> int:
-        """How long the next lease has been due; negative before."""
+        """Return how long the next lease has been due. The result is negative until it is due."""
         return time_of_day_ms() - self._machine.leases.next_expiry_ms - self._clock.margin_ms
 
     def _on_timer(self) -> None:
