@@ -292,7 +292,11 @@ def _require_dispensable(field: ClassField, place: _Place, change: str) -> None:
 
 
 def _others_by_identity(members: Type, by_name: bool) -> dict[Hashable, Member]:
-    """Return the members other than None and classes, by what must be equal in all releases."""
+    """Return the members of a union other than None and classes.
+
+    The key of each member consists of what must be equal in all releases, so that the members of
+    two releases can be paired by their keys.
+    """
     others: dict[Hashable, Member] = {}
     for member in members:
         match member:
@@ -312,7 +316,7 @@ def _others_by_identity(members: Type, by_name: bool) -> dict[Hashable, Member]:
 
 
 def _places_in(member: Member, place: _Place) -> list[_Place]:
-    """Return the place of each of `parts_of(member)`."""
+    """Return the place of each type in a member's brackets, in the order of `parts_of`."""
     match member:
         case Elements():
             return [place.then("[*]")]

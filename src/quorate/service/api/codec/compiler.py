@@ -91,7 +91,11 @@ class Compiler:
         self._unfinished: list[tuple[tuple[Any, bool], Converter]] = []
 
     def converter(self, annotation: Any, where: str, is_key: bool = False) -> Converter:
-        """Return the converter of the value that errors call `where`. Raises InvalidType."""
+        """Return the converter for an annotation. Raises InvalidType if it is not supported.
+
+        `where` is the name of the value in error messages, and `is_key` says whether the value is
+        part of a mapping's key.
+        """
         options = list(options_of(annotation))
         if Any in options or object in options:
             return self._anything(options, where)
@@ -114,6 +118,7 @@ class Compiler:
         return _define_anything(Anything(), list(self._members(declared, where, is_key=False)))
 
     def _members(self, options: list[Any], where: str, is_key: bool) -> Iterator[Converter]:
+        """Yield the converters for the options of a union. Literals of one class share one."""
         literals: dict[type, list[Any]] = {}
         admitted: set[type] = set()
         for index, option in enumerate(options):
@@ -131,6 +136,7 @@ class Compiler:
                 yield leaves.Choice(self._member(cls, cls, where, is_key=True), values)
 
     def _member(self, cls: Any, annotation: Any, where: str, is_key: bool) -> Converter:
+        """Return the converter for the values of class `cls` that an annotation admits."""
         arguments = get_args(annotation)
         if cls is int and is_key:
             return leaves.EXACT_INT
@@ -144,13 +150,14 @@ class Compiler:
         if cls in _ARRAYS:
             return _ARRAYS[cls](cls, self.converter((*arguments, Any)[0], where, is_key))
         if mapping := _mapping_annotations(annotation):
-            keys, values = (
-                self.converter(mapping[0], where, True),
-                self.converter(mapping[1], where),
-            )
+            key_annotation, value_annotation = mapping
+            keys = self.converter(key_annotation, where, is_key=True)
+            values = self.converter(value_annotation, where)
             if cls is not defaultdict:
                 return containers.Mapping(cls, keys, values)
-            return containers.DefaultMapping(keys, values, _factory(mapping[1], values, where))
+            return containers.DefaultMapping(
+                keys, values, _factory(value_annotation, values, where)
+            )
         if is_record(cls) or is_typed_dict(cls):
             return _find(self._records, annotation, is_key) or self._fields(annotation, is_key)
         raise InvalidType(

@@ -71,7 +71,12 @@ def class_annotations(annotation: Any) -> dict[str, Any]:
         # A base and its subclass may use the same variable for different types. The annotations of
         # a TypedDict include those of its bases, so the most basic class that has the name counts.
         owners = [base for base in variables if name in declared_annotations(base)]
-        owner = (owners or [cls])[-1 if is_typed_dict(cls) else 0]
+        if not owners:
+            owner = cls
+        elif is_typed_dict(cls):
+            owner = owners[-1]
+        else:
+            owner = owners[0]
         resolved[name] = substitute(hint, variables[owner])
     return resolved
 

@@ -141,7 +141,11 @@ def _parts_of_field(schema: Schema, name: str, data: Any) -> Iterator[_Part]:
 
 
 def _parts(schema: Schema, path: str, types: list[Type], data: Any) -> Iterator[_Part]:
-    """Yield data of the type `types[0]`, and then its parts. The other types enclose that one."""
+    """Yield `data`, and then each string, array and object within it, with their types.
+
+    `types[0]` is the type of `data`. The other entries are the enclosing types, innermost first, to
+    which a `Recursion` refers.
+    """
     if type(data) not in (str, list, dict) or not types[0]:
         return
     if isinstance(types[0][0], Recursion):
@@ -188,7 +192,7 @@ def _items_of(members: Type, data: Any) -> Iterator[tuple[str, Type, Any]]:
 
 
 def _container_of(members: Type, data: Any) -> tuple[Member | None, Any]:
-    """Return the container of a union for which data stands, and the data without its tag."""
+    """Return the member of a union that `data` belongs to, and the data without its tag."""
     containers = {
         _name_of(member): member
         for member in members

@@ -43,6 +43,7 @@ class Union(Converter):
 
     def define(self, members: list[Converter], where: str) -> None:
         """Set the members. This is a separate step, because a member may contain the union."""
+        assert not self.members, "a union is defined only once"
         self.members = members
         self.expected = " | ".join(member.expected for member in members)
         for member in members:
@@ -62,10 +63,13 @@ class Union(Converter):
         self._assign_tags(where)
 
     def _assign_tags(self, where: str) -> None:
+        """Decide which members need a tag, so that the JSON of each value shows its member."""
         for shape, rivals in self._by_shape.items():
             # Among rivals, only the member of JSON's own class, such as `list`, needs no tag.
-            if owner := rivals[0] if len(rivals) == 1 else self._by_class.get(shape):
-                self._untagged[shape] = owner
+            if len(rivals) == 1:
+                self._untagged[shape] = rivals[0]
+            elif shape in self._by_class:
+                self._untagged[shape] = self._by_class[shape]
         # In `int | float`, both members store an int as it is, so they need not be told apart.
         if all(len(self._by_shape[shape]) == 1 for shape in self._by_shape.keys() - {int, bool}):
             return

@@ -32,10 +32,15 @@ class Alignment(NamedTuple, Generic[T]):
 
 
 def align(entries: list[T], old: Columns, new: Columns) -> Alignment[T]:
-    """Pair each entry, which `old` identifies, with at most one equal row of `new`."""
+    """Find the entries of an old sequence in a new one.
+
+    Row `i` of `old` identifies `entries[i]`. An entry is placed at an index where `new` has an
+    equal row, and no entry is placed twice.
+    """
     old_length, new_length = len(entries), len(new[0])
     displaced = sorted(set().union(*map(_differences, old, new)))
 
+    # An entry that has lost its place is spare, and can be used wherever an equal row is now.
     spare = defaultdict[tuple[Any, ...], list[T]](list)
     old_indexes = [*displaced, *range(new_length, old_length)]
     for index, row in _rows(old, old_indexes):

@@ -45,13 +45,25 @@ CONFLICT_WINDOW = 200
 
 
 class _Stage(enum.Enum):
+    """How far a call has got, which decides what its caller may be told."""
+
     NEW = enum.auto()
     FRESH = enum.auto()  # the copy has caught up with the store since the call began
-    SENT = enum.auto()
+    SENT = enum.auto()  # a transaction with the call's changes may commit
 
 
 @dataclass(slots=True, eq=False)
 class _Call:
+    """A call in the queue. `Committer.submit` describes the first three attributes.
+
+    Attributes:
+        deadline: When the call times out, on the clock of the copy's `Waiters`.
+        outcome: The future for which the caller waits.
+        stage: How far the call has got.
+        runs_alone: Whether the call ends its batch, because a full store has rejected a larger one.
+        runs: How often `work` has run.
+    """
+
     work: Callable[[Workspace], Any]
     before_send: Callable[[], Awaitable[None]] | None
     has_caller: bool
@@ -148,14 +160,13 @@ class Committer:
 
     def _fail_all(self, error: Exception) -> None:
         for call in self._queue:
-            is_sent = call.stage is _Stage.SENT
-            call.finish(
-                CommandOutcome(
-                    error=outcome_unknown(self._copy.log, str(error)) if is_sent else error
-                )
-            )
+            if call.stage is _Stage.SENT:
+                call.finish(CommandOutcome(error=outcome_unknown(self._copy.log, str(error))))
+            else:
+                call.finish(CommandOutcome(error=error))
 
     def _expire_calls(self) -> None:
+        """Fail the calls whose deadlines have passed, and set the timer for the next deadline."""
         self._timer = None
         now, log = self._waiters.clock(), self._copy.log
         next_deadline = math.inf
@@ -202,6 +213,7 @@ class Committer:
                 self._fail_all(error)
 
     async def _wait_for_calls(self) -> None:
+        """Wait for a call. Leave the queue of writers unless one arrives soon."""
         self._has_calls.clear()  # `submit` then measures how soon the next call follows
         if self._turns.has_place:
             with contextlib.suppress(TimeoutError):
@@ -314,6 +326,7 @@ class Committer:
         self._finished_at = self._waiters.clock()
 
     def _fail_or_split(self, batch: _CallBatch, error: QuorateError) -> None:
+        """Fail the calls of a batch or, if the store is full, let each of them run again alone."""
         # A full store accepts a call that shrinks the state, unless it shares a transaction.
         should_split = isinstance(error, StoreFull) and len(batch.outcomes) > 1
         for call in batch.outcomes:
@@ -325,6 +338,7 @@ class Committer:
     async def _commit(self, batch: _CallBatch) -> bool:
         """Send a transaction, or take a place in the queue. Returns whether it has committed."""
         turns, transaction = self._turns, batch.transaction
+        assert transaction.writes, "a batch that only reads needs no entry"
         has_waited = turns.has_place
         if (field := turns.contested_field(write_footprint(transaction.writes))) is not None:
             self._contention.note_conflict(field)

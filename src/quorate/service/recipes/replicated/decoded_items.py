@@ -87,7 +87,10 @@ class ItemDecoder:
             raise does_not_fit(self._class_name, error) from None
 
     def differs_from_stored(self, codec: Codec, item: DecodedItem) -> bool:
-        """Check whether a read has given an item another value, and not only an equal one."""
+        """Check whether an item that a read has touched would now be stored as other JSON.
+
+        That is not so if the read has only replaced a part of the item by an equal one.
+        """
         if codec.has_defaultdict:  # a read may look up a missing key, which adds that key
             return False
         stored = codec.encode(self.item(codec, item.json).value)

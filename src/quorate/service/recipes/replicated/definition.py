@@ -213,7 +213,7 @@ class ObjectDefinition:
         raise InvalidType(f"expected a command such as {self.name}.{example}, got {method!r:.80}")
 
     def _is_defined_again(self, method: Any) -> bool:
-        """Check whether a function belongs to a namesake of the class, or of one of its bases."""
+        """Check whether a command comes from another definition of the class, or of a base."""
         if not (inspect.isfunction(method) and hasattr(method, MARK)):
             return False
         owner = method.__module__, method.__qualname__.rpartition(".")[0]
@@ -224,7 +224,10 @@ class ObjectDefinition:
         )
 
     def advice_on(self, name: str) -> str:
-        """Return the end of an error message that says how to reach a member, or ""."""
+        """Return advice on how to use an attribute of the class, to append to an error message.
+
+        The result is "" if the class has no such attribute.
+        """
         member = f"{self.name}.{name}"
         if name in self.commands:
             return f"; use .call({member}, ...)"

@@ -71,7 +71,10 @@ def _pieces(old: bytes, new: bytes, offset: int, depth: int) -> Iterator[Piece]:
 
 
 def _longest(limit: int, is_equal: Callable[[int, int], bool]) -> int:
-    """Use bisection to find the greatest length up to which all stretches are equal."""
+    """Return the greatest length up to `limit` at which two values still match.
+
+    This uses bisection. `is_equal(start, end)` compares the values between two offsets.
+    """
     equal = 0
     while equal < limit:
         end = (equal + limit + 1) // 2

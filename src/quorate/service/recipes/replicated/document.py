@@ -164,7 +164,7 @@ class Document:
         return 0 if field is None else field.size
 
     def cacheable_version(self, name: str) -> int | None:
-        """Return a number that identifies the content of a field, or None during a commit."""
+        """Return the version under which a field may be cached, or None during a commit."""
         return None if self.sequence % 2 else self.version_of(name)
 
     def version_of(self, name: str) -> int:
@@ -227,6 +227,7 @@ class Document:
             self._remove_place(request.writer)
             if not request.queues_again:
                 return True
+        # The writer takes or keeps a place in the queue, unless it claims nothing.
         if claim is None and transaction is not None:
             claim = read_footprint(transaction.reads)
         if claim is None:
@@ -316,12 +317,11 @@ class Document:
         return self.clone()._frames()
 
     def _frames(self) -> Iterator[bytes]:
-        outline = {
-            name: field
-            if isinstance(field.value, bytes)
-            else StoredField({}, field.version, field.size)
-            for name, field in self.fields.items()
-        }
+        """Yield a header with empty tables, and then their items in frames of FRAME_ITEMS."""
+        outline = dict(self.fields)
+        for name, field in self.fields.items():
+            if self.is_table(name):
+                outline[name] = StoredField({}, field.version, field.size)
         yield _frame(_Header(self.version, self.history, outline, self.queue))
         for name in self.fields:
             items = iter(self.table(name).items())
@@ -331,7 +331,8 @@ class Document:
     def restore(self, snapshot: bytes | None) -> None:
         """Replace the state. Raises BadMessage, and then leaves the state as it was."""
         header = _Header(0, 0, {}, {}) if snapshot is None else _decode_snapshot(snapshot)
-        self.reloads += header.version != self.version
+        if header.version != self.version:
+            self.reloads += 1
         self.sequence += 1
         self.version, self.history = header.version, header.history
         self.fields, self.queue = header.fields, header.queue

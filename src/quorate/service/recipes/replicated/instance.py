@@ -86,7 +86,11 @@ class TemporaryInstance:
         self._state = definition.build(self._values)
 
     def _load(self, field: FieldDefinition, default: Callable[[str], bytes]) -> Any:
-        """Return the value of a field, and add the field to those that are checked, if need be."""
+        """Return the value that the function gets for a field.
+
+        If the function could change that value, the field is also added to `_fields`, which are
+        checked for changes afterwards.
+        """
         loading, source, name = self._loading, self._loading.source, field.name
         loaded: LoadedField
         if field.is_lazy and source.is_table(name):
@@ -116,7 +120,10 @@ class TemporaryInstance:
         return name in self._reachable
 
     def run(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
-        """Run the function, and find its changes. Its result or exception outlives the instance."""
+        """Run the function, and find its changes.
+
+        The result, or the data of an exception, is copied unless it is safe to use after `close`.
+        """
         try:
             result = self._function(self._state, *args, **kwargs)
         except Exception as error:

@@ -68,7 +68,7 @@ class ItemCache:
         self.additions += 1
 
     def evict(self, items: Iterable[DecodedItem]) -> None:
-        """Discard items, unless that has been done."""
+        """Remove items from the cache. Those that have already been evicted are skipped."""
         for item in items:
             if item.is_evicted:
                 continue
@@ -110,7 +110,7 @@ class ItemCache:
         fetch: Callable[[], Table | list[bytes]],
         decode: Callable[[Any, bytes], DecodedItem],
     ) -> None:
-        """Make `items` those of a stored field, and decode only the new ones.
+        """Bring `items` up to date with a stored field, and decode only the items that are new.
 
         Args:
             source: The stored fields.
@@ -135,6 +135,7 @@ class ItemCache:
     def _replace(
         self, texts: list[Any], jsons: list[Any], decode: Callable[[Any, bytes], DecodedItem]
     ) -> None:
+        """Set `items` to those with these stored keys and this JSON, reusing the cached ones."""
         if self._has_evictions:
             self._jsons = [None if item.is_evicted else item.json for item in self.items]
         items, missing, dropped = align(self.items, (self._texts, self._jsons), (texts, jsons))

@@ -147,6 +147,7 @@ class CallJournal:
 
     def add_call(self, call: JournaledCall) -> None:
         """Add the call with the next number."""
+        assert call.number == self.last_number + 1, "calls are numbered without gaps"
         self.pending[call.number] = call
         self._queue("INSERT INTO calls VALUES (?, ?, ?, ?)", *call)
 
@@ -200,7 +201,10 @@ class CallJournal:
         return SavedLog(store_id, decode(manifest, Manifest), snapshot, stored)
 
     def bind(self, store_id: int, manifest: Manifest | None) -> None:
-        """Note what a store has under the object's name. Raises UsageError for another object."""
+        """Record which store the copy follows, and the id of the object that it has found there.
+
+        Raises UsageError if the directory belongs to another object.
+        """
         # A program that is started once with the wrong store would otherwise commit its pending
         # calls there. It would then list them as committed, and never send them to the right store.
         object_id = "" if manifest is None else manifest.object_id

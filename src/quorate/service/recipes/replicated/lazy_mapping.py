@@ -204,7 +204,11 @@ class LazyMapping(MutableMapping[Any, Any]):
                 yield self._open_field().key(text)
 
     def _scan(self, *, with_keys: bool) -> Iterator[Iterable[Any]]:
-        """Yield the values or the items in a few stretches, so that the longest needs no Python."""
+        """Yield iterables that together contain all values, or all pairs if `with_keys`.
+
+        The first few items are loaded one by one, because the caller's loop may end early. The rest
+        come from the cache if possible, which runs no Python code for each item.
+        """
 
         def selected(pairs: Iterable[tuple[Any, Any]]) -> Iterable[Any]:
             return pairs if with_keys else map(itemgetter(1), pairs)

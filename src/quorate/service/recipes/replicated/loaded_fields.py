@@ -84,7 +84,10 @@ class LoadedField(abc.ABC):
             self.changed = self.cache.evict_changed(self.items, is_read=self._loading.is_read)
 
     def differs_from_stored(self) -> bool:
-        """Check whether the changes that a read has made are a mistake."""
+        """Check whether a read has changed what would be stored, which is an error.
+
+        Changes of the keys of a `defaultdict` do not count, because a mere lookup adds a key.
+        """
         if self.is_restructured and not isinstance(self.value, defaultdict):
             return True
         differs = self._loading.decoder.differs_from_stored
@@ -95,10 +98,16 @@ class LoadedField(abc.ABC):
 
     @abc.abstractmethod
     def encode(self, value: Any, context: Context) -> FieldWrite:
-        """Encode what differs in the value that a command has left. Raises UsageError."""
+        """Return the write that stores `value`, the field's value after a command.
+
+        Raises UsageError if the value cannot be stored.
+        """
 
     def first_kept(self, parts: dict[int, object]) -> object | None:
-        """Return one of these parts, given by their `id`, that is in an item whose JSON is kept."""
+        """Return a mutable object that was encoded, but also belongs to an unchanged item.
+
+        `parts` has the encoded objects by their `id`. Returns None if none of them is shared.
+        """
         suspects: Iterable[DecodedItem | None] = self.items
         if self.cache is not None:
             suspects = set(map(self.cache.owner_of, parts.values()))

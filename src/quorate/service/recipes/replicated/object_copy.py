@@ -64,7 +64,7 @@ class ObjectCopy(LocalCopy):
 
     @property
     def is_loaded(self) -> bool:
-        """Whether `load` has nothing left to wait for."""
+        """Whether the state has been loaded, and compared with the class."""
         return self._is_checked
 
     async def _load(self) -> None:
@@ -101,7 +101,7 @@ class ObjectCopy(LocalCopy):
     async def call_idempotent(
         self, key: str, command: CommandDefinition, args: tuple[Any, ...], kwargs: dict[str, Any]
     ) -> Any:
-        """Run `call`, unless a call with this key has committed. Then return that call's result."""
+        """Run a command like `call`, or return the result of an earlier call with this key."""
         idempotency.check_key(key)
         codec = command.result_codec
         run = functools.partial(
@@ -131,7 +131,7 @@ class ObjectCopy(LocalCopy):
     async def read(
         self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
     ) -> Any:
-        """Apply a function to the state as it is."""
+        """Apply a function to the state of this copy, without catching up with the store first."""
         await self.until_readable()
         try:
             with contextlib.suppress(WriteNeeded):
@@ -197,7 +197,10 @@ def _work_of(
     args: tuple[Any, ...],
     kwargs: dict[str, Any],
 ) -> Callable[[Workspace], Any]:
-    """Bind the arguments of a call. Raises UsageError if they cannot be copied."""
+    """Return a function that runs a call on a workspace.
+
+    Raises UsageError if the arguments cannot be copied.
+    """
     # Each attempt gets its own copy. A command may change an argument or exhaust an iterator, and
     # then run again after a conflict. The caller, too, may change an argument while the call waits.
     is_immutable = IMMUTABLE_TYPES.issuperset(map(type, (*args, *kwargs.values())))

@@ -67,7 +67,10 @@ class ReadView:
         object.__setattr__(self.mapping, "_uses", Uses())
 
     def take_uses(self) -> Uses:
-        """Return the uses since the last call. In the result, `is_mutated` is certain."""
+        """Return what has been done with the mapping since the last call, and start a new record.
+
+        In the result, `is_mutated` is true only if the mapping really differs from the original.
+        """
         uses: Uses = self.mapping._uses
         self._reads += 1
         is_due = self._reads % (FULL_CHECK_INTERVAL_MIN + len(self._original)) == 0

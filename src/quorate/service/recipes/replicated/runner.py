@@ -158,7 +158,7 @@ class Runner:
         args: tuple[Any, ...],
         kwargs: dict[str, Any],
     ) -> Any:
-        """Add to the workspace what a read has needed, and run that read there."""
+        """Add the due migrations and missing defaults to a workspace, and run a read on it."""
         self.call(workspace, lambda _state: None, (), {})
         return self.read(workspace, function, args, kwargs)
 

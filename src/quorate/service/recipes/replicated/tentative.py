@@ -68,7 +68,8 @@ POLL_S = 0.5
 SAVE_INTERVAL_S = 1.0
 """How often the calls of others are saved if the program does not read them."""
 REBUILD_SHARE = 0.1
-"""The share of the time for rebuilding the tentative state only to show the calls of others."""
+"""The tentative state is rebuilt to show the calls of other processes, which may take up to this
+share of the time."""
 
 
 class DirectoryProgress(NamedTuple):
@@ -173,6 +174,7 @@ class TentativeLog:
         return [self._describe(call, is_committed=True) for call in calls]
 
     async def _reach(self, number: int, wait_s: float | None) -> bool:
+        """Wait until the call with this number is committed. Returns False after `wait_s`."""
         journal, waiters = self._journal, self._waiters
         deadline = waiters.clock() + (math.inf if wait_s is None else wait_s)
         # Only an attempt that fails from now on counts. A program that has caught StoreFull and
@@ -239,12 +241,15 @@ class TentativeLog:
             ) from None
 
     async def _tentative_state(self) -> Workspace:
+        """Return the committed state with all pending calls on top. Rebuild it if that is due."""
         await self._copy.until_readable()
         self._record_outcomes()
         began_at = self._loop.time()
         if self._state and (self._base == self._document.version or began_at < self._rebuild_at):
             return self._state
-        self._state, self._base, self._rebuild_at = None, self._document.version, math.inf
+        self._state = None
+        self._base = self._document.version
+        self._rebuild_at = math.inf  # `note_committed_read` may lower this during the rebuild
         state = Workspace(self._document.clone())
         self._runner.migrate(state)
         slice_ends_at = began_at + SLICE_S
@@ -296,6 +301,7 @@ class TentativeLog:
                     await backoff.wait()
 
     async def _commit_batch(self) -> None:
+        """Try to commit the first pending calls. If there are none, wait for work."""
         try:
             self._record_outcomes()
         finally:  # a copied directory commits nothing, but the log's entries still arrive

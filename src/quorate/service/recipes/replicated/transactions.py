@@ -40,7 +40,7 @@ class FieldRead(_Record):
     """What a transaction has seen of one field.
 
     Attributes:
-        version: If the whole field was read, the version of its last writer; 0 if it was absent.
+        version: If the whole field was read, its version at that time; 0 if it was absent.
         length: The number of items, if that was read.
         items: The `fingerprint` of each item that was read.
     """
@@ -141,20 +141,24 @@ def fingerprint(item: bytes | None) -> bytes:
 
 def read_footprint(reads: dict[str, FieldRead]) -> Footprint:
     """Return the parts of an object whose change would invalidate these reads."""
-    return {
-        name: set(read.items) if read.version is None and read.length is None else None
-        for name, read in reads.items()
-    }
+    footprint: Footprint = {}
+    for name, read in reads.items():
+        if read.version is None and read.length is None:
+            footprint[name] = set(read.items)
+        else:
+            footprint[name] = None
+    return footprint
 
 
 def write_footprint(writes: dict[str, Write]) -> Footprint:
     """Return the parts of an object that these writes change."""
-    return {
-        name: {*write.items, *write.deleted}
-        if isinstance(write, UpdateTable) and not write.clears
-        else None
-        for name, write in writes.items()
-    }
+    footprint: Footprint = {}
+    for name, write in writes.items():
+        if isinstance(write, UpdateTable) and not write.clears:
+            footprint[name] = {*write.items, *write.deleted}
+        else:
+            footprint[name] = None
+    return footprint
 
 
 def first_overlap(claim: Footprint, written: Footprint) -> str | None:

@@ -135,7 +135,10 @@ class Turns:
         return next((other for other in ahead if other not in self._expired), None)
 
     def contested_field(self, written: Footprint) -> str | None:
-        """Note what this writer would change. Returns a field for which it must wait, if any."""
+        """Record what this writer would change, and check it against the earlier claims.
+
+        Returns the name of a field that an earlier writer has claimed, or None if there is none.
+        """
         self._written = written
         other = self._first_ahead()
         return None if other is None else first_overlap(self._document.queue[other].claim, written)
@@ -172,12 +175,14 @@ class Turns:
         )
 
     def _timeout_ms(self) -> int:
+        """Return how long the other writers should wait for this one; see TIMEOUT_LATENCIES."""
         factor = 1 << min(self._lost_places, DOUBLINGS_MAX)
         sending_s = factor * (TIMEOUT_MIN_S + TIMEOUT_LATENCIES * self.latency_s)
         timeout_s = min(sending_s, self._half_timeout_s) + factor * TIMEOUT_RUNS * self.running_s
         return int(1000 * min(max(timeout_s, 0), TIMEOUT_MAX_S))
 
     def _claim(self, reads: dict[str, FieldRead]) -> Footprint:
+        """Return what later writers must not change while this writer waits for its turn."""
         # A command that uses other items in each run, for example random ones, is not protected by
         # a claim of the items that it used last time.
         if WHOLE_OBJECT in reads:

@@ -7,7 +7,7 @@ from itertools import compress
 from operator import ne
 from typing import Protocol
 
-from quorate.service.recipes.replicated.deltas import delta_between
+from quorate.service.recipes.replicated.deltas import Delta, delta_between
 from quorate.service.recipes.replicated.document import Document, item_size
 from quorate.service.recipes.replicated.transactions import (
     INTERNAL_PREFIX,
@@ -25,6 +25,9 @@ from quorate.service.recipes.replicated.transactions import (
 
 ITEM_READS_MAX = 5000
 """After reading this many items of a table, a transaction depends on the whole table instead."""
+
+_FieldChange = tuple[Write | None, int]
+"""The write for one field, or None if it is unchanged, and by how many bytes the field grows."""
 
 
 class Source(Protocol):
@@ -49,7 +52,7 @@ class Source(Protocol):
         """Estimate the bytes of a field; 0 if it is absent. This does not count as a read."""
 
     def cacheable_version(self, name: str) -> int | None:
-        """Return a number that identifies the content of a field, if there is one."""
+        """Return the version under which a field may be cached, or None if it has none now."""
 
 
 @dataclass(slots=True)
@@ -152,7 +155,7 @@ class Workspace:
         return self._document.size_of(name)
 
     def cacheable_version(self, name: str) -> int | None:
-        """Return a number that identifies the content of a field, unless it has changes."""
+        """Return the version of a field, or None if this workspace has changed the field."""
         # A cache asks only for the version, and then serves the whole field. Without this read, a
         # call could commit although another process has changed what the call has seen.
         self._read_whole(name)
@@ -201,40 +204,69 @@ class Workspace:
 
     def writes(self) -> tuple[dict[str, Write], int]:
         """Return the changes, and by how many bytes they make the document grow."""
+        assert self._replaced.keys().isdisjoint(self._patches), "a replaced field has no patch"
+        changes: dict[str, _FieldChange] = {}
+        for name, replacement in self._replaced.items():
+            changes[name] = self._change_by_replacing(name, replacement)
+        for name, patch in self._patches.items():
+            changes[name] = _change_by_patching(self._document.table(name), patch)
+
         writes: dict[str, Write] = {}
         growth = 0
-        for name, replacement in self._replaced.items():
-            old = self._document.fields.get(name)
-            new = as_stored(replacement) if isinstance(replacement, bytes) else replacement
-            if isinstance(new, dict) and self._document.is_table(name):
-                self._patches[name] = _patch_between(self._document.table(name), new)
-                if len(self._patches[name].deleted) <= len(new):
-                    continue
-                del self._patches[name]
-            if new is None:
-                if old is not None:
-                    writes[name] = DeleteField()
-            elif isinstance(new, dict):
-                writes[name] = UpdateTable(dict(new), clears=True)
-                growth += sum(map(item_size, new, new.values()))
-            else:
-                base = old.value if old is not None and isinstance(old.value, bytes) else None
-                if base != new:
-                    writes[name] = SetValue(delta_between(base, new))
-                growth += len(new)
-            growth -= 0 if old is None else old.size
-        for name, patch in self._patches.items():
-            table = self._document.table(name)
-            update = UpdateTable({}, [key for key in patch.deleted if key in table])
-            growth -= sum(item_size(key, table[key]) for key in update.deleted)
-            for key, item in patch.items.items():
-                before = None if key in patch.deleted else table.get(key)
-                if item != before:
-                    update.items[key] = delta_between(before, item)
-                    growth += item_size(key, item) - item_size(key, before)
-            if update.items or update.deleted:
-                writes[name] = update
+        for name, (write, field_growth) in changes.items():
+            # A write is a difference from the old value. If the field had not been read, the write
+            # could commit after another change, and would be applied to a different value.
+            assert name in self.reads, "each written field has been read"
+            if write is not None:
+                writes[name] = write
+            growth += field_growth
         return writes, growth
+
+    def _change_by_replacing(self, name: str, new: bytes | Table | None) -> _FieldChange:
+        """Return the change that gives a field a new value, or deletes it if `new` is None."""
+        old = self._document.fields.get(name)
+        if new is None:
+            if old is None:
+                return None, 0
+            return DeleteField(), -old.size
+        if isinstance(new, bytes):
+            new = as_stored(new)
+        if isinstance(new, dict):
+            return self._change_to_table(name, new)
+
+        old_json = None
+        if old is not None and isinstance(old.value, bytes):
+            old_json = old.value
+        if new == old_json:
+            return None, 0
+        return SetValue(delta_between(old_json, new)), len(new) - self._document.size_of(name)
+
+    def _change_to_table(self, name: str, new: Table) -> _FieldChange:
+        """Return the change that makes a field a table with exactly these items."""
+        if self._document.is_table(name):
+            old = self._document.table(name)
+            patch = _patch_between(old, new)
+            # A patch lists each deleted key. If those outnumber the new items, clear the table.
+            if len(patch.deleted) <= len(new):
+                return _change_by_patching(old, patch)
+        new_size = sum(map(item_size, new, new.values()))
+        return UpdateTable(dict(new), clears=True), new_size - self._document.size_of(name)
+
+
+def _change_by_patching(table: Table, patch: _Patch) -> _FieldChange:
+    """Return the change that applies a patch to a table, without the items that stay the same."""
+    deleted = [key for key in patch.deleted if key in table]
+    growth = -sum(item_size(key, table[key]) for key in deleted)
+    deltas: dict[str, Delta] = {}
+    for key, item in patch.items.items():
+        # Deletions are applied first, so an item that moves to the end has no old value.
+        before = None if key in patch.deleted else table.get(key)
+        if item != before:
+            deltas[key] = delta_between(before, item)
+            growth += item_size(key, item) - item_size(key, before)
+    if deltas or deleted:
+        return UpdateTable(deltas, deleted), growth
+    return None, 0
 
 
 def _patch_between(old: Table, new: Table) -> _Patch:
@@ -248,7 +280,7 @@ def _patch_between(old: Table, new: Table) -> _Patch:
     remaining = iter(old_keys)
     staying = set[str]()
     for key in new_keys:
-        if key not in remaining:
+        if key not in remaining:  # this consumes the old keys up to and including the match
             break
         staying.add(key)
     deleted = dict.fromkeys(key for key in old_keys if key not in staying)

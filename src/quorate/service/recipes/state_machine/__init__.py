@@ -2,12 +2,16 @@
 
 The store orders the commands, and a watch delivers that order to every process. Each process
 applies the commands to its own copy of the machine. The user's code never runs in a replica.
-Replicated objects (`recipes.replicated`) are one particular machine on this layer. The store calls
-both kinds *objects*. Read `log` first.
+Replicated objects (`recipes.replicated`) are one particular machine on this layer.
+Read `log` first.
+
+Objects and the machines of users share one set of names, the prefix `quorate/objects/`, and the
+commands of `quorate objects`. So messages, and the modules that serve operators, call every stored
+machine an *object*.
 
 | module | duty |
 | --- | --- |
-| `log` | the keys and records of an object, and the transactions that change them |
+| `log` | the keys and records of a machine, and the transactions that change them |
 | `interface`, `machine` | what a user implements, and what the follower needs |
 | `follower` | applies the log to the machine, and compares digests |
 | `waiters` | the tasks that wait for the follower, and the clock of their deadlines |

@@ -135,7 +135,10 @@ class Appender:
         follower.waiters.raise_error()
         if has_caller:
             follower.check()
-        entry_id = new_id() + RESERVE_ENTRY_MARK * frees_space
+        assert commands, "an empty entry would report a full store"
+        entry_id = new_id()
+        if frees_space:
+            entry_id += RESERVE_ENTRY_MARK
         submission = Submission(entry_id, follower.position.segment, self._deliver)
         with follower.submissions.tracking(submission):
             await self._send(submission, next_entry(follower, commands))
@@ -168,7 +171,8 @@ class Appender:
     async def _write(self, submission: Submission, entry: MachineEntry, deadline: float) -> bool:
         """Try to append the entry once. Returns whether the store has responded."""
         follower = self._follower
-        was_in_doubt, self._may_be_logged = self._may_be_logged, True
+        was_in_doubt = self._may_be_logged
+        self._may_be_logged = True
         timeout = deadline - follower.waiters.clock()
         try:
             is_added = await self._log.append(

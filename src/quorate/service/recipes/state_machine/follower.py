@@ -1,4 +1,8 @@
-"""Applies the log of an object to the copy of one process."""
+"""Applies the log of a state machine to the copy of one process.
+
+The follower watches the keys of the log. A watch begins with a *listing* of all those keys, which
+`_adopt` compares with the state of the copy. `_advance` then applies each later change.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,7 @@ from quorate.service.api.errors import (
     Unavailable,
     WritesLost,
 )
-from quorate.service.api.items import Change
+from quorate.service.api.items import Change, Item
 from quorate.service.api.values import prefix_end
 from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.state_machine import lag
@@ -72,7 +76,10 @@ class LocalLog(Protocol):
         """Read the record, if there is one. Raises BadMessage."""
 
     def bind(self, store_id: int, manifest: Manifest | None) -> None:
-        """Note what a store has under the object's name. Raises UsageError for another object."""
+        """Record which store the copy follows, and the manifest that it has found there.
+
+        Raises UsageError if the record on the disk belongs to another object.
+        """
 
     def save_snapshot(self, manifest: Manifest, chunks: Iterable[bytes]) -> None:
         """Replace the whole record with a snapshot."""
@@ -116,7 +123,7 @@ class MachineFollower:
 
     Attributes:
         machine: The state, once `is_loaded`.
-        manifest: The description of the latest snapshot; None if the object does not exist.
+        manifest: The description of the latest snapshot; None if the log does not exist.
         size_at_snapshot: What `machine.size` was at that snapshot.
         position: The point in the log that the machine has reached.
         store_id: The store whose log the copy follows.
@@ -184,6 +191,11 @@ class MachineFollower:
             pass
 
     async def _reach_head(self, deadline: float) -> bool:
+        """Wait until the copy has applied the entry that is now the latest in the store.
+
+        Returns False if the copy has adopted a listing without reaching that entry. The caller must
+        then ask the store again. Raises Unavailable at the deadline.
+        """
         listings = self._listings
         store_id, revision = await self._log.read_head()
 
@@ -265,6 +277,7 @@ class MachineFollower:
         self._local_log = local_log
 
     async def _follow(self) -> None:
+        """Watch the log, and apply its changes. Returns only if the copy lags too far behind."""
         self._watch = None
         store_id, head_revision = await self._log.read_head()
         prefix = self._log.watched
@@ -273,7 +286,10 @@ class MachineFollower:
             if change.store_id == store_id and change.revision < (head_revision or 0):
                 raise Unavailable("a replica that lags has sent the log")
             while True:
-                await (self._adopt(change, watch) if change.is_snapshot else self._advance(change))
+                if change.is_snapshot:
+                    await self._adopt(change, watch)
+                else:
+                    await self._advance(change)
                 self._watch = watch
                 self.waiters.notify()
                 # A new listing begins at the latest snapshot, so a copy that lags skips what that
@@ -289,9 +305,10 @@ class MachineFollower:
                     self._slice_ends_at = self._now() + SLICE_S
 
     async def _advance(self, change: Change) -> None:
+        """Apply the entries and the manifest that a change has added to the log."""
         contents = self._parse(change)
         if self.manifest is None:
-            if contents.head is not None:  # the object has been created
+            if contents.head is not None:  # the log has been created
                 raise _Resynchronize
             return
         if contents.manifest is not None:
@@ -313,42 +330,76 @@ class MachineFollower:
     async def _adopt(self, change: Change, watch: WatchBuffer) -> None:
         """Continue from a listing of the whole log, with the present state if that is possible."""
         contents = self._log.parse(item for _, item, _ in change.events if item)
-        manifest = contents.manifest if contents.head else None
-        if contents.head and not manifest:
-            raise BadMessage("its manifest was deleted")
+        manifest = _manifest_in(contents)
         is_same_store = self.is_loaded and change.store_id == self.store_id
-        if is_same_store and change.revision < self.revision:
+        self._check_listing(manifest, change.revision, is_same_store)
+
+        # Bring the machine to a point of the listed log, and find the entries after that point.
+        had_log = self._loaded_manifest is not None
+        revision = change.revision
+        entries: list[StoredEntry] = []
+        if manifest is None:
+            await self._install(None, None)
+            may_have_lost_entries = had_log
+        else:
+            entries = contents.entries_after(manifest.position)
+            applied_since_snapshot = self.position.entries - manifest.position.entries
+            if had_log and manifest.position.leads_to(self.position, entries):
+                # The listed log contains all that this copy has applied, so its state stays.
+                self._compare(manifest)
+                entries = entries[applied_since_snapshot:]
+                may_have_lost_entries = False
+            else:
+                # A copy that is behind a snapshot of its own store has only lagged. In any other
+                # case, the listed log may lack entries whose effects the program has seen.
+                has_only_lagged = is_same_store and applied_since_snapshot < 0
+                entries, revision = await self._load(manifest, entries, revision, watch)
+                may_have_lost_entries = had_log and not has_only_lagged
+        if may_have_lost_entries:
+            self._report_loss()
+
+        self._set_origin(change.store_id, contents.head, manifest)
+        for entry in entries:
+            await self._apply(entry)
+        self._start_serving(revision)
+
+    @property
+    def _loaded_manifest(self) -> Manifest | None:
+        """The manifest of the state that the program may have seen, if there is such a state."""
+        return self.manifest if self.is_loaded else None
+
+    def _check_listing(self, manifest: Manifest | None, revision: int, is_same_store: bool) -> None:
+        """Check that the copy may continue from a listing with this manifest and revision.
+
+        Raises:
+            Unavailable: If the listing is older than the state of the copy.
+            UsageError: If the local directory belongs to another object.
+            ObjectDeleted: If the log that the copy has followed was deleted from its store.
+        """
+        if is_same_store and revision < self.revision:
             raise Unavailable("a replica that lags has sent the log")
         if self._local_log is not None:
             self._local_log.bind(self.store_id, manifest)
-        previous = self.manifest if self.is_loaded else None
-        if is_same_store and previous and previous.object_id != (manifest and manifest.object_id):
+        previous = self._loaded_manifest
+        if not is_same_store or previous is None:
+            return
+        if manifest is None or manifest.object_id != previous.object_id:
             raise self._deleted()
 
-        revision = change.revision
-        entries = contents.entries_after(manifest.position) if manifest else []
-        if manifest and previous and manifest.position.leads_to(self.position, entries):
-            self._compare(manifest)
-            entries = entries[self.position.entries - manifest.position.entries :]
-        else:
-            has_only_lagged = (
-                is_same_store and manifest and manifest.position.entries > self.position.entries
-            )
-            if manifest is None:
-                await self._install(None, None)
-            else:
-                entries, revision = await self._load(manifest, entries, revision, watch)
-            if previous and not has_only_lagged:
-                self._report_loss()
-        self.store_id, self.revision = change.store_id, 0
-        self._created_at = contents.head.create_revision if contents.head else 0
+    def _set_origin(self, store_id: int, head: Item | None, manifest: Manifest | None) -> None:
+        """Record which log the copy follows, now that the machine has a state of that log."""
+        self.store_id = store_id
+        self.revision = 0  # `catch_up` must wait until the listed entries are applied
+        self._created_at = head.create_revision if head else 0
         # The store's id is saved only together with a state of that store. After a restart, the
         # copy could otherwise append an entry that follows lost ones, which would damage the log.
         if self._local_log is not None:
             self._local_log.bind(self.store_id, manifest)
-        for entry in entries:
-            await self._apply(entry)
-        self.revision, self.is_loaded = revision, True
+
+    def _start_serving(self, revision: int) -> None:
+        """Record that a listing has been applied up to `revision`, and clear any earlier error."""
+        self.revision = revision
+        self.is_loaded = True
         self._listings += 1
         self.waiters.error = None
         self._health.recover()
@@ -366,7 +417,7 @@ class MachineFollower:
         try:
             manifest, snapshot = await self._log.read_snapshot()
         except BadMessage:
-            if not await self._log.exists():  # the object has just been deleted
+            if not await self._log.exists():  # the log has just been deleted
                 raise _Resynchronize from None
             raise
         # The snapshot may be newer than the listing. Starting again could go on forever beside fast
@@ -384,6 +435,8 @@ class MachineFollower:
         return entries[covered:], revision
 
     async def _install(self, manifest: Manifest | None, snapshot: bytes | None) -> None:
+        """Replace the machine's state with a snapshot or, without one, with the initial state."""
+        assert (manifest is None) == (snapshot is None), "a snapshot comes with its manifest"
         await self._in_thread(lambda: self.machine.restore(snapshot))
         if self._local_log is not None and manifest is not None and snapshot is not None:
             self._local_log.save_snapshot(manifest, [snapshot])
@@ -391,7 +444,9 @@ class MachineFollower:
         self.manifest = manifest
         self.size_at_snapshot = self.machine.size
         self.position = manifest.position if manifest else LogPosition.first()
-        self.checkpoint, self.segment_began_at, self._large_entries = None, None, {}
+        self.checkpoint = None
+        self.segment_began_at = None
+        self._large_entries = {}
 
     def _deleted(self) -> ObjectDeleted:
         return ObjectDeleted(f"{self._log} was deleted; close this copy, and open the object again")
@@ -406,6 +461,7 @@ class MachineFollower:
     # Applying entries.
 
     async def _apply(self, stored: StoredEntry) -> None:
+        """Apply the next entry. If this process has sent it, deliver the results."""
         entry = decode_entry(stored, self.position)
         results = await self._apply_commands(entry.commands)
         if self._local_log is not None:
@@ -430,6 +486,7 @@ class MachineFollower:
                 own.on_applied(results)
 
     async def _apply_commands(self, commands: list[bytes]) -> list[object]:
+        """Apply commands in time slices, between which the event loop runs. Returns the results."""
         apply, now = self.machine.apply, self._now
         results: list[object] = []
         while len(results) < len(commands):
@@ -444,7 +501,7 @@ class MachineFollower:
         return results
 
     def _stall_report(self) -> contextlib.AbstractContextManager[object]:
-        """Report a problem if the user's `apply` keeps a `with` block from ending in time."""
+        """Return a context manager that reports a problem if the user's `apply` hangs in it."""
         if self.machine.kind is ObjectKind.OBJECT:  # its machine runs no code of the user
             return contextlib.nullcontext()
         self._progress.expect_progress(
@@ -457,6 +514,10 @@ class MachineFollower:
     async def _begin_checkpoint(
         self, entry_id: str, entry: MachineEntry, own: Submission | None
     ) -> None:
+        """Record the state at a checkpoint, to compare it with the manifest that will follow.
+
+        If this process has sent the checkpoint, `own` also gets the state, which it then stores.
+        """
         assert self.manifest is not None
         began_at = self.waiters.clock() - max(time.time() - entry.timestamp, 0)
         attempt = self.checkpoint.attempt + 1 if self.checkpoint else 1
@@ -523,6 +584,15 @@ class MachineFollower:
             remedy = "correct the cause, and restart this process"
             self._health.report(HealthReason.OBJECT_STOPPED, str(error), remedy)
         self.waiters.fail(error)
+
+
+def _manifest_in(listing: LogContents) -> Manifest | None:
+    """Return the manifest in a listing, or None if the log does not exist. Raises BadMessage."""
+    if listing.head is None:  # any other keys are the remains of a deletion
+        return None
+    if listing.manifest is None:
+        raise BadMessage("its manifest was deleted")
+    return listing.manifest
 
 
 def damaged(name: str, error: BadMessage) -> IncompatibleVersion:

@@ -1,4 +1,4 @@
-"""Gives each process and connection its own copy of an object, and loads it on first use."""
+"""Gives each process and connection its own copy of a machine, and loads it on first use."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ class CopyHandle(Generic[C]):
     """A program's reference to a copy. It may be created before a fork or an event loop.
 
     Attributes:
-        log: The keys of the object.
+        log: The keys of the machine.
         copies: The copy of each process.
     """
 
@@ -28,7 +28,7 @@ class CopyHandle(Generic[C]):
         self._new_copy = new_copy
         self._is_closed = False
         self._open_blocks = 0
-        # A program that opens the object for each request, and never closes it, would otherwise
+        # A program that opens the machine for each request, and never closes it, would otherwise
         # accumulate copies, each of which applies every entry.
         weakref.finalize(self, _close_unused, self.copies).atexit = False
 

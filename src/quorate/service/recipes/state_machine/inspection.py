@@ -57,7 +57,7 @@ class ObjectSummary(msgspec.Struct, frozen=True):
     idempotency_bytes: int | None = None
 
     def shortened(self) -> ObjectSummary:
-        """Limit the texts that the object's writer has chosen, which could have megabytes."""
+        """Return a copy with shortened texts. The object's writer can make them megabytes long."""
         return msgspec.structs.replace(
             self,
             class_name=shortened(self.class_name, CLASS_CHARACTERS_SHOWN),

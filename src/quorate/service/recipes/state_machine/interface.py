@@ -8,6 +8,10 @@ from typing import Protocol
 class StateMachine(Protocol):
     """A deterministic state machine, for `Client.state_machine`. A class need not inherit from it.
 
+    `apply` and read functions run on the client's event loop. `snapshot` and `restore` usually run
+    in a worker thread, so they must not use anything that is bound to one thread. No command or
+    read runs in the meantime, so the machine needs no lock.
+
     Source: Schneider, "Implementing Fault-Tolerant Services Using the State Machine Approach",
     1990.
 
@@ -45,12 +49,15 @@ class StateMachine(Protocol):
     def snapshot(self) -> bytes:
         """Encode the whole state. Equal states must give equal bytes, which copies compare.
 
+        This runs in a worker thread. Only the initial state is encoded elsewhere: in the call of
+        `state_machine`, and on the event loop when the first command creates the log.
+
         Returns:
             The encoded state.
         """
 
     def restore(self, snapshot: bytes, /) -> None:
-        """Replace the whole state.
+        """Replace the whole state. This runs in a worker thread.
 
         Args:
             snapshot: A result of `snapshot`, possibly from another process or an earlier release.

@@ -17,7 +17,7 @@ async def existing_names(core: ClientCore, prefix: str, timeout: float | None) -
 
 
 async def names_with_keys(core: ClientCore, prefix: str, timeout: float | None) -> list[str]:
-    """Return `existing_names`, and also the names that an interrupted deletion has left keys of."""
+    """Return `existing_names`, and the names whose keys an interrupted deletion has left."""
     start = key_prefix(OBJECTS_PREFIX, prefix).removesuffix(b"/")
     try:
         names = await _names(core, start, timeout)
@@ -28,7 +28,10 @@ async def names_with_keys(core: ClientCore, prefix: str, timeout: float | None) 
 
 
 async def _names(core: ClientCore, prefix: bytes, timeout: float | None) -> list[str]:
-    """Read only the first key of each object: the others may have gigabytes."""
+    """Return the names of the objects whose keys have this prefix.
+
+    Only the first key of each object is read, because the others may have gigabytes.
+    """
     names = []
     start, end = prefix, prefix_end(prefix)
     while start < end and (items := (await core.page(Range(start, end, limit=1), timeout)).items):

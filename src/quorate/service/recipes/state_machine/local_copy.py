@@ -30,7 +30,7 @@ class LocalCopy:
     """Owns the tasks that follow the log and compact it, and appends commands to it.
 
     Attributes:
-        log: The keys of the object.
+        log: The keys of the machine.
         follower: The machine, and its position in the log.
         is_writer: Whether this copy has prepared to write. Only such copies store snapshots.
     """
@@ -59,7 +59,11 @@ class LocalCopy:
 
     @property
     def is_current(self) -> bool:
-        """False after `close`, and in another process, event loop or use of the client."""
+        """Whether the copy can be used here.
+
+        This is False after `close`, in another process or event loop, and once the client's
+        connection has been closed.
+        """
         core = self.log.core
         return (
             not (self._is_stopped or core.closed) and core.when_closed() is self._transport_closed
@@ -74,7 +78,7 @@ class LocalCopy:
 
     @property
     def is_loaded(self) -> bool:
-        """Whether `load` has nothing left to wait for."""
+        """Whether the state has been loaded, so that `load` would return at once."""
         return self.follower.is_loaded
 
     def spawn(
@@ -134,13 +138,13 @@ class LocalCopy:
         return outcome
 
     async def _reclaim(self, deadline: float) -> bool:
-        """Free space in any object, because the store is full. Returns whether that worked."""
+        """Free space in any machine, because the store is full. Returns whether that worked."""
         if self._reclaim_space is None or not self.is_current:
             return False
         return await self._reclaim_space(self.log.core, deadline - self.follower.waiters.clock())
 
     async def _append_or_compact(self, command: Command) -> CommandOutcome:
-        """Append a command. If the store is full, compact this object's log, and retry."""
+        """Append a command. If the store is full, compact this machine's log, and retry."""
         if self.follower.manifest is None:
             try:
                 await self._create(command.deadline)
@@ -167,7 +171,7 @@ class LocalCopy:
         return pending.outcome.result()
 
     async def create(self, deadline: float) -> None:
-        """Create the object with the initial state, unless it exists, and wait for its log."""
+        """Create the log with the initial state, unless it exists, and wait until it is loaded."""
         attempt_deadline = deadline
         while True:
             try:
@@ -185,7 +189,7 @@ class LocalCopy:
             if waiters.clock() >= deadline:
                 raise Unavailable(f"cannot create {self.log}: {self.log.core.timeout_message}")
             manifest = Manifest(new_id(), machine.kind, machine.class_name, LogPosition.first())
-            with contextlib.suppress(OutcomeUnknown):  # the watch tells
+            with contextlib.suppress(OutcomeUnknown):  # the watch shows whether it was created
                 await self.log.create(manifest, machine.snapshot())
                 await waiters.wait(lambda: follower.manifest, deadline)
             await waiters.wait(waiters.is_readable)

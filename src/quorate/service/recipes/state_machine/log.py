@@ -1,7 +1,7 @@
 """How the store keeps a replicated state machine.
 
     quorate/objects/NAME/
-        id                           written once, when the object is created
+        id                           written once, when the machine is created
         log/entries/SEGMENT/ID       a batch of commands; entries are ordered by their revisions
         log/head                     the id of the open segment; rewritten with each entry
         log/manifest                 describes the latest snapshot
@@ -11,7 +11,7 @@
 
 Copies watch `log/`. The log is divided into segments, and an entry can be added only to the open
 one. That bounds what must be remembered to recognize a retry, and lets one range delete remove a
-whole segment. No record contains a revision, so an object can move to another store.
+whole segment. No record contains a revision, so a machine can move to another store.
 """
 
 from __future__ import annotations
@@ -96,7 +96,10 @@ class MachineEntry(msgspec.Struct, array_like=True, gc=False, forbid_unknown_fie
 
     @property
     def reports_full_store(self) -> bool:
-        """Whether the entry says that the latest snapshot did not fit. Nothing else is empty."""
+        """Whether the entry says that the latest snapshot did not fit into the store.
+
+        Such a report is the only entry that has no commands and is not a checkpoint.
+        """
         return not (self.commands or self.is_checkpoint)
 
 
@@ -116,7 +119,7 @@ class Segment(NamedTuple):
 
 
 class LogOrigin(NamedTuple):
-    """The store of a log, and the revision that has created its head, or 0 if that is unknown."""
+    """Identifies a log by its store, and by the revision that created its head (0 if unknown)."""
 
     store_id: int
     created_at: int
@@ -128,7 +131,7 @@ class LogPosition(NamedTuple):
     Attributes:
         segment: The segment of the next entry.
         offset: The number of earlier entries in that segment.
-        entries: The number of earlier entries since the object was created.
+        entries: The number of earlier entries since the machine was created.
         size: The total size of those entries in the store, in bytes.
         history: A hash of the ids of those entries, in their order.
     """
@@ -208,7 +211,7 @@ class LogContents(NamedTuple):
 
 
 def new_id() -> str:
-    """Return an id for an entry or an object."""
+    """Return an id for an entry or a machine."""
     return secrets.token_hex(8)
 
 
@@ -240,10 +243,10 @@ def decode_entry(stored: StoredEntry, position: LogPosition) -> MachineEntry:
 
 
 class MachineKeys:
-    """The keys of one object, and the meaning of their values.
+    """The keys of one machine, and the meaning of their values.
 
     Attributes:
-        name: The name of the object.
+        name: The name of the machine.
         prefix: The prefix of all its keys.
         watched: The prefix that copies watch.
         head_key: The key whose revision is that of the latest entry.
@@ -283,7 +286,7 @@ class MachineKeys:
         return LogContents(head, manifest, entries)
 
     def parse_snapshot(self, items: Iterable[Item]) -> tuple[Manifest, bytes]:
-        """Find the latest snapshot among the object's items. Raises BadMessage."""
+        """Find the latest snapshot among the machine's items. Raises BadMessage."""
         values = {item.key: item.value for item in items}
         if self._snapshot_manifest_key not in values:
             raise BadMessage("its snapshot was deleted")
@@ -318,7 +321,7 @@ class MachineKeys:
 
 
 class MachineLog(MachineKeys):
-    """The requests that read and change the keys of one object.
+    """The requests that read and change the keys of one machine.
 
     Attributes:
         core: The store.
@@ -331,18 +334,21 @@ class MachineLog(MachineKeys):
         self.timeout = core.timeout_s(timeout)
 
     def opening_health(self) -> HealthIndicator:
-        """Return the indicator of a failed load, which lasts until a load or a deletion works."""
+        """Return the health indicator that reports a failure to load the machine.
+
+        The problem lasts until a later load succeeds, or the machine is deleted.
+        """
         return self.core.health.shared_indicator(f"opening {self}")
 
     # Reading.
 
     async def read_head(self) -> tuple[int, int | None]:
-        """Read the store's id and the latest entry's revision, which is None without an object."""
+        """Read the store's id and the latest entry's revision, which is None without a machine."""
         page = await self.core.page(Range(self.head_key, self.head_key + b"\0"), self.timeout)
         return page.store_id, page.items[0].mod_revision if page.items else None
 
     async def exists(self) -> bool:
-        """Check whether the object exists."""
+        """Check whether the machine exists."""
         return (await self.read_head())[1] is not None
 
     async def first_change(self, watch: WatchBuffer) -> Change:
@@ -368,7 +374,10 @@ class MachineLog(MachineKeys):
         return self.parse_snapshot(await self.read_items(self.snapshots))
 
     async def count_surplus_parts(self, manifest: Manifest) -> int:
-        """Count the parts beyond those of a snapshot. Missing keys make the result negative."""
+        """Return how many more parts are stored than this manifest's snapshot has.
+
+        The result is negative if parts are missing.
+        """
         query = Range(self.snapshots, prefix_end(self.snapshots), count_only=True)
         parts = (await self.core.page(query, self.timeout)).count - 1  # without the manifest
         return parts - (manifest.size + VALUE_BYTES - 1) // VALUE_BYTES
@@ -376,7 +385,7 @@ class MachineLog(MachineKeys):
     # Writing.
 
     def first_puts(self, manifest: Manifest, chunks: Iterable[bytes]) -> list[Put]:
-        """Return all keys of a new object, whose first snapshot consists of these chunks."""
+        """Return all keys of a new machine, whose first snapshot consists of these chunks."""
         parts = _SnapshotParts(self.parts_folder(manifest.position), chunks)
         return [
             Put(self._id_key, manifest.object_id.encode()),
@@ -386,7 +395,7 @@ class MachineLog(MachineKeys):
         ]
 
     async def create(self, manifest: Manifest, chunks: Iterable[bytes]) -> bool:
-        """Create the object with its first snapshot. Returns False if the object exists."""
+        """Create the machine with its first snapshot. Returns False if the machine exists."""
         writes = self.first_puts(manifest, chunks)
         if await self._write_if(_absent(self._manifest_key), *writes):
             return True
@@ -435,7 +444,7 @@ class MachineLog(MachineKeys):
         return Txn(conditions, writes, [], origin.store_id)
 
     async def restore(self, items: list[Item]) -> bool:
-        """Copy all keys of an object from another store. Returns False if the object exists."""
+        """Copy all keys of a machine from another store. Returns False if the machine exists."""
         ordered = sorted(items, key=lambda item: item.create_revision)
         values = {item.key: item.value for item in ordered}
         if self.head_key not in values:  # the object was being deleted
@@ -532,7 +541,7 @@ class MachineLog(MachineKeys):
     # Deletion.
 
     async def delete(self) -> bool:
-        """Delete the object. Returns whether it existed."""
+        """Delete the machine. Returns whether it existed."""
         writes: list[Operation] = [Delete(self.head_key), Delete(self._writer_key)]
         exists = Comparison(self.head_key, Target.VERSION, Relation.GREATER, 0)
         existed = await self._write_if(exists, *writes)
@@ -544,7 +553,7 @@ class MachineLog(MachineKeys):
         return existed
 
     async def finish_deletion(self) -> None:
-        """Delete the remaining keys of an object that has lost its head."""
+        """Delete the remaining keys of a machine that has lost its head."""
         # The manifest goes last, because it prevents `create`. A new object of the same name would
         # otherwise replay the entries that an interrupted deletion has left.
         is_deleted = _absent(self.head_key)
@@ -587,6 +596,7 @@ class _SnapshotParts:
         return msgspec.structs.replace(manifest, size=self._size, digest=self._hash.digest())
 
     def _put(self, part: bytes) -> Put:
+        assert self._size % VALUE_BYTES == 0, "only the last part is short"
         key = self._folder + b"%08x" % (self._size // VALUE_BYTES)
         self._size += len(part)
         self._hash.update(part)

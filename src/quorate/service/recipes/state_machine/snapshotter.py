@@ -1,11 +1,11 @@
-"""Decides when this process stores a snapshot of an object, and stores it.
+"""Decides when this process stores a snapshot of a machine, and stores it.
 
 A snapshot is due when it would free half the size of the state. That bounds the log, and keeps the
 cost of a command independent of the state. Whether a snapshot is due depends on the log alone, and
-any process that writes to the object may store it.
+any process that writes to the machine may store it.
 
-A small object may have a longer log while it is in use. A writer *trims* that log, with a snapshot
-that also ends the segment, when the object has become quiet or when the writer closes its copy.
+A small machine may have a longer log while it is in use. A writer *trims* that log, with a snapshot
+that also ends the segment, when the machine has become quiet or when the writer closes its copy.
 """
 
 from __future__ import annotations
@@ -34,15 +34,15 @@ from quorate.service.recipes.state_machine.log import (
 from quorate.service.recipes.state_machine.submissions import Submission
 
 LOG_BYTES_MIN = 64 << 10
-"""The log may grow to this size while the object is in use."""
+"""The log may grow to this size while the machine is in use."""
 QUIET_LOG_BYTES_MIN = 4 << 10
 """A shorter log is not trimmed."""
 QUIET_S = 5.0
-"""An object is quiet after this time without an entry. Its log is trimmed at most that often."""
+"""A machine is quiet after this time without an entry. Its log is trimmed at most that often."""
 GARBAGE_SHARE = 8
-"""For the sake of another object, a snapshot must free at least one part in this many."""
+"""A snapshot that makes room for another machine must free more than an eighth of its size."""
 BUSY_LOG_BYTES_MIN = 512 << 10
-"""The log may grow to this size while its segment is new, so that a busy object is not slowed."""
+"""The log may grow to this size while its segment is new, so that a busy machine is not slowed."""
 START_DELAY_S = 0.1
 """The longest delay of a snapshot in the background. A process that exits after its call has then
 not begun a snapshot for which others would wait."""
@@ -53,7 +53,7 @@ further attempt gets twice as long."""
 DOUBLINGS_MAX = 6
 FULL_STORE_DOUBLINGS_MAX = 10
 """A snapshot that did not fit is retried after the same delays, up to about half an hour, or as
-soon as the object has changed by an eighth of its size."""
+soon as the machine has changed by an eighth of its size."""
 
 
 def allowed_log_bytes(state_bytes: int, *, is_busy: bool) -> int:
@@ -91,7 +91,7 @@ class Snapshotter:
                     await backoff.wait()
 
     async def _trim_until_due(self) -> None:
-        """Wait until a snapshot is due, and trim the log whenever the object is quiet."""
+        """Wait until a snapshot is due, and trim the log whenever the machine is quiet."""
         follower, waiters = self._follower, self._follower.waiters
         while True:
             await waiters.wait(lambda: self._is_due() or self._needs_trimming())
@@ -102,7 +102,7 @@ class Snapshotter:
                 await self.trim()
 
     async def trim(self) -> None:
-        """Replace a log that is too long for a quiet object. Errors of the store are ignored."""
+        """Replace a log that is too long for a quiet machine. Errors of the store are ignored."""
         async with self._writing:
             # Short programs close their copies all the time. If each of them ended the segment, a
             # distant process could never append, and each program would pay for a snapshot.
@@ -115,7 +115,7 @@ class Snapshotter:
                 self._trimmed_position = self._follower.position
 
     def has_garbage(self) -> bool:
-        """Check whether a snapshot would free enough to be worth storing for another object."""
+        """Check whether a snapshot would free enough to be worth storing for another machine."""
         return self._garbage_bytes() > self._retained_bytes() // GARBAGE_SHARE
 
     async def store_if_due(self) -> None:
@@ -157,15 +157,18 @@ class Snapshotter:
         return follower.manifest.size * size // follower.size_at_snapshot
 
     def _reclaimable_bytes(self) -> int:
-        """Return how much any snapshot would free."""
+        """Return how many bytes a snapshot would free if it left the segment open."""
         follower = self._follower
         if follower.manifest is None:
             return 0
         log_bytes = follower.position.size - follower.manifest.position.size
-        return log_bytes and log_bytes + follower.manifest.size - self._retained_bytes()
+        if not log_bytes:
+            return 0
+        shrunk_bytes = follower.manifest.size - self._retained_bytes()
+        return log_bytes + shrunk_bytes
 
     def _garbage_bytes(self) -> int:
-        """Return how much a snapshot would free that also ends the segment."""
+        """Return how many bytes a snapshot would free if it also ended the segment."""
         manifest = self._follower.manifest
         covered_entries = 0 if manifest is None else manifest.position.offset
         return self._reclaimable_bytes() + covered_entries * ENTRY_OVERHEAD_BYTES
@@ -225,6 +228,11 @@ class Snapshotter:
                 await self._store()
 
     async def _store(self, *, ends_segment: bool = False, is_trim: bool = False) -> None:
+        """Append a checkpoint, wait until this copy has applied it, and store the state there.
+
+        Nothing is stored if the checkpoint is rejected, for example because another process has
+        begun a snapshot first.
+        """
         log, follower, waiters = self._log, self._follower, self._follower.waiters
         waiters.raise_error()
         if follower.checkpoint is not None:

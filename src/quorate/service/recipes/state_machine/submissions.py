@@ -56,6 +56,7 @@ class Submissions:
     @contextlib.contextmanager
     def tracking(self, submission: Submission) -> Iterator[Submission]:
         """Track whether an entry appears in the log, until the `with` block ends."""
+        assert submission.id not in self._by_id, "each entry has its own id"
         self._by_id[submission.id] = submission
         try:
             yield submission

@@ -27,10 +27,12 @@ class Waiters:
 
     def clock(self) -> float:
         """Return the time for deadlines, in seconds. It stands still while the copy is paused."""
-        return (self._loop.time() if self._paused_at is None else self._paused_at) - self._paused_s
+        if self._paused_at is not None:
+            return self._paused_at - self._paused_s
+        return self._loop.time() - self._paused_s
 
     def is_readable(self) -> bool:
-        """Check that no thread is using the machine."""
+        """Return whether the machine may be read, because no worker thread is using it."""
         return self._paused_at is None
 
     @contextlib.contextmanager
