@@ -144,6 +144,25 @@ def test_a_table_that_changes_while_it_is_fetched_does_not_get_the_old_version(
     assert process.runner.read(before, audit, (), {}) == (TOTAL, 0)
 
 
+def test_a_table_that_is_replaced_during_a_scan_is_not_cached_under_the_new_version() -> None:
+    def keep_first_tasks(board: Any) -> None:
+        board.tasks = {number: board.tasks[number] for number in range(kept)}
+        board.tasks[kept - 1].notes *= 20 * COUNT  # a table that shrank would lose its cache
+
+    def count_tasks(board: Any) -> int:
+        tasks = iter(board.tasks.values())
+        next(tasks)
+        while commits:
+            writer.call(commits.pop())
+        return 1 + len(list(tasks))
+
+    kept, commits = COUNT // 3, [keep_first_tasks]
+    process = Process(board_of(MutableMapping))
+    writer, read = Process(board_of(MutableMapping), process.document), reader_of(process)
+    assert read(count_notes) == COUNT
+    assert read(count_tasks) == kept
+
+
 def test_an_interrupted_read_discards_the_cache_and_releases_it() -> None:
     def interrupted(board: Any) -> None:
         raise KeyboardInterrupt(count_notes(board))

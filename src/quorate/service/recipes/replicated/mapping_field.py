@@ -94,9 +94,13 @@ class MappingField(LoadedField, StoredItems):
         cache = self.cache
         if not self._loading.is_read or cache is None or 2 * len(cache.by_text) < self.length():
             return None
+        # The table is fetched again, because `_table` may be older than the version that the cache
+        # records. If the event loop has replaced the table since this thread began its scan, later
+        # reads would otherwise get the old items until the field changes again.
+        source, name = self._loading.source, self.field.name
         # The function may stop before it reaches an item that this release cannot decode.
         with contextlib.suppress(IncompatibleVersion):
-            cache.update(self._loading.source, self.field.name, self.table, self._decode)
+            cache.update(source, name, lambda: source.table(name), self._decode)
             self.items = cache.items
             return cache
         return None
