@@ -186,3 +186,10 @@ def test_a_snapshot_with_items_of_something_that_is_no_table_is_damaged(name: st
     snapshot = b"".join(filled().snapshot()) + document._frame(document._Items(name, {}))
     with pytest.raises(BadMessage, match="unknown table"):
         Document().restore(snapshot)
+
+
+def test_a_snapshot_is_encoded_a_few_items_at_a_time(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(document, "FRAME_ITEMS", 2)
+    state = Document()
+    run_on(state, lambda it: it.items.update(dict.fromkeys("abcde", "marker")))
+    assert [frame.count(b"marker") for frame in state.snapshot()] == [0, 2, 2, 1]

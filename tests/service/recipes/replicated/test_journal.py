@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import errno
 import os
 from pathlib import Path
 from typing import Any
@@ -122,3 +123,15 @@ def test_only_the_owner_can_read_a_new_or_an_existing_database(tmp_path: Path) -
         with contextlib.closing(CallJournal(tmp_path, "bank")):
             assert {file.stat().st_mode & 0o077 for file in tmp_path.glob("calls.*")} == {0}
         (tmp_path / "calls.sqlite3").chmod(0o644)
+
+
+def test_neither_a_closed_nor_a_rejected_directory_keeps_a_descriptor(tmp_path: Path) -> None:
+    with spy(file_locks, "try_lock") as try_lock:
+        journal = CallJournal(tmp_path, "bank")
+        with pytest.raises(UsageError):
+            CallJournal(tmp_path, "bank")
+        journal.close()
+    assert try_lock.call_count == 2
+    for call in try_lock.call_args_list:
+        with pytest.raises(OSError, match=os.strerror(errno.EBADF)):
+            os.fstat(call.args[0])

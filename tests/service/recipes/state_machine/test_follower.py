@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import time
 from typing import Any
+from unittest import mock
 
 import pytest
 from msgspec import msgpack
@@ -655,3 +656,16 @@ async def test_a_directory_replaces_its_entries_with_a_snapshot_at_a_checkpoint(
         await bank.read(balance)
         saved = copy_of(bank)._journal.saved_log()
     assert (saved.manifest.position.entries, saved.entries) == (2, [])
+
+
+@on_site
+async def test_the_backoff_grows_during_an_outage_and_starts_over_in_the_next(site: Site) -> None:
+    follower = copy_of(await site.open()).follower
+    for _outage in range(2):
+        with mock.patch.object(follower, "_follow", side_effect=Unavailable("outage")) as follow:
+            follower._watch.fail(Unavailable("outage"))
+            await asyncio.sleep(0.5)
+            assert follow.call_count >= 2
+            await asyncio.sleep(10)
+            assert follow.call_count < 20  # the first delay alone would allow over 100 attempts
+        await asyncio.sleep(3)

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 import quorate
-from quorate.service.recipes.state_machine.listing import _names
+from quorate.service.recipes.state_machine.listing import _names, names_with_keys
 from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank, Counter
@@ -111,3 +111,13 @@ async def test_no_empty_range_is_read_after_the_only_object_below_a_prefix(site:
     with spy(type(site.log.core), "page") as page:
         assert await _names(site.log.core, site.log.prefix, None) == ["bank"]
     assert page.call_count == 1
+
+
+@on_site
+async def test_a_listing_reads_one_key_of_each_object(site: Site) -> None:
+    names = ["hall", "room"]
+    for name in names:
+        await deposit(site.client.replicated(name, Bank))
+    with spy(type(site.log.core), "page") as page:
+        assert await names_with_keys(site.log.core, "", None) == names
+    assert page.call_count == len(names) + 1  # the last request finds no further object

@@ -1,7 +1,9 @@
 """Copies on simulated hosts, with each fault at the step where it matters."""
 
 import asyncio
+import gc
 import math
+import weakref
 from typing import Any
 from unittest import mock
 
@@ -403,3 +405,14 @@ async def test_creating_an_object_waits_for_the_machines_thread_and_for_the_log(
         await asyncio.sleep(0.1)
         await copy_of(counter).create(math.inf)
     assert was_readable == [True, True]
+
+
+@on_site
+async def test_a_closed_copy_is_freed_while_its_client_stays_open(site: Site) -> None:
+    bank = await site.open()
+    await deposit(bank)
+    copy = weakref.ref(copy_of(bank))
+    await bank.close()
+    await asyncio.sleep(1)
+    gc.collect()
+    assert copy() is None
