@@ -4,7 +4,7 @@ During an upgrade, two releases apply the same log. A release stops at an entry 
 decode, because its state would diverge if it skipped the entry. So if an upgraded leader wrote one
 new command, all older replicas would exit, and exit again after each restart. A newer release
 therefore acts like the release of the store's format, until an operator raises that format.
-ADR 84 has the rules.
+ADR 49 has the rules.
 """
 
 from __future__ import annotations

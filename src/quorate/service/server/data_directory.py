@@ -2,7 +2,7 @@
 
 `quorate restore` raises the setting `generation`, and writes the file NODE.restore for the first
 replica. When a replica starts, it moves the data of an earlier generation aside, and the first one
-loads that file. ADR 72 has the reasons.
+loads that file. ADR 28 has the reasons.
 """
 
 from __future__ import annotations
