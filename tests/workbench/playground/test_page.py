@@ -70,6 +70,15 @@ def test_no_label_of_the_diagram_is_cut_off(player: Player, width: int) -> None:
     assert player.page.locator("html, #diagram, #run li, #lanes b").evaluate_all(too_wide) == 0
 
 
+def test_the_nodes_stay_within_their_card_when_the_diagram_widens(player: Player) -> None:
+    player.page.set_viewport_size({"width": 1280, "height": 800})
+    outside = """all => all.filter(node => node.getBoundingClientRect().right
+        > node.parentNode.getBoundingClientRect().right).length"""
+    player.choose(protocol="two_generals")
+    player.choose(protocol="lease")
+    assert player.page.locator("#ring .node").evaluate_all(outside) == 0
+
+
 def test_the_diagram_has_room_for_a_request_of_pbft(player: Player) -> None:
     player.choose(protocol="pbft")
     player.press("Step")

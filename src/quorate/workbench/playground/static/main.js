@@ -71,8 +71,9 @@ function show(response) {
 }
 
 function drawPictures(duration) {
-  drawRing(state, duration);
+  // The diagram comes first: with many nodes it widens its column, which narrows that of the ring.
   drawDiagram(furthest, state.run.at, (at) => goTo(() => at));
+  drawRing(state, duration);
 }
 
 function drawSetup() {
