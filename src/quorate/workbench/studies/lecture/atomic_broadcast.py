@@ -3,11 +3,16 @@ consensus."""
 
 from __future__ import annotations
 
+import msgspec
+
+from quorate.kernel import Crash, Note, Trace
 from quorate.protocols import find
+from quorate.workbench.sim.trace_executor import Execution
 from quorate.workbench.studies.cost import size_rows
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, simulated
+from quorate.workbench.trace_world import world_of
 
 SEQUENCER = "abcast_by_sequencer"
 TOKEN = "abcast_by_token"
@@ -37,6 +42,31 @@ def _price(protocol: str, what: str, expected: str) -> Finding:
     )
 
 
+def _forgotten_withdrawal() -> Finding:
+    """Check the cash machine n1, which pays when it delivers its own message.
+
+    The shortest run needs no crash, because a slow n1 looks the same to n2. The run that is shown
+    has the lecture's crash, just before n2 excludes n1.
+    """
+    what = "a machine that pays as soon as a cheap ABCAST allows"
+    found = checked(what, SEQUENCER, "uniform agreement", "violated", world="cash")
+    if found.trace is None:
+        return found
+    *payment, exclusion = ((record.node, record.event) for record in found.trace.records)
+    execution = Execution(world_of(found.trace.header))
+    steps = [execution.happen(*step) for step in (*payment, ("n1", Crash()), exclusion)]
+    records = tuple(step.record(number, None) for number, step in enumerate(steps))
+    notes = (
+        Note(len(payment), "n1 pays out $300 in cash"),
+        Note(len(records), "n2 goes on, and has no record of the $300"),
+    )
+    return msgspec.structs.replace(
+        found,
+        detail="the message n1.1 stands for a withdrawal of $300",
+        trace=Trace(found.trace.header, records, notes),
+    )
+
+
 CLAIMS = (
     Claim(
         name="uniformity-is-costly",
@@ -58,15 +88,10 @@ CLAIMS = (
         says="Issue cash only once no crash can erase the withdrawal: dynamic uniformity.",
         source="Hadzilacos and Toueg, Fault-Tolerant Broadcasts and Related Problems, 1994",
         protocols=(SEQUENCER,),
-        show=lambda: tuple(
-            checked(
-                what, SEQUENCER, "uniform agreement", verdict, world="cash",
-                settings={"uniform": uniform},
-            )
-            for what, verdict, uniform in (
-                ("a machine that pays as soon as a cheap ABCAST allows", "violated", False),
-                ("a machine that pays when all others know of it", "holds", True),
-            )
+        show=lambda: (
+            _forgotten_withdrawal(),
+            checked("a machine that pays when all others know of it", SEQUENCER,
+                    "uniform agreement", "holds", world="cash", settings={"uniform": True}),
         ),
     ),
     Claim(

@@ -194,7 +194,7 @@ CLAIMS = (
     Claim(
         name="a-split-brain",
         section=CA,
-        says="Read-one-write-all acts like a single copy, until a partition splits it into two.",
+        says="Read-one-write-all-available acts like a single copy, until a partition splits it.",
         source=SATYA,
         protocols=(CODA,),
         show=lambda: (

@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 
 from quorate._platform import shell
-from quorate.kernel import Header, Network, NodeId, Trace, World
+from quorate.kernel import Header, Kind, Network, NodeId, Trace, World
 from quorate.protocols import configured
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world, find_mutant
@@ -22,6 +22,8 @@ from quorate.workbench.studies.lecture.claim import Finding
 
 CONTROL_STATES = 20_000
 """How many more states of the real protocol are searched than it took to catch its mutant."""
+POSSIBLE = "can happen"
+"""The finding for a `sometimes` property, of which "holds" would read as "in every run"."""
 
 
 def checked(
@@ -52,6 +54,8 @@ def checked(
     result = search(_with_only(built, judged), header=header)
     verdict = next(verdict for verdict in result.verdicts if verdict.name == judged)
     found: str = verdict.verdict
+    if found == "holds" and verdict.kind == Kind.SOMETIMES.value and expected == POSSIBLE:
+        found = POSSIBLE
     detail = f"{result.distinct:,} states"
     if verdict.trace is not None:
         detail = f"in as few as {len(verdict.trace.records)} steps"

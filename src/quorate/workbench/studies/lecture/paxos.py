@@ -300,7 +300,8 @@ CLAIMS = (
     Claim(
         name="the-point-of-no-return",
         section="A Paxos Round",
-        says="Once a majority of agents has accepted, there is no way back, even if nobody knows.",
+        says="Once a majority of agents has accepted in the same ballot, there is no way back, "
+        "even if nobody knows.",
         source=SIMPLE,
         protocols=("paxos",),
         show=lambda: (_settled(),),

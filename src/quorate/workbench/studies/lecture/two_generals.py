@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from quorate.kernel import Header
+import msgspec
+
+from quorate.kernel import Header, Trace
 from quorate.properties.generals import Attacks, Waits
 from quorate.protocols import build_world
 from quorate.workbench.sim.fault_script import Delivery, run_scripted
 from quorate.workbench.studies.lecture.claim import Claim, Finding
-from quorate.workbench.studies.lecture.evidence import checked, simulated
+from quorate.workbench.studies.lecture.evidence import POSSIBLE, checked, simulated
+from quorate.workbench.trace_world import world_of
 
 BALANCE = "cash issued = money deducted"
 
@@ -32,6 +35,23 @@ def _last_letter_lost() -> Finding:
     )
 
 
+def _unbalanced(what: str, first: str, lost: str) -> Finding:
+    """Run a withdrawal without a commit protocol, and lose one message.
+
+    A crash has the same effect, but a restarted node repeats its total, which looks like a second
+    payment.
+    """
+    header = Header(protocol="bank", world="naive", settings={"first": first}, executor="sim")
+    run = run_scripted(world_of(header), (Delivery(arrives_ms=(), message=lost),), header=header)
+    unmet = run.monitor.unmet_eventually()
+    return Finding(
+        what=f"{what}: {BALANCE}",
+        expected="violated",
+        found="violated" if unmet == BALANCE else "holds",
+        trace=Trace(msgspec.structs.replace(header, violated=unmet), run.trace.records),
+    )
+
+
 CLAIMS = (
     Claim(
         name="two-generals",
@@ -41,7 +61,7 @@ CLAIMS = (
         protocols=("two_generals",),
         show=lambda: (
             _last_letter_lost(),
-            checked("some pattern of lost letters", "two_generals", "one attacks alone", "holds"),
+            checked("some pattern of lost letters", "two_generals", "one attacks alone", POSSIBLE),
             checked(
                 "generals who do nothing unless they are certain",
                 "two_generals",
@@ -58,15 +78,8 @@ CLAIMS = (
         source="Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3",
         protocols=("bank", "two_phase_commit"),
         show=lambda: (
-            checked("the bank deducts, then responds", "bank", BALANCE, "violated", world="naive"),
-            checked(
-                "cash is issued, then the bank is asked",
-                "bank",
-                BALANCE,
-                "violated",
-                world="naive",
-                settings={"first": "issue"},
-            ),
+            _unbalanced("the bank deducts, and its response is lost", "deduct", lost="Done"),
+            _unbalanced("cash is issued, and the request is lost", "issue", lost="Deduct"),
             checked(
                 "the bank is asked again",
                 "bank",
@@ -74,6 +87,7 @@ CLAIMS = (
                 "violated",
                 world="naive",
                 settings={"tries": 2},
+                crashes=0,
             ),
             checked("two-phase commit, every schedule with a crash", "bank", BALANCE, "holds"),
             checked("the same", "bank", "charged once", "holds"),
