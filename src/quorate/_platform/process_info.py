@@ -6,6 +6,7 @@ import contextlib
 import os
 import sys
 from pathlib import Path
+from typing import NamedTuple
 
 _STATM = Path("/proc/self/statm")
 _OWN_CGROUPS = Path("/proc/self/cgroup")
@@ -24,9 +25,7 @@ def start_time(pid: int) -> str | None:
         except psutil.AccessDenied:
             return ""
     if os.path.isdir("/proc/self"):
-        try:
-            fields = Path(f"/proc/{pid}/stat").read_bytes().rpartition(b")")[2].split()
-        except (FileNotFoundError, ProcessLookupError):
+        if not (fields := _stat_fields(pid)):
             return None
         state, started = fields[0], fields[19]  # fields 3 and 22 in proc_pid_stat(5)
         return None if state == b"Z" else started.decode()
@@ -37,6 +36,46 @@ def start_time(pid: int) -> str | None:
     except PermissionError:
         pass
     return ""
+
+
+class Activity(NamedTuple):
+    """The CPU time of a process so far, and whether it sleeps instead of waiting for a core."""
+
+    cpu_s: float
+    is_sleeping: bool
+
+
+def activity(pid: int) -> Activity | None:
+    """Return what a process is doing, or None if it is gone. On Windows, each seems to sleep."""
+    if sys.platform == "win32":
+        import psutil
+
+        try:
+            return Activity(sum(psutil.Process(pid).cpu_times()[:2]), is_sleeping=True)
+        except psutil.Error:
+            return None
+    if os.path.isdir("/proc/self"):
+        if not (fields := _stat_fields(pid)):
+            return None
+        ticks = int(fields[11]) + int(fields[12])  # fields 14 and 15 in proc_pid_stat(5)
+        return Activity(ticks / os.sysconf("SC_CLK_TCK"), fields[0] == b"S")
+    import subprocess
+
+    command = ["ps", "-o", "state=", "-o", "time=", "-p", str(pid)]
+    words = subprocess.run(command, capture_output=True, text=True, check=False).stdout.split()
+    if not words:
+        return None
+    parts = reversed(words[1].replace(",", ".").split(":"))  # seconds, minutes, hours
+    cpu_s = sum(float(part) * 60**place for place, part in enumerate(parts))
+    return Activity(cpu_s, words[0].startswith(("S", "I")))
+
+
+def _stat_fields(pid: int) -> list[bytes]:
+    """Return the fields of proc_pid_stat(5) from the third on, or none if the process is gone."""
+    try:
+        return Path(f"/proc/{pid}/stat").read_bytes().rpartition(b")")[2].split()
+    except (FileNotFoundError, ProcessLookupError):
+        return []
 
 
 def resident_bytes() -> int:

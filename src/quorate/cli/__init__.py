@@ -74,8 +74,8 @@ def run(arguments: Sequence[str]) -> int:
     except UnicodeEncodeError as error:  # mostly from an argument
         text = f"cannot encode {error.object!r} as {error.encoding}: {error.reason}"
         return _fail(f"{text}{_user_location(error)}", BAD_ARGUMENTS)
-    except KeyboardInterrupt:
-        return _fail("interrupted", INTERRUPTED)
+    except KeyboardInterrupt as interrupt:  # its text, if any, says how far the command came
+        return _fail(f"interrupted {interrupt}".strip(), INTERRUPTED)
     except BrokenPipeError as error:
         # The reader closed the pipe. Redirect stdout, or Python's flush at exit would fail again.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())

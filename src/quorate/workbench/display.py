@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -13,6 +13,7 @@ from quorate._util.terminal import warn, width, wrapped
 from quorate.errors import UsageError
 from quorate.kernel import Header
 from quorate.kernel.parameters import unquoted
+from quorate.workbench.listing import print_steps
 
 if TYPE_CHECKING:
     from quorate.kernel import Trace
@@ -86,29 +87,6 @@ def parse_settings(pairs: Sequence[str]) -> dict[str, str]:
     return settings
 
 
-def print_steps(
-    lines: Sequence[str],
-    last: int | None,
-    hint: str,
-    loop: int | None = None,
-    marks: Mapping[int, str] = {},
-) -> None:
-    """Print all steps, or only the last ones; `hint` says how to see the others. From step `loop`
-    on, counted from 0, they repeat forever. `marks` are printed next to the numbers of steps."""
-    first = 0 if last is None else max(0, len(lines) - last)
-    if first:
-        print(f"      … {first} earlier steps; {hint}")
-    for number, line in enumerate(lines[first:], start=first + 1):
-        if number - 1 == loop:
-            print("   ↻  from here on, forever")
-        print_step(number, line, marks.get(number - 1, " "))
-
-
-def print_step(number: int, line: str, mark: str = " ") -> None:
-    """Print one step of a narration."""
-    print(wrapped(f"{number:4}{mark} {line}", " " * 8))
-
-
 def print_command(command: str, prefix: str = "  ") -> None:
     """Print a command to copy. A long command continues on further lines, as the shell allows."""
     print(shell.continued(prefix + command, width(), " " * 6))
@@ -121,12 +99,6 @@ def offer_command(label: str, command: str) -> None:
     else:
         print(wrapped(f"{label}:"))
         print_command(command)
-
-
-def print_warnings(warnings: Iterable[str]) -> None:
-    """Print likely mistakes in a world, below a report on stdout."""
-    for number, warning in enumerate(warnings):
-        print(("" if number else "\n") + wrapped(f"Warning: {warning}", "  "))
 
 
 def lines_of(trace: Trace) -> tuple[str, ...]:

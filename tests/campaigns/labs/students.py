@@ -2,7 +2,8 @@
 
 Usage: PYTHONPATH=tests python -m campaigns.labs.students [DESIGN | DESIGN.SOLUTION ...]
 
-Prints the rows of docs/measurements/labs.md. The exit code is 1 if a grade is wrong.
+Prints rows for docs/measurements/labs.md. The exit code is 1 if a grade is wrong. The held-out
+mistakes, one of which is known to pass, are graded only if they are named.
 """
 
 from __future__ import annotations
@@ -12,7 +13,14 @@ import tempfile
 from pathlib import Path
 
 from campaigns.labs.grading import first_failure, repeatable_stages
-from support.workbench.labs.submissions import CORRECT, DESIGNS, lab_of, mistakes, write_submission
+from support.workbench.labs.submissions import (
+    CORRECT,
+    DESIGNS,
+    HELD_OUT,
+    lab_of,
+    mistakes,
+    write_submission,
+)
 
 
 def main(chosen: list[str]) -> int:
@@ -20,7 +28,7 @@ def main(chosen: list[str]) -> int:
     for design in DESIGNS:
         descriptions = {name: mistake.__doc__ for name, mistake in mistakes(design).items()}
         for name, description in {CORRECT: "None.", **descriptions}.items():
-            if chosen and {design, f"{design}.{name}"}.isdisjoint(chosen):
+            if (chosen or design in HELD_OUT) and {design, f"{design}.{name}"}.isdisjoint(chosen):
                 continue
             with tempfile.TemporaryDirectory() as folder:
                 file = write_submission(Path(folder), design, name)

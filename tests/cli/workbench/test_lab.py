@@ -9,6 +9,8 @@ from xml.etree import ElementTree
 
 import pytest
 
+from quorate._platform.process_info import Activity
+from quorate.cli.workbench import lab_worker
 from quorate.kernel import messages_of
 from quorate.workbench.labs import NAMES
 from quorate.workbench.playground.trace_import import run_of
@@ -110,9 +112,20 @@ def test_a_broken_solution_fails_a_stage(quorate: Quorate, code: str, shown: str
     assert ElementTree.parse("grades.xml").find("testsuite/testcase/failure") is not None
 
 
+def test_waiting_for_a_core_does_not_count_towards_the_timeout(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    starved = [Activity(7.0, is_sleeping=False)] * 3
+    samples = iter([*starved, *[Activity(7.25, is_sleeping=True)] * 2])
+    monkeypatch.setattr(lab_worker, "activity", lambda pid: next(samples))
+    stopwatch = lab_worker.Stopwatch(pid=1)
+    assert [stopwatch.sample() for _ in range(4)] == [0, 0, 0.25, 0.25 + lab_worker.POLL_S]
+
+
 @pytest.mark.slow
-def test_an_endless_loop_fails_a_stage(quorate: Quorate) -> None:
-    edit(SENDS, "while True: __import__('time').sleep(1)")
+@pytest.mark.parametrize("body", ["__import__('time').sleep(1)", "pass"], ids=["sleeps", "spins"])
+def test_an_endless_loop_fails_a_stage(quorate: Quorate, body: str) -> None:
+    edit(SENDS, f"while True: {body}")
     first = grade(quorate, "--timeout", "2")["stages"][0]
     assert first["mark"] == "failed"
     assert "2 s" in first["detail"]

@@ -198,10 +198,10 @@ def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> No
 @pytest.mark.parametrize(
     ("module", "place", "guard", "walk", "violated"),
     [
-        ("paxos", "Proposer.on_accepted", "m.ballot != self.ballot", 180, "agreement"),
-        (REPLICA, "Replica.on_promise", "known is None or known < vote", 5, "log agreement"),
-        (REPLICA, "Replica.on_accepted", "m.ballot != self.promised", 84, "log agreement"),
-        ("lease", "Client.on_nack", "m.token < self.token", 74, "no two holders"),
+        ("paxos", "Proposer.on_accepted", "m.ballot != self.ballot", 8, "agreement"),
+        (REPLICA, "Replica.on_promise", "known is None or known < vote", 3, "log agreement"),
+        (REPLICA, "Replica.on_accepted", "m.ballot != self.promised", 63, "log agreement"),
+        ("lease", "Client.on_nack", "m.token < self.token", 1, "no two holders"),
     ],
     ids=["old acceptance", "older vote", "acceptance from before a restart", "old nack"],
 )
@@ -319,6 +319,16 @@ def test_the_limit_on_messages_is_exact(tmp_path: Path) -> None:
 def test_a_solution_that_makes_no_progress_on_sockets_fails(tmp_path: Path) -> None:
     stage = msgspec.structs.replace(stage_of("paxos", "sockets"), timeout_s=0.1)
     assert stage.grade(skeleton(tmp_path, "paxos")).violated == "termination"
+
+
+@pytest.mark.parametrize(("lab", "timeout_s"), [("paxos", 0.1), ("generals", 30.0)])
+def test_a_correct_solution_does_not_fail_on_sockets_that_are_too_slow(
+    lab: str, timeout_s: float, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """No message arrives in time, so Paxos makes no progress, and the generals do not obey."""
+    monkeypatch.setattr("quorate.runtime.fault_proxy.FaultProxy.register", lambda *_: None)
+    stage = msgspec.structs.replace(stage_of(lab, "sockets"), timeout_s=timeout_s)
+    assert stage.grade(write_solution(tmp_path, lab)).mark is Mark.CUT_SHORT
 
 
 PROPOSES = "pass  # Get a value chosen, and emit it with ctx.output(Decided(value))."

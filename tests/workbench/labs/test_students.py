@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 import re
 from pathlib import Path
 
@@ -9,13 +10,23 @@ import pytest
 from msgspec.structs import replace
 
 from campaigns.labs.grading import abridged, first_failure, repeatable_stages
-from quorate.workbench.labs.stages import Mark, Stage
+from quorate.workbench.labs import NAMES
+from quorate.workbench.labs.stages import Case, Mark, Stage, world_for
+from quorate.workbench.sim.walk import Allowance, Walk
 from support.paths import ROOT
 from support.workbench.labs.known_walks import begin_with_walk
-from support.workbench.labs.submissions import CORRECT, DESIGNS, lab_of, mistakes, write_submission
+from support.workbench.labs.submissions import (
+    CORRECT,
+    DESIGNS,
+    HELD_OUT,
+    lab_of,
+    mistakes,
+    write_submission,
+)
 
 PAGE = (ROOT / "docs/measurements/labs.md").read_text()
 FAILS_AT = dict(re.findall(r"^\| `(\S+)` \|.*\| fails `(\S+)`", PAGE, re.MULTILINE))
+PASSING = re.findall(r"^\| `(\S+)` \|.*\| \*\*passes", PAGE, re.MULTILINE)
 CHEAP = [
     "reliable_link.GivesUp",
     "reliable_link.DeduplicatesByContent",
@@ -45,9 +56,27 @@ def edited(folder: Path, lab: str, *edits: tuple[str, str]) -> str:
     return str(folder / "solution.py")
 
 
-def test_the_grades_of_five_mistakes_in_each_design_are_published() -> None:
-    assert {len(mistakes(design)) for design in DESIGNS} == {5}
-    assert set(FAILS_AT) == {f"{design}.{name}" for design in DESIGNS for name in mistakes(design)}
+def test_the_grade_of_each_mistake_is_published() -> None:
+    assert {len(mistakes(lab)) for lab in NAMES} == {5}
+    known = {f"{design}.{name}" for design in DESIGNS for name in mistakes(design)}
+    assert {*FAILS_AT, *PASSING} == known
+
+
+def test_the_mistake_that_passes_is_unsafe(tmp_path: Path) -> None:
+    """The grants for c1 arrive after 150 and 300 ms, and c2 gets the lease in between."""
+    file = write_submission(tmp_path, "later_lease", "ExtendsAtEachGrant")
+    walk = Walk(world_for(file, Case("ticking")), random.Random(0), Allowance(0), 100)
+    walk.deliver_all(walk.links_from("c1"))
+    first, second, _ = walk.sent_to(["c1"])
+    walk.tick(3)
+    walk.deliver(first)
+    walk.tick(3)
+    walk.sent.clear()
+    walk.time_out("c2")
+    walk.deliver_all(list(walk.sent))
+    walk.deliver_all(walk.sent_to(["c2"]))
+    walk.deliver(second)
+    assert walk.violated == "no two holders"
 
 
 @pytest.mark.nightly(except_for=CHEAP)
@@ -59,17 +88,28 @@ def test_a_mistake_fails(mistake: str, tmp_path: Path) -> None:
     assert (grade.mark, bool(grade.violated)) == (Mark.FAILED, True)
 
 
-@pytest.mark.parametrize(("name", "walk"), [("ReadsLocally", 80), ("CommitsEarlierTerms", 84)])
-def test_waves_fail_a_mistake_in_raft(
-    name: str, walk: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize(
+    ("mistake", "walk", "violated"),
+    [
+        ("replicated_store.ReadsLocally", 0, "linearizable"),
+        ("replicated_store.CommitsEarlierTerms", 70, "linearizable"),
+        ("batched_raft.CommitsEarlierTerms", 13, "log agreement"),
+        ("batched_raft.CountsAPreVote", 21, "log agreement"),
+        ("batched_raft.DiscardsItsLogAtASnapshot", 15, "log agreement"),
+        ("released_lease.WaitsAShortTermAfterARestart", 0, "no two holders"),
+    ],
+)
+def test_waves_fail_a_deep_mistake(
+    mistake: str, walk: int, violated: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     begin_with_walk(walk, monkeypatch)
-    file = write_submission(tmp_path, "replicated_store", name)
-    assert stage_of("replicated_store", "waves").grade(file).violated == "linearizable"
+    design, name = mistake.split(".")
+    file = write_submission(tmp_path, design, name)
+    assert stage_of(lab_of(design).name, "waves").grade(file).violated == violated
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("design", DESIGNS)
+@pytest.mark.parametrize("design", [design for design in DESIGNS if design not in HELD_OUT])
 def test_a_correct_solution_passes(design: str, tmp_path: Path) -> None:
     stages = repeatable_stages(lab_of(design).name)
     verdict = first_failure(stages, write_submission(tmp_path, design, CORRECT))

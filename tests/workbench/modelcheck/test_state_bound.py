@@ -18,7 +18,7 @@ from quorate.kernel import (
     sometimes,
 )
 from quorate.workbench import check
-from quorate.workbench.modelcheck.result import BOUNDED
+from quorate.workbench.modelcheck.verdict import BOUNDED
 
 
 class Counter(Actor):

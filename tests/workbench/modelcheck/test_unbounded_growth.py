@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import pytest
+from msgspec.structs import replace
 
 from quorate.kernel import Actor, Context, Message, Network, NodeId, Output, World, always
 from quorate.protocols import build_world
+from quorate.workbench import check_spec
 from quorate.workbench.modelcheck import check
+from quorate.workbench.spec import Spec, action
 
 ALWAYS = always("true", lambda state: len(state.emitted) >= 0)
 
@@ -98,3 +101,53 @@ def test_a_bounded_counter_is_explored_completely() -> None:
 def test_with_a_maximum_depth_the_search_reaches_it() -> None:
     found = check(ring("token"), engine="plain", depth_max=3_000, states_max=2_000)
     assert found.stop_reason == "2000 states"
+
+
+class Candidate(Actor):
+    term: int = 0
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        ctx.set_timer("election", 100)
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        self.term += 1
+        ctx.set_timer("election", 100)
+
+
+ELECTION = World(
+    processes=tuple(map(Candidate, "abc")),
+    properties=(ALWAYS,),
+    within=lambda state: all(node.term <= 3 for node in state.roles(Candidate)),
+)
+
+
+@pytest.mark.parametrize("world", [ELECTION, ring("output", most=60)], ids=["within", "by itself"])
+def test_a_reduced_search_of_a_bounded_world_outlasts_its_first_round(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("quorate.workbench.modelcheck.checker.FIRST_REDUCED_STATES", 40)
+    found = check(world, engine="plain", reduce=True)
+    assert (found.exit_code, found.growing) == (0, ())
+    assert found.distinct > 40
+
+
+def test_a_bounded_term_is_not_blamed_for_a_limit() -> None:
+    found = check(ELECTION, engine="plain", states_max=20)
+    assert (found.exit_code, found.growing) == (2, ())
+
+
+def test_a_distant_bound_overrules_the_guess(monkeypatch: pytest.MonkeyPatch) -> None:
+    class Counter(Spec):
+        number: int = 0
+
+        @action
+        def add(self) -> Spec:
+            return self.replace(number=self.number + 1)
+
+        def within(self) -> bool:
+            return self.number < 150
+
+    monkeypatch.setattr("quorate.workbench.modelcheck.search.EFFORT_MIN", 100)
+    world = replace(ring("number"), within=lambda state: state.actors["a"].number > -150)
+    assert check(world, engine="plain").stop_reason is None
+    assert check_spec(Counter()).stop_reason is None

@@ -15,7 +15,7 @@ from quorate._util.sizes import format_count
 from quorate.cli.workbench.file_warnings import unchecked_in_file
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
 from quorate.kernel import Kind, Noted
-from quorate.workbench import display
+from quorate.workbench import display, listing
 from quorate.workbench.lint.world_warnings import find_warnings
 from quorate.workbench.sim import SimulationResult
 from quorate.workbench.sim.campaigns import Campaign, Task, campaign
@@ -178,7 +178,7 @@ def _table(task: Task, result: Campaign) -> None:
             note = "no seed reached it"
         rows.append((prop.name, prop.kind.value, verdict, note))
     terminal.table(("property", "kind", "verdict in these runs", ""), rows)
-    display.print_warnings(warnings_in(task, result.noted, result.seeds))
+    listing.print_warnings(warnings_in(task, result.noted, result.seeds))
     _print_failures(task, result)
 
 

@@ -2,25 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_output import (
-    print_scope,
-    print_verdicts,
-    print_warnings,
-    progress_on,
-)
+from quorate.cli.workbench.check_progress import progress_on
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
 from quorate.protocols import load_module, unknown
-from quorate.workbench import display
+from quorate.workbench.modelcheck.specs.result import print_spec_result
 from quorate.workbench.spec import Spec, broken_property
-
-if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
 
 
 def spec_in(target: str) -> type[Spec] | None:
@@ -73,45 +65,6 @@ def check_spec_file(
     if json:
         terminal.print_json(result.to_json())
         return result.exit_code
-    folded = " up to symmetry" if options["symmetry"] else ""
     terminal.say(target.title)
-    terminal.say(
-        f"{result.distinct:,} distinct states{folded}, {result.generated:,} generated, "
-        f"depth {result.depth}, {result.seconds:.1f} s"
-        + (f"; cut off at {result.stop_reason}" if result.stop_reason else "")
-    )
-    print_verdicts(result.verdicts)
-    print_scope(result)
-    print_warnings(result)
-    violation = result.violation
-    if violation is not None and violation.steps:
-        print_counterexample(violation, is_shortest=True)
+    print_spec_result(result)
     return result.exit_code
-
-
-def print_counterexample(violation: SpecVerdict, is_shortest: bool) -> None:
-    """Print how a property is violated."""
-    count = len(violation.steps) - 1
-    detail = f" in as few as {count} steps" if is_shortest else f" after {count} steps"
-    if violation.loop is not None:
-        detail = f", because steps {violation.loop} to {count} can repeat forever"
-    elif violation.stutters:
-        detail = f", because nothing has to happen after step {count}"
-    headline = f"{violation.name} is violated{detail}:"
-    print(f"\n{terminal.wrapped(headline)}\n")
-    print_steps(violation.steps, violation.loop)
-
-
-def print_steps(steps: Sequence[Step], loop: int | None) -> None:
-    """Print a run, which repeats forever from step `loop` on."""
-    from quorate.workbench.modelcheck.specs.trace import changes, narration
-
-    image = None
-    for number, (step, line) in enumerate(zip(steps, narration(steps), strict=True)):
-        if number and number == loop:
-            print("   ↻  from here on, forever")
-        display.print_step(number, line)
-        if step.image is not None and step.image != image:
-            mapped = " | ".join(changes(image, step.image))
-            print(terminal.wrapped(f"      as {type(step.image).__name__}: {mapped}", " " * 8))
-        image = step.image

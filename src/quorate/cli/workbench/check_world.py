@@ -9,18 +9,15 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_output import (
-    print_scope,
-    print_verdicts,
-    print_warnings,
-    progress_on,
-)
+from quorate.cli.workbench.check_progress import progress_on
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.file_warnings import unchecked_in_file
-from quorate.kernel import Header, Kind, Trace
+from quorate.kernel import Header, Trace
 from quorate.protocols import worlds_of
 from quorate.workbench import display
 from quorate.workbench.modelcheck import Result, Status, Verdict, check
+from quorate.workbench.modelcheck.report import print_headline
+from quorate.workbench.modelcheck.result import print_summary
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.traces.export import is_replayable
@@ -69,17 +66,7 @@ def _report(header: Header, result: Result) -> None:
         f"{header.protocol}, {name}: network {result.network}, crashes {result.crashes}"
         + "".join(f"; {bound}" for bound in result.bounds)
     )
-    terminal.say(
-        f"{result.distinct:,} distinct states"
-        + (" up to symmetry" if result.symmetry else "")
-        + (", reduced" if result.reduced else "")
-        + f", {result.transitions:,} transitions, "
-        f"depth {result.depth}, {result.seconds:.1f} s"
-        + (f"; cut off at {result.stop_reason}" if result.stop_reason else "")
-    )
-    print_verdicts(result.verdicts)
-    print_scope(result)
-    print_warnings(result)
+    print_summary(result)
     if _is_too_large(result):
         print()
         terminal.say(
@@ -108,8 +95,7 @@ def _reduce_advice(result: Result) -> str:
 
 def print_counterexample(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
     """Print a run that the checker has found. `reduced`: there may be a shorter one."""
-    headline = f"{verdict.name} is violated{_detail(verdict, trace, reduced)}:"
-    print(f"\n{terminal.wrapped(headline)}\n")
+    print_headline(verdict, trace, reduced)
     # The author of a protocol knows its fields, and needs them. A reader of the catalogue does not.
     display.print_run(trace, concise=not trace.header.protocol.endswith(".py"))
     if path is None:
@@ -120,13 +106,3 @@ def print_counterexample(verdict: Verdict, trace: Trace, path: Path | None, redu
         replay = f"quorate replay {display.trace_arguments(path, trace.header)}"
         print()
         display.offer_command("Run it again", replay)
-
-
-def _detail(verdict: Verdict, trace: Trace, reduced: bool) -> str:
-    count = len(trace.records)
-    loop = trace.header.loop
-    if loop is not None:
-        return f", because steps {loop + 1} to {count} can repeat forever"
-    if verdict.kind == Kind.EVENTUALLY.value:
-        return f", because nothing changes after step {count}"
-    return f" in {'' if reduced else 'as few as '}{count} steps"

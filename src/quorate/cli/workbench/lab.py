@@ -101,7 +101,7 @@ def grade_command(
         Option(metavar="NAME", help=f"Fail unless the solution is for this lab. {LAB_HELP}"),
     ] = None,
     timeout: Annotated[
-        float, time_option("Fail a stage that takes longer.", least_s=1)
+        float, time_option("Fail a stage that computes or sleeps for longer.", least_s=1)
     ] = STAGE_TIMEOUT_S,
     junit: Annotated[
         Path | None, Option(metavar="FILE", help="Also write the grades as JUnit XML.")
@@ -198,6 +198,6 @@ def _print_ending(report: LabReport) -> None:
     cut_short = [stage.stage for stage in report.stages if stage.mark is Mark.CUT_SHORT]
     caveat = f" ({', '.join(cut_short)} was cut short)" if cut_short else ""
     print()
-    if report.passed:
-        terminal.say("This is no proof: only the runs and states named above were tried.")
     terminal.say(f"Stages passed: {report.score} of {len(report.stages)}{caveat}")
+    if report.passed:
+        terminal.say("Passing is no proof: only the runs and states named above were tried.")

@@ -19,13 +19,14 @@ from multiprocessing.process import BaseProcess
 from pathlib import Path
 from typing import Any
 
+from quorate._platform.process_info import activity
 from quorate._platform.processes import limit_memory
 from quorate._util import terminal
 from quorate.cli.hang_detector import detect_hangs
 from quorate.cli.workbench.shrink_report import print_shrunk
 from quorate.errors import QuorateError, UsageError
 from quorate.kernel import Kind, Trace, forget, noted
-from quorate.workbench import display
+from quorate.workbench import display, listing
 from quorate.workbench.labs.lab import lab_of
 from quorate.workbench.labs.report import StageReport
 from quorate.workbench.labs.stages import Grade, Mark
@@ -87,8 +88,10 @@ class LabWorker:
     def _call(self, timeout_s: float, function: Callable[..., Any], *arguments: str) -> Any:
         process, connection = self._child = self._child or _start_child()
         try:
+            assert process.pid is not None  # because it has been started
+            stopwatch = Stopwatch(process.pid)
             connection.send((function, arguments))
-            if not _wait(connection, timeout_s):
+            if not _wait(connection, stopwatch, timeout_s):
                 self.close()
                 raise SolutionError(
                     f"timed out after {timeout_s:g} s: look for an endless loop in {self._file}, "
@@ -107,16 +110,37 @@ class LabWorker:
         return result
 
 
-def _wait(connection: Connection, timeout_s: float) -> bool:
+class Stopwatch:
+    """Measures how long a process computes or sleeps, but not how long it waits for a core.
+
+    A limit on real time would fail a correct solution on a busy machine, and a limit on CPU time
+    alone would never end a solution that sleeps forever.
+    """
+
+    def __init__(self, pid: int) -> None:
+        self._pid = pid
+        self._last = activity(pid)
+        self._used_s = 0.0
+
+    def sample(self) -> float:
+        """Return the seconds so far. Call this once in each interval of `POLL_S`."""
+        last, now = self._last, activity(self._pid)
+        self._last = now
+        if last is not None and now is not None:
+            has_slept = now.is_sleeping and now == last
+            self._used_s += POLL_S if has_slept else now.cpu_s - last.cpu_s
+        return self._used_s
+
+
+def _wait(connection: Connection, stopwatch: Stopwatch, timeout_s: float) -> bool:
     """Wait for the child's result, and show the time on a terminal. Returns False on a timeout."""
     began = time.monotonic()
     with terminal.ticker() as tick:
         while not connection.poll(POLL_S):
-            waited_s = time.monotonic() - began
-            if waited_s > timeout_s:
+            if stopwatch.sample() > timeout_s:
                 return False
             if tick:
-                tick.show(f"grading for {waited_s:.0f} s")
+                tick.show(f"grading for {time.monotonic() - began:.0f} s")
     return True
 
 
@@ -218,4 +242,4 @@ def _explain(grade: Grade, trace: Trace, shrunk: Shrunk | None, path: Path | Non
         print(
             f"Open it in the playground: quorate play {display.trace_arguments(path, trace.header)}"
         )
-    display.print_warnings(find_warnings(world_of(trace.header), noted, complete=False))
+    listing.print_warnings(find_warnings(world_of(trace.header), noted, complete=False))

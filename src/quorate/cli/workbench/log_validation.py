@@ -13,8 +13,8 @@ from quorate._util import terminal
 from quorate.cli.workbench.check_spec import spec_in
 from quorate.errors import UsageError
 from quorate.protocols import configured
-from quorate.workbench import display
-from quorate.workbench.modelcheck.specs.trace import changes
+from quorate.workbench import display, listing
+from quorate.workbench.modelcheck.specs.steps import changes
 
 if TYPE_CHECKING:
     from quorate.workbench.modelcheck.specs.trace_validation import Validation
@@ -119,7 +119,7 @@ def _print_mismatch(found: Validation, name: str, everything: bool) -> None:
     shown = found.moves if everything else found.moves[:MOVES_SHOWN]
     for number, move in enumerate(shown, start=1):
         details = move.unlike or [_short(c, SHOWN) for c in changes(found.before, move.state)]
-        display.print_step(number, " | ".join((move.name, *details)))
+        listing.print_step(number, " | ".join((move.name, *details)))
     if len(shown) < len(found.moves):
         print(f"      … {len(found.moves) - len(shown)} more; --all prints them")
 

@@ -12,7 +12,7 @@ from quorate._util.parameters import Argument, Option
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.errors import UsageError
 from quorate.kernel import Header
-from quorate.workbench import display
+from quorate.workbench import display, listing
 from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.replayer import load_recording, replay
@@ -146,7 +146,7 @@ def _replay_trace(
     else:
         shown = None if everything else STEPS_SHOWN
         if outcome.difference:
-            display.print_steps(outcome.lines, shown, "--all prints them", header.loop)
+            listing.print_steps(outcome.lines, shown, "--all prints them", header.loop)
         elif step is not None:
             print(step_text(explained_diagram(judged, world), step - 1, terminal.width()))
         else:

@@ -5,11 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_spec import print_steps, spec_in
+from quorate.cli.workbench.check_spec import spec_in
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
 from quorate.protocols import allowed_file
 from quorate.workbench.modelcheck.specs.replay import replay_spec
+from quorate.workbench.modelcheck.specs.steps import print_spec_steps
 from quorate.workbench.modelcheck.specs.trace import SpecTrace, read_spec_trace
 
 
@@ -30,7 +31,7 @@ def replay_spec_file(path: Path, imports: list[str], written: Path | None, json:
             }
         )
     else:
-        print_steps(steps, trace.loop)
+        print_spec_steps(steps, trace.loop)
         print()
         if difference:
             terminal.say(f"The replay differs from the trace at {difference}")

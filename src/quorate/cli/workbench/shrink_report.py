@@ -11,7 +11,7 @@ from quorate._util import terminal
 from quorate._util.sizes import format_count
 from quorate.errors import UsageError
 from quorate.kernel import Kind, Trace
-from quorate.workbench import display
+from quorate.workbench import display, listing
 from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.sim.fault_summary import faults_in
 from quorate.workbench.sim.shrinker import Shrunk, shrink
@@ -78,12 +78,12 @@ def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
     print()
     lines = display.narration(shown)
     marks = step_marks(diagram)
-    display.print_steps(lines[: shrunk.after], None, "", marks=marks)
+    listing.print_steps(lines[: shrunk.after], None, "", marks=marks)
     if len(lines) > shrunk.after:
         if shrunk.after:
             print("      From here on, there are no faults:")
         for number, line in enumerate(lines[shrunk.after :], start=shrunk.after + 1):
-            display.print_step(number, line, marks.get(number - 1, " "))
+            listing.print_step(number, line, marks.get(number - 1, " "))
         if later := len(trace.records) - len(lines):
             kept = "--trace FILE keeps them" if path is None else "the saved trace has them"
             print(f"      … {later:,} later steps; {kept}")

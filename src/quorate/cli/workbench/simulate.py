@@ -18,7 +18,7 @@ from quorate.cli.workbench.spec_target import SpecTarget, reject_options
 from quorate.errors import UsageError
 from quorate.kernel import noted
 from quorate.protocols import names, settings_of, unknown
-from quorate.workbench import display
+from quorate.workbench import display, listing
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants import with_mutants, world_maker
 from quorate.workbench.sim import Faults
@@ -50,7 +50,8 @@ Waves = Annotated[
     Option(
         "--waves",
         help=f"Take {WALKS_MAX} walks for each seed, in which each wave of messages reaches a new "
-        "bare quorum and old responses arrive late.",
+        "bare quorum, old responses arrive late, and other quorums try to contradict each "
+        "decision.",
     ),
 ]
 Jobs = Annotated[int, Option(min=1, help="The number of worker processes.")]
@@ -300,5 +301,5 @@ def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, jso
         )
         if run.violated:
             display.offer_command("Run it again", task.command(seed))
-        display.print_warnings(warnings_in(task, noted))
+        listing.print_warnings(warnings_in(task, noted))
     return 1 if run.violated else 2 if run.bounded else 0

@@ -7,10 +7,10 @@ from pathlib import Path
 from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.sizes import format_count
-from quorate.cli.workbench.check_output import print_verdicts
-from quorate.cli.workbench.check_spec import print_counterexample
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.workbench import display
+from quorate.workbench.modelcheck.report import print_verdicts
+from quorate.workbench.modelcheck.specs.result import print_spec_counterexample
 from quorate.workbench.modelcheck.specs.trace import check_spec_trace_name
 from quorate.workbench.modelcheck.specs.walks import STEPS_MAX, SpecWalks, simulate_spec
 
@@ -62,7 +62,7 @@ def _report(target: SpecTarget, walks: SpecWalks, steps_max: int | None) -> None
             f"{steps_max or STEPS_MAX:,} steps (--steps-max)."
         )
         return
-    print_counterexample(walks.violation, is_shortest=False)
+    print_spec_counterexample(walks.violation, is_shortest=False)
     words = ["quorate", "simulate", f"{target.path}:{target.spec.__name__}"]
     words += ["--mutant", target.mutant] if target.mutant else []
     words += [

@@ -9,8 +9,8 @@ from typing import Any
 from quorate.cli.workbench.check_mutants import MutantResult, report_mutants
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.protocols import configured
-from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.modelcheck.specs import SpecVerdict, check_spec, simulate_spec
+from quorate.workbench.modelcheck.verdict import Status
 from quorate.workbench.spec import Spec, broken_property
 
 Findings = dict[str, Any]

@@ -13,7 +13,8 @@ from quorate.protocols import configured, load_module, unknown
 from quorate.workbench.spec import Spec, broken_property
 
 if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
+    from quorate.workbench.modelcheck.specs.result import SpecVerdict
+    from quorate.workbench.modelcheck.specs.steps import Step
 
 
 class SpecTarget:

@@ -338,10 +338,11 @@ LAB = Lab(
         Waves(
             name="waves",
             summary="Clients take turns, and each wave of their messages reaches other acceptors. "
-            "Turns end half done, old responses arrive late, time passes, and nodes crash.",
+            "Turns end half done, old responses arrive late, time passes, and nodes crash. At each "
+            "use of the lease, the other clients try to get it, also from restarted acceptors.",
             cases=(*_TICKING, *_SMALLEST * 8),
-            walks=200,
-            crashes=6,
+            walks=50,
+            crashes=12,
         ),
         Exhaustive(
             name="model-check",

@@ -199,10 +199,11 @@ LAB = Lab(
         Waves(
             name="waves",
             summary="Proposers take turns, and each wave of their messages reaches other "
-            "acceptors. Turns end half done, old responses arrive late, and nodes crash.",
+            "acceptors. Turns end half done, old responses arrive late, and nodes crash. After "
+            "each decision, each majority goes on alone with another proposer.",
             cases=combinations(proposers=(3, 2)),
-            walks=5_000,
-            crashes=6,
+            walks=2_000,
+            crashes=12,
         ),
         Exhaustive(
             name="model-check",

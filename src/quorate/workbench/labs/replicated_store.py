@@ -229,9 +229,10 @@ LAB = Lab(
             name="waves",
             summary="Replicas take turns as the leader, and each wave of messages reaches other "
             "replicas. Turns end half done, old responses arrive late, replicas crash, and clients "
-            "ask leaders that have been replaced.",
-            walks=2_000,
-            crashes=6,
+            "ask leaders that have been replaced. After each decision, the other two replicas go "
+            "on alone.",
+            walks=1_300,
+            crashes=12,
         ),
         MessageCost(
             name="cost",

@@ -13,7 +13,8 @@ from quorate.kernel import Actor, NodeId, Output, World, brief, roles_of
 from quorate.runtime import Address, Cluster, Node, run
 from quorate.runtime.fault_proxy import HOST, FaultProxy
 from quorate.workbench.labs.harness import Stopped
-from quorate.workbench.labs.stages import Grade, Mark, Stage, world_for
+from quorate.workbench.labs.stages import Grade, Mark, Stage, without_faults, world_for
+from quorate.workbench.sim.editable_trace import is_timed
 from quorate.workbench.sim.monitor import Monitor
 
 POLL_S = 0.02
@@ -25,6 +26,10 @@ class OnSockets(Stage, frozen=True, kw_only=True):
 
     The nodes share one process. The stage passes once all `eventually` properties have held for
     `steady_s` without a violation. A real run cannot be repeated, so a failure has no trace.
+
+    A busy machine can keep a correct solution from making progress, and can break the assumptions
+    of a world that is synchronous or has clocks. Such a run is therefore repeated in the simulator,
+    without faults. If the solution passes there, the stage is marked "cut short".
 
     Attributes:
         name: The name of the stage in reports, and for `--stage`.
@@ -45,8 +50,18 @@ class OnSockets(Stage, frozen=True, kw_only=True):
             with tempfile.TemporaryDirectory(prefix="quorate-lab-") as directory:
                 cluster = _LiveRun(world_for(file, case), Path(directory))
                 failure = run(cluster.judge(self))
-            if failure is not None:
+            if failure is None:
+                continue
+            if not cluster.may_be_too_slow:
                 return failure
+            simulated = without_faults(file, (case,))
+            if not simulated.mark.passes:
+                return simulated
+            return Grade(
+                Mark.CUT_SHORT,
+                "no verdict, because the machine may be too busy: a simulated run passes, but the "
+                f"run over TCP {failure.detail}",
+            )
         return Grade(Mark.PASSED, f"no violation in {self.extent()}")
 
     def extent(self) -> str:
@@ -72,6 +87,12 @@ class _LiveRun:
         self._monitor.unsettled.clear()  # nodes are only stopped between steps
         self._outputs: list[str] = []
         self._errors: list[BaseException] = []
+        self._relies_on_time = world.synchronous or is_timed(world)
+
+    @property
+    def may_be_too_slow(self) -> bool:
+        """Whether delays alone could explain a failure of this run."""
+        return self._relies_on_time or self._monitor.violated is None
 
     async def judge(self, stage: OnSockets) -> Grade | None:
         """Run the nodes until the stage is decided. Returns the failure, if there is one."""

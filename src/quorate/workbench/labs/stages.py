@@ -50,7 +50,7 @@ class Mark(enum.StrEnum):
     """The outcome of a stage."""
 
     PASSED = "passed"
-    CUT_SHORT = "cut short"  # a search reached its limit without finding a violation
+    CUT_SHORT = "cut short"  # a search or a real run reached its limit without a verdict
     FAILED = "failed"
     SKIPPED = "skipped"
 
@@ -204,7 +204,7 @@ class Walks(Stage, frozen=True, kw_only=True):
     _schedulers: ClassVar[Schedulers] = SCHEDULERS
 
     def grade(self, file: str) -> Grade:
-        progress = _without_faults(file)
+        progress = without_faults(file)
         if not progress.mark.passes:
             return progress
         worlds = [self._world(file, case) for case in self.cases]
@@ -254,8 +254,9 @@ class Waves(Walks, frozen=True, kw_only=True):
     """A stage of walks in which leaders take turns, and each wave of messages has its own quorum.
 
     Use it for a task that is solved with quorums. A few turns in a row end half done, their quorums
-    overlap as little as possible, and old responses arrive among the current ones. `Walks` tries a
-    wider range of schedules, but rarely one of these.
+    overlap as little as possible, and old responses arrive among the current ones. Each decision is
+    probed at once: the walk is forked, and each quorum without the deciding node goes on alone.
+    `Walks` tries a wider range of schedules, but rarely one of these.
 
     Attributes:
         name: The name of the stage in reports, and for `--stage`.
@@ -297,7 +298,7 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
         # Imported here because the checker needs numpy, which listing and starting labs do not.
         from quorate.workbench.modelcheck import Status, check
 
-        progress = _without_faults(file)
+        progress = without_faults(file)
         if not progress.mark.passes:
             return progress
         states = 0
@@ -420,9 +421,10 @@ def violation(name: str | None, trace: Trace | None) -> Grade:
     return Grade(Mark.FAILED, detail, name, trace)
 
 
-def _without_faults(file: str) -> Grade:
-    """Require progress in one run: a solution that does nothing satisfies every invariant."""
-    return Simulated(name="", summary="", faults=no_faults, runs=1).grade(file)
+def without_faults(file: str, cases: tuple[Case, ...] = (Case(),)) -> Grade:
+    """Require progress in each case: a solution that does nothing satisfies every invariant."""
+    stage = Simulated(name="", summary="", cases=cases, faults=no_faults, runs=len(cases))
+    return stage.grade(file)
 
 
 def simulate_solution(

@@ -4,6 +4,7 @@ For specifications in the style of TLA+, see `quorate.workbench.modelcheck.specs
 """
 
 from quorate.workbench.modelcheck.checker import check
-from quorate.workbench.modelcheck.result import Result, Status, Verdict
+from quorate.workbench.modelcheck.result import Result
+from quorate.workbench.modelcheck.verdict import Status, Verdict
 
 __all__ = ["Result", "Status", "Verdict", "check"]

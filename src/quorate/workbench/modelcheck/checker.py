@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import functools
 import gc
 import time
+from collections.abc import Callable
 from importlib.util import find_spec
+from typing import Any, TypeVar, cast
 
 import msgspec
 
@@ -18,7 +21,7 @@ from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.evaluator import Evaluator, state_verdict
 from quorate.workbench.modelcheck.python_engine import PythonSearch
 from quorate.workbench.modelcheck.reduction import ReducedProcessStates, Reduction
-from quorate.workbench.modelcheck.result import Result, Status, Verdict
+from quorate.workbench.modelcheck.result import Result
 from quorate.workbench.modelcheck.search import (
     GRAPH_MAX,
     STATES_MAX,
@@ -31,6 +34,7 @@ from quorate.workbench.modelcheck.state_bound import StateBound
 from quorate.workbench.modelcheck.state_vector import ProcessStates
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
 from quorate.workbench.modelcheck.symmetry.soundness import OrbitEvaluator, SymmetricModel
+from quorate.workbench.modelcheck.verdict import Status, Verdict
 from quorate.workbench.modelcheck.world_model import Model
 
 FIRST_REDUCED_STATES = 4_096
@@ -38,8 +42,30 @@ FIRST_REDUCED_STATES = 4_096
 ENGINES = ("numpy", "plain")
 HEADER = Header(protocol="", executor="check")
 CRASHES_MAX = 255
+F = TypeVar("F", bound=Callable[..., Any])
 
 
+def _requiring_a_world(function: F) -> F:
+    """Raise UsageError if the first argument of a function is not a world."""
+
+    @functools.wraps(function)
+    def call(world: object, **options: Any) -> Any:
+        if isinstance(world, World):
+            return function(world, **options)
+        from quorate.workbench.spec import Spec  # a check of a world does not need this
+
+        kind = world if isinstance(world, type) else type(world)
+        if issubclass(kind, Spec):
+            raise UsageError(
+                f"world must be a World, got the specification {kind.__name__}: "
+                f"use check_spec({kind.__name__}())"
+            )
+        raise UsageError(f"world must be a World, got {world!r}")
+
+    return cast("F", call)
+
+
+@_requiring_a_world
 @restart_on_actor_access
 def check(
     world: World,
@@ -215,10 +241,13 @@ def _reduced_search(
         process_states = ReducedProcessStates(model, reduction)
         search = _engine(engine)(process_states, Evaluator(model), keep_going, bound=_bound(model))
         stats = _run(search, short, progress)
-        is_final = (
-            stats.stop_reason in (limits.states_reason, limits.memory_reason) or stats.growing
-        )
-        if is_final or (reduction.is_settled() and stats.stop_reason != short.states_reason):
+        # The limit of one round is no reason to give up, even if a field has grown until then: it
+        # may reach its bound in the next round.
+        is_unfinished = stats.stop_reason == short.states_reason
+        is_at_limit = stats.stop_reason in (limits.states_reason, limits.memory_reason)
+        if is_at_limit or (stats.growing and not is_unfinished):
+            return search, stats
+        if reduction.is_settled() and not is_unfinished:
             return search, stats
         states_max *= 4
         del search, process_states

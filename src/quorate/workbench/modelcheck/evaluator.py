@@ -9,7 +9,7 @@ from typing import Any, TypeVar, cast
 from quorate.kernel import GlobalState, Kind, NodeId, Property, grouped, noted, roles_of
 from quorate.workbench.lint.predicate_dependencies import HiddenActors, LiveActors
 from quorate.workbench.modelcheck.observer_states import Emitted
-from quorate.workbench.modelcheck.result import BOUNDED, Status
+from quorate.workbench.modelcheck.verdict import BOUNDED, Status
 from quorate.workbench.modelcheck.world_model import Model
 
 Locals = tuple[int, ...]

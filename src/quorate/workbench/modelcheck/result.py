@@ -2,55 +2,25 @@
 
 from __future__ import annotations
 
-import enum
 from typing import Any
 
 import msgspec
 
+from quorate._util import terminal
 from quorate._util.sizes import format_count
-from quorate.kernel import Kind, Trace
-
-BOUNDED = "up to the bound"
-"""Qualifies a verdict if `within` kept the search from exploring some states."""
-
-
-class Status(enum.StrEnum):
-    """The verdict of a checker about one property. A member equals its text, such as "holds".
-
-    Attributes:
-        HOLDS: The property was checked, and nothing violates it.
-        VIOLATED: The property is false.
-        UNKNOWN: The property could not be decided; the verdict says why.
-    """
-
-    HOLDS = "holds"
-    VIOLATED = "violated"
-    UNKNOWN = "unknown"
-
-
-class Verdict(msgspec.Struct, frozen=True):
-    """The verdict on one property of a world.
-
-    Attributes:
-        name: The name of the property.
-        kind: "always", "sometimes", "at rest" or "eventually".
-        verdict: Whether it holds.
-        reason: Why the verdict is unknown, or a qualification of it; otherwise empty.
-        trace: The counterexample, if a run violates the property.
-        bounded: Whether a liveness property is unknown because the world's own bounds end its
-            runs, so that no search of this world could decide it.
-    """
-
-    name: str
-    kind: str
-    verdict: Status
-    reason: str = ""
-    trace: Trace | None = None
-    bounded: bool = False
+from quorate.kernel import Kind
+from quorate.workbench import listing
+from quorate.workbench.modelcheck.report import (
+    print_caveats,
+    print_headline,
+    print_verdicts,
+    printed_by,
+)
+from quorate.workbench.modelcheck.verdict import Status, Verdict
 
 
 class Result(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of `check`.
+    """The result of `check`. Printing it gives a readable report.
 
     Attributes:
         distinct: The number of distinct states; with `symmetry`, one for each orbit.
@@ -89,6 +59,9 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
     verdicts: tuple[Verdict, ...]
     cut: int = 0
     warnings: tuple[str, ...] = ()
+
+    def __str__(self) -> str:
+        return printed_by(lambda: print_result(self))
 
     @property
     def violation(self) -> Verdict | None:
@@ -154,3 +127,26 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
             for v in data.pop("verdicts")
         ]
         return data
+
+
+def print_result(result: Result) -> None:
+    """Print the summary of a world's check, and the steps of its counterexample."""
+    print_summary(result)
+    violation = result.violation
+    if violation is not None and (trace := violation.trace) is not None:
+        print_headline(violation, trace, result.reduced)
+        listing.print_steps([record.line for record in trace.records], None, "", trace.header.loop)
+
+
+def print_summary(result: Result) -> None:
+    """Print the counts of a world's check, its verdicts, and what they leave out."""
+    terminal.say(
+        f"{result.distinct:,} distinct states"
+        + (" up to symmetry" if result.symmetry else "")
+        + (", reduced" if result.reduced else "")
+        + f", {result.transitions:,} transitions, "
+        f"depth {result.depth}, {result.seconds:.1f} s"
+        + (f"; cut off at {result.stop_reason}" if result.stop_reason else "")
+    )
+    print_verdicts(result.verdicts)
+    print_caveats(result.scope, result.growing, result.warnings)

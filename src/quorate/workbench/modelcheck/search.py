@@ -33,8 +33,8 @@ from quorate.workbench.modelcheck.unbounded_growth import (
     rising_across,
     sizes_of_locals,
 )
+from quorate.workbench.modelcheck.verdict import FIRST_VIOLATION
 
-FIRST_VIOLATION = "the first violation"
 EFFORT_MIN = 10_000
 """The effort (see `Search.effort`), with 10 for each level, at which a search first tests whether
 something grows endlessly."""
@@ -184,12 +184,21 @@ class Search(ABC):
                     first = end
         except CapacityExceeded as full:
             stop_reason = str(full)
+        except KeyboardInterrupt as interrupt:
+            if self._levels:  # before the first level, an engine cannot count its states
+                interrupt.args = (self._progress_so_far(depth),)
+            raise
         grows: tuple[str, ...] = ()
         if stop_reason not in (None, FIRST_VIOLATION):
             grows = (*self.growing_fields(), *(() if limits.depth_max else self.growing_by_level()))
         return SearchStats(
             len(self), self._transitions, depth, stop_reason, tuple(dict.fromkeys(grows))
         )
+
+    def _progress_so_far(self, depth: int) -> str:
+        found = ", ".join(self.evaluator.violations)
+        outcome = f"violated so far: {found}" if found else "no violation so far"
+        return f"after {len(self):,} distinct states, at depth {depth}; {outcome}"
 
     def path(self, state: StateRef | tuple[StateRef, Element]) -> Path:
         """A shortest path from an initial state to `state`, or to its image under a permutation."""
@@ -245,13 +254,19 @@ class Search(ABC):
         """Whether something grows endlessly; this is tested now and then.
 
         Endless growth shows with depth. Within a few levels, it may also come from the invisible
-        transitions of a reduced search.
+        transitions of a reduced search. Growth is only a guess, so a bound overrules it.
         """
+        if self.has_bound():
+            return False
         effort = self.effort() + 10 * depth
         if depth < PARTS or effort < self._next_growth_check:
             return False
         self._next_growth_check = 2 * effort  # doubling keeps the cost of these tests small
         return bool(self.growing_fields())
+
+    def has_bound(self) -> bool:
+        """Return whether the user has bounded the states with `within`."""
+        return self.bound is not None
 
     def effort(self) -> int:
         """The work done so far: handler runs plus process states."""
@@ -265,11 +280,15 @@ class Search(ABC):
         """The names of what is greater on each level than on the one before.
 
         `growing_fields` misses these if most states are on the last levels. If there are too few
-        levels to tell, these are the fields that timers alone make grow.
+        levels to tell, these are the fields that timers alone make grow, unless there is a bound,
+        which cannot be applied to one node alone.
         """
         rising = rising_across(map(self._locals, self.latest()), sizes_of_locals)
+        names = tuple(dict.fromkeys(rising))
+        if names or self.has_bound():
+            return names
         try:
-            return tuple(dict.fromkeys(rising)) or growing_by_timers(self.process_states.model)
+            return growing_by_timers(self.process_states.model)
         except CapacityExceeded:  # the limit that ended the search also forbids further steps
             return ()
 

@@ -27,6 +27,7 @@ from quorate.workbench.lint.predicate_dependencies import (
     guard_predicates,
 )
 from quorate.workbench.lint.world_warnings import note_repeated_output
+from quorate.workbench.sim.forks import shallow_fork
 
 WHOLE = ""
 NO_DEADLOCK = "links never wait for each other"
@@ -66,7 +67,7 @@ class Monitor:
         self._observers: dict[NodeId, Observer] = {one.me: one for one in world.observers}
         self._outputs: list[Emitted] = []
         self._outputs_tuple: tuple[Emitted, ...] = ()
-        self._emitters: dict[Output, list[NodeId]] = {}  # by which nodes
+        self._emitters: dict[Output, tuple[NodeId, ...]] = {}  # by which nodes
         by_outputs = [prop for prop in of[Kind.ALWAYS] if not prop.reads_actors]
         self._by_node = [_grouped(prop) for prop in by_outputs if prop.nodes]
         self._by_output = [_grouped(prop) for prop in by_outputs if not prop.nodes]
@@ -87,6 +88,14 @@ class Monitor:
         # matches their outputs, so there is none to judge.
         self.unsettled = {process.me for process in world.processes}
 
+    def fork(self, actors: Callable[[], Mapping[NodeId, Actor]]) -> Monitor:
+        """Return an independent monitor with the same past, for a run with these actors."""
+        fork = shallow_fork(self)
+        fork._actors = actors
+        fork._by_node = [(*watched[:3], watched[3].copy()) for watched in self._by_node]
+        fork._by_output = [(*watched[:3], watched[3].copy()) for watched in self._by_output]
+        return fork
+
     def output(self, node: NodeId, output: Output) -> None:
         """Record an output of a node. Repeating one changes nothing, except for observers."""
         if self._observers:
@@ -103,12 +112,12 @@ class Monitor:
                 "frozenset or Map"
             ) from error
         if nodes is None:
-            self._emitters[output] = [node]
+            self._emitters[output] = (node,)
             self._judge(self._by_output, emitted)
         elif node in nodes:
             return note_repeated_output(self._world, emitted)
         else:
-            nodes.append(node)
+            self._emitters[output] = (*nodes, node)
         self._outputs.append(emitted)
         if self.reads_states or (
             self._unreached and len(self._outputs) >= self._check_sometimes_at
@@ -116,6 +125,11 @@ class Monitor:
             self.due = True
         if self._by_node:
             self._judge(self._by_node, emitted)
+
+    def may_matter(self, output: Output) -> bool:
+        """Guess whether an output matters: not if all invariants on outputs leave it out."""
+        watched = (*self._by_node, *self._by_output)
+        return not watched or any(per(output) is not None for _, per, _, _ in watched)
 
     def _judge(self, properties: list[_Grouped], emitted: Emitted) -> None:
         for prop, per, holds, groups in properties:

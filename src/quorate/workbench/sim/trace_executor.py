@@ -35,6 +35,7 @@ from quorate.workbench.adversary.arbitrary_sender import with_traitors
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.round_trips import round_trips
+from quorate.workbench.sim.forks import shallow_fork
 from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.quiescence import Envelope, arrival, changes_nothing
 from quorate.workbench.traces.step_descriptions import arrival_of, describe, role_of
@@ -71,6 +72,18 @@ class ExecutedNode(NodeState):
         self.started = False
         self.up = False
         self.visible = initial  # the actor as others know it
+        self.is_faithful = is_faithful(initial)
+
+    def fork(self) -> ExecutedNode:
+        """Return an independent node in the same state."""
+        fork = shallow_fork(self)  # it does not see the slots of the base class
+        fork.initial = self.initial
+        fork.actor = self.actor
+        fork.unforced = self.unforced
+        fork.undurable = self.undurable.copy()
+        fork.timers = self.timers.copy()
+        fork.choices = self.choices.copy()
+        return fork
 
     def check(self, role: NodeId, event: Event) -> None:
         """Raise Impossible unless `event` may happen now. Uses up its timer or choice."""
@@ -113,12 +126,24 @@ class Execution:
         self._round_trips = round_trips(world)
         self.hosts = {name: self.processes[me] for name, me in names}
 
+    def fork(self) -> Execution:
+        """Return an independent execution in the same state."""
+        fork = shallow_fork(self)
+        fork.processes = {me: node.fork() for me, node in self.processes.items()}
+        fork.hosts = {role: fork.processes[host.initial.me] for role, host in self.hosts.items()}
+        fork.monitor = self.monitor.fork(fork.roles)
+        return fork
+
+    def skip_codec_checks(self) -> None:
+        """Stop verifying that values come back the same from the disk and the network."""
+        self._round_trips = {}
+
     def roles(self) -> dict[NodeId, Actor]:
         """The roles that properties see: neither Byzantine nor stopped for good."""
         return {
             role.me: role
             for process in self.processes.values()
-            if (process.up or process.initial.me not in self.gone) and is_faithful(process.actor)
+            if (process.up or process.initial.me not in self.gone) and process.is_faithful
             for role in roles_of(process.visible)
         }
 
@@ -216,7 +241,7 @@ class Execution:
 
     def at_rest(self) -> bool:
         """Whether nothing more can change. Traitors never rest, so they do not count."""
-        faithful = [node for node in self.processes.values() if is_faithful(node.actor)]
+        faithful = [node for node in self.processes.values() if node.is_faithful]
         if any(not node.started or node.choices for node in faithful):
             return False
         ahead = map(self.arrival, self.waiting)

@@ -22,7 +22,7 @@ from __future__ import annotations
 import enum
 import random
 from collections import deque
-from collections.abc import Hashable
+from collections.abc import Collection, Hashable, Iterable
 from typing import NamedTuple
 
 import msgspec
@@ -37,6 +37,7 @@ from quorate.kernel import (
     Kind,
     Network,
     NodeId,
+    Output,
     Receive,
     Request,
     Send,
@@ -55,6 +56,7 @@ from quorate.kernel import (
 from quorate.workbench.adversary.arbitrary_sender import Traitor
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.sim.editable_trace import is_timed
+from quorate.workbench.sim.forks import shallow_fork
 from quorate.workbench.sim.quiescence import Envelope
 from quorate.workbench.sim.trace_executor import ExecutedStep, Execution
 
@@ -62,6 +64,10 @@ IDLE_MAX = 25
 """A walk ends after this many moves in a row that change no node."""
 DUPLICATING = 0.3
 """The share of walks on a SET network in which a delivered message may arrive again."""
+LYING = 0.3
+"""The probability that `deliver_all` lets a lie arrive before a message."""
+IN_ORDER = 0.8
+"""The probability that `time_out` chooses the earliest timer."""
 
 
 class Progress(enum.IntEnum):
@@ -150,7 +156,7 @@ class Walk:
         exempt = [node for node in self.nodes if node not in self._crashable]
         self.clients = exempt if self._crashable else []
         self.lies = self._lies()
-        self.links: dict[Link, deque[Envelope]] = {}
+        self.links: dict[Link, tuple[Envelope, ...]] = {}
         self.sent: dict[Link, None] = {}
         self.steps: list[ExecutedStep] = []
         for node in self._processes:
@@ -203,6 +209,41 @@ class Walk:
         """Return whether a timer may have a length of 0, as those that submit requests often do."""
         return not self._processes[armed.node].timers[armed.role, armed.timer][0]
 
+    def may_matter(self, output: Output) -> bool:
+        """Guess whether an invariant depends on an output."""
+        return self._execution.monitor.may_matter(output)
+
+    def links_from(self, node: NodeId) -> list[Link]:
+        """Return the links with messages of a node, oldest first."""
+        return [link for link in self.links if self.node_of[link.sender] == node]
+
+    def sent_to(self, nodes: Collection[NodeId]) -> list[Link]:
+        """Return the links of `sent` that lead to some nodes."""
+        return [link for link in self.sent if self.node_of[link.receiver] in nodes]
+
+    def old_links_to(self, nodes: Collection[NodeId]) -> list[Link]:
+        """Return the links to some nodes that are not in `sent`, oldest first."""
+        links = (link for link in self.links if self.node_of[link.receiver] in nodes)
+        return [link for link in links if link not in self.sent]
+
+    def happens(self, probability: float) -> bool:
+        """Draw whether an event happens. Nothing happens once the walk has ended."""
+        return self.draw.random() < probability and self.is_running
+
+    def fork(self, length: int) -> Walk:
+        """Return a walk that continues from here for `length` steps. It shares only `draw`."""
+        fork = shallow_fork(self)
+        fork._execution = self._execution.fork()
+        fork._processes = fork._execution.processes
+        fork._clocks = shallow_fork(self._clocks)
+        fork._length = len(self.steps) + length
+        fork._idle = 0
+        return fork
+
+    def adopt(self, fork: Walk) -> None:
+        """Take over the steps and the state of a fork, which must not be used any more."""
+        vars(self).update(vars(fork))
+
     def trace(self, header: Header) -> Trace:
         """Return the steps so far, for replaying, shrinking and explaining."""
         records = tuple(step.record(number, None) for number, step in enumerate(self.steps))
@@ -253,18 +294,65 @@ class Walk:
         """Let each message arrive any number of times from now on, if the network allows that."""
         self._duplicates = self._may_duplicate
 
+    def skip_codec_checks(self) -> None:
+        """Leave it to other runs to verify that values survive the codecs, which is slow."""
+        self._execution.skip_codec_checks()
+
     def wait(self) -> None:
         """Count a move in which the scheduler found nothing to do, so that the walk ends."""
         self._idle += 1
 
+    # Sequences of moves, which stop when the walk ends.
+
+    def deliver_all(self, links: Iterable[Link]) -> None:
+        """Deliver the messages of some links, among lies."""
+        for link in links:
+            if (lies := self.lies[self.node_of[link.receiver]]) and self.happens(LYING):
+                self.lie(self.draw.choice(lies))
+            # On a FIFO link, the newest message waits behind the earlier ones.
+            for _ in range(len(self.links.get(link, ())) if self._is_fifo else 1):
+                if self.is_running and link in self.links:
+                    self.deliver(link)
+
+    def time_out(self, node: NodeId) -> None:
+        """Let timers of a node expire, most often the earliest, until `sent` has a message."""
+        # Some designs count the ticks of one timer, and send nothing at most of them.
+        while self.is_running and not self.sent and (timers := self.timers(node)):
+            self.draw.shuffle(timers)
+            self.expire(min(timers, key=self.ticks_until) if self.happens(IN_ORDER) else timers[0])
+
+    def expire_due(self, nodes: Iterable[NodeId]) -> None:
+        """Let the timers of some nodes expire if their clocks say so, as at the end of a lease."""
+        for node in nodes if self.may_tick else ():
+            for armed in self.timers(node):
+                if self.is_running and armed in self.timers(node) and not self.ticks_until(armed):
+                    self.expire(armed)
+
+    def pass_time(self) -> None:
+        """Let time pass until a timer is due, or for a part of that time of any magnitude."""
+        timers = (armed for node in self.nodes for armed in self.timers(node))
+        if self.may_tick and (due := [ticks for ticks in map(self.ticks_until, timers) if ticks]):
+            part = round(max(due) ** self.draw.random())
+            self.tick(self.draw.choice((min(due), self.draw.choice(due), part, part)))
+
+    def request(self, client: NodeId, server: NodeId) -> list[Link]:
+        """Let a client retry until it sends to a server. Returns those links, and keeps `sent`."""
+        sent, self.sent = self.sent, {}
+        for _ in self.nodes:
+            if self.sent_to([server]) or not (self.is_running and (timers := self.timers(client))):
+                break
+            self.expire(self.draw.choice(timers))
+        requests, self.sent = self.sent_to([server]), sent
+        return requests if self.is_running else []
+
     def _take(self, link: Link) -> Event:
         """Take the oldest message from a link, and return the event of its arrival."""
-        queue = self.links[link]
-        envelope = queue[0]
+        envelope, *rest = self.links[link]
         if not self._duplicates:
-            queue.popleft()
-        if not queue:
-            del self.links[link]
+            if rest:
+                self.links[link] = tuple(rest)
+            else:
+                del self.links[link]
         self.sent.pop(link, None)
         return self._execution.arrival(envelope)[1]
 
@@ -298,7 +386,7 @@ class Walk:
                     local.append(self._execution.arrival(envelope)[1])
                 elif target in self.nodes:  # nothing that a Byzantine node receives matters
                     link = Link(role, effect.to, None if self._is_fifo else effect.msg)
-                    self.links.setdefault(link, deque()).append(envelope)
+                    self.links[link] = (*self.links.get(link, ()), envelope)
                     self.sent[link] = None
             elif type(effect) is SetTimer:
                 self._clocks.arm(Armed(step.node, role, effect.timer), effect.after_ms[0])

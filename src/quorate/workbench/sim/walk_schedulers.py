@@ -250,7 +250,7 @@ SCHEDULERS: Schedulers = (
     (duel, (60, 120, 200)),
 )
 """The schedulers, which take turns, and the numbers of steps from which each draws its limit."""
-WAVES: Schedulers = ((waves, (200,)),)
+WAVES: Schedulers = ((waves, (250,)),)
 """The wave scheduler alone."""
 
 

@@ -9,7 +9,7 @@ from examples.specs import decision_counters
 from examples.specs.idempotency_keys import IdempotencyKeys
 from examples.specs.key_per_transaction import KeyPerTransaction
 from quorate.workbench import check_spec
-from quorate.workbench.modelcheck.result import Status
+from quorate.workbench.modelcheck.verdict import Status
 from quorate.workbench.spec import Spec, broken_property
 
 MUTANTS = decision_counters.DecisionCounters.__subclasses__() + IdempotencyKeys.__subclasses__()

@@ -8,7 +8,7 @@ from examples.specs.database_failover import DatabaseFailover
 from examples.specs.database_flush import DatabaseFlush
 from examples.specs.database_log import DatabaseLog
 from quorate.workbench import check_spec
-from quorate.workbench.modelcheck.result import Status
+from quorate.workbench.modelcheck.verdict import Status
 from quorate.workbench.spec import Spec, broken_property
 
 SPECS = DatabaseFlush, DatabaseLog, DatabaseFailover

@@ -15,9 +15,17 @@ from quorate.kernel import WorldMaker
 from quorate.workbench.labs import NAMES, Lab
 
 CORRECT = "correct"
-HELD_OUT = ("persistent_paxos", "viewstamped_replication", "paxos_lease")
-"""The designs that were written after the wave scheduler, to measure what it finds untuned."""
-DESIGNS = (*NAMES, *HELD_OUT)
+HELD_OUT = ("later_paxos", "later_raft", "later_lease")
+"""More mistakes in three of the designs, written after the last tuning of the search."""
+DESIGNS = (
+    *NAMES,
+    "persistent_paxos",
+    "viewstamped_replication",
+    "paxos_lease",
+    "batched_raft",
+    "released_lease",
+    *HELD_OUT,
+)
 
 
 def _module(design: str) -> ModuleType:

@@ -29,10 +29,10 @@ from quorate.workbench.modelcheck.liveness.state_graph import StateGraph
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.python_engine import PythonSearch
-from quorate.workbench.modelcheck.result import BOUNDED, Status, Verdict
 from quorate.workbench.modelcheck.search import Limits, Progress, Search
 from quorate.workbench.modelcheck.state_table import Numbers
 from quorate.workbench.modelcheck.state_vector import Path, ProcessStates
+from quorate.workbench.modelcheck.verdict import BOUNDED, Status, Verdict
 from quorate.workbench.modelcheck.world_model import Model
 
 FOLDED = ((15_000, (2, 4, 6)), (120_000, (4, 6, 8)))

@@ -128,6 +128,7 @@ def _check(
         warnings=() if stats.stop_reason else tuple(_warnings(search, properties)),
         seconds=0,
         verdicts=verdicts,
+        symmetry=symmetry,
         cut=search.cut,
         scope=tuple(judge.scope()),
     )

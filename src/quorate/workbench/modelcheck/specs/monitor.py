@@ -12,11 +12,12 @@ from typing import Any
 
 from quorate.errors import UsageError
 from quorate.kernel import truth
-from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.modelcheck.specs.lint import require_all_declared
 from quorate.workbench.modelcheck.specs.memo import require_result
-from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
+from quorate.workbench.modelcheck.specs.result import SpecVerdict
+from quorate.workbench.modelcheck.specs.steps import Step
 from quorate.workbench.modelcheck.specs.verdicts import NO_DEADLOCK, NO_FAILURE, location_of
+from quorate.workbench.modelcheck.verdict import Status
 from quorate.workbench.spec import (
     LIVENESS_KINDS,
     Action,

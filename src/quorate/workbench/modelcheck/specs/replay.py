@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from quorate.workbench.modelcheck.specs.monitor import Monitor, Rules
-from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
+from quorate.workbench.modelcheck.specs.result import SpecVerdict
+from quorate.workbench.modelcheck.specs.steps import Step
 from quorate.workbench.modelcheck.specs.trace import RecordedStep, SpecTrace, exact_state
 from quorate.workbench.spec import Spec
 

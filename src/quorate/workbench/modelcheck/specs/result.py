@@ -6,22 +6,15 @@ from typing import Any
 
 import msgspec
 
-from quorate.workbench.modelcheck.result import Status
+from quorate._util import terminal
+from quorate.workbench.modelcheck.report import (
+    print_caveats,
+    print_verdicts,
+    printed_by,
+)
+from quorate.workbench.modelcheck.specs.steps import Step, print_spec_steps
+from quorate.workbench.modelcheck.verdict import Status
 from quorate.workbench.spec import PropertyKind, Spec, variables_of
-
-
-class Step(msgspec.Struct, frozen=True):
-    """One state of a counterexample.
-
-    Attributes:
-        action: The action that led to the state, with its arguments; empty for an initial state.
-        state: The values of the variables.
-        image: For a refinement, the abstract state that `state` maps to; otherwise None.
-    """
-
-    action: str
-    state: Spec
-    image: Spec | None = None
 
 
 class SpecVerdict(msgspec.Struct, frozen=True):
@@ -60,7 +53,7 @@ class SpecVerdict(msgspec.Struct, frozen=True):
 
 
 class SpecResult(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of `check_spec`, with counts like those of TLC.
+    """The result of `check_spec`, with counts like those of TLC. Printing it gives a report.
 
     Attributes:
         distinct: The number of distinct states.
@@ -73,6 +66,7 @@ class SpecResult(msgspec.Struct, frozen=True, kw_only=True):
             probably need a bound.
         verdicts: A verdict for each property. An exception adds a violation of "no step fails"
             at the start, and a deadlock one of "no deadlock" at the end.
+        symmetry: Whether symmetry reduction was used.
         cut: The number of steps and initial states that are beyond the bound of `within`.
         scope: What the verdicts assume and what they leave out, as sentences: the bound,
             fairness and deadlocks.
@@ -86,9 +80,13 @@ class SpecResult(msgspec.Struct, frozen=True, kw_only=True):
     stop_reason: str | None
     growing: tuple[str, ...]
     verdicts: tuple[SpecVerdict, ...]
+    symmetry: bool = False
     cut: int = 0
     scope: tuple[str, ...] = ()
     warnings: tuple[str, ...] = ()
+
+    def __str__(self) -> str:
+        return printed_by(lambda: print_spec_result(self))
 
     @property
     def violation(self) -> SpecVerdict | None:
@@ -118,3 +116,31 @@ class SpecResult(msgspec.Struct, frozen=True, kw_only=True):
 
 def _as_text(state: Spec) -> dict[str, str]:
     return {name: str(value) for name, value in variables_of(state).items()}
+
+
+def print_spec_result(result: SpecResult) -> None:
+    """Print the counts of a specification's check, its verdicts and its counterexample."""
+    folded = " up to symmetry" if result.symmetry else ""
+    terminal.say(
+        f"{result.distinct:,} distinct states{folded}, {result.generated:,} generated, "
+        f"depth {result.depth}, {result.seconds:.1f} s"
+        + (f"; cut off at {result.stop_reason}" if result.stop_reason else "")
+    )
+    print_verdicts(result.verdicts)
+    print_caveats(result.scope, result.growing, result.warnings)
+    violation = result.violation
+    if violation is not None and violation.steps:
+        print_spec_counterexample(violation, is_shortest=True)
+
+
+def print_spec_counterexample(violation: SpecVerdict, is_shortest: bool) -> None:
+    """Print how a property is violated."""
+    count = len(violation.steps) - 1
+    detail = f" in as few as {count} steps" if is_shortest else f" after {count} steps"
+    if violation.loop is not None:
+        detail = f", because steps {violation.loop} to {count} can repeat forever"
+    elif violation.stutters:
+        detail = f", because nothing has to happen after step {count}"
+    headline = f"{violation.name} is violated{detail}:"
+    print(f"\n{terminal.wrapped(headline)}\n")
+    print_spec_steps(violation.steps, violation.loop)

@@ -198,6 +198,9 @@ class SpecSearch(NumpySearch):
         numbers = [] if end.number == NO_STATE else self.ancestry(end.number)
         return [*(self.rows(numbers) if numbers else ()), *([end.row] if end.row else ())]
 
+    def has_bound(self) -> bool:
+        return self.process_states.spec.within is not Spec.within
+
     def effort(self) -> int:
         """The number of values; with more entries, each state takes longer."""
         columns = self.process_states.columns

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import html
 import importlib.resources
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -14,7 +14,7 @@ from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import Map, brief
 from quorate.workbench.equal_values import map_parts
-from quorate.workbench.modelcheck.specs.result import Step
+from quorate.workbench.modelcheck.specs.steps import Step, changes, format_value, narration
 from quorate.workbench.spec import Spec, variables_of
 
 FORMAT = 1
@@ -108,14 +108,6 @@ def write_spec_trace(trace: SpecTrace, steps: Sequence[Step], path: Path) -> Non
         raise UsageError(f"cannot write {path}: {error.strerror}") from error
 
 
-def narration(steps: Sequence[Step]) -> Iterator[str]:
-    """Each step as its action and what it changed."""
-    before = None
-    for step in steps:
-        yield " | ".join(filter(None, (step.action, *changes(before, step.state))))
-        before = step.state
-
-
 def _title(trace: SpecTrace) -> str:
     parts = [Path(trace.specification).name, *(f"{k}={v}" for k, v in trace.settings.items())]
     return "; ".join([*parts, f"mutant {trace.mutant}"] if trace.mutant else parts)
@@ -158,44 +150,7 @@ def _page(trace: SpecTrace, steps: Sequence[Step]) -> str:
 def _parts(value: Any) -> list[str]:
     """A value in the pieces that the page marks when they change."""
     if isinstance(value, Map):
-        return [f"{brief(key)}: {_format(item)}" for key, item in value.sorted()]
+        return [f"{brief(key)}: {format_value(item)}" for key, item in value.sorted()]
     if isinstance(value, frozenset):
         return sorted(map(brief, value))
     return [brief(value)]
-
-
-def changes(before: Spec | None, after: Spec) -> Iterator[str]:
-    """The differences between two states, entry by entry; all of `after` if it is the first."""
-    for name, now in variables_of(after).items():
-        if before is None:
-            yield f"{name} {_format(now)}"
-            continue
-        was = getattr(before, name)
-        if was == now:
-            continue
-        if type(was) is type(now) is Map:
-            for key in sorted({*was.keys(), *now.keys()}, key=str):
-                if key not in was or key not in now or was[key] != now[key]:
-                    yield f"{name}[{brief(key)}] {_entry(was, key)}→{_entry(now, key)}"
-        elif type(was) is type(now) is frozenset:
-            signs = (("+", now - was), ("−", was - now))
-            yield f"{name} " + " ".join(
-                sign + text for sign, some in signs for text in sorted(map(brief, some))
-            )
-        elif type(was) is type(now) is tuple and len(was) == len(now):
-            for place, (old, new) in enumerate(zip(was, now, strict=True)):
-                if old != new:
-                    yield f"{name}[{place}] {_format(old)}→{_format(new)}"
-        else:
-            yield f"{name} {_format(was)}→{_format(now)}"
-
-
-def _entry(entries: Map[Any, Any], key: Any) -> str:
-    return _format(entries[key]) if key in entries else "gone"
-
-
-def _format(value: Any) -> str:
-    if isinstance(value, Map):
-        entries = (f"{brief(key)}:{brief(item)}" for key, item in value.items())
-        return "{" + " ".join(entries) + "}"
-    return brief(value)

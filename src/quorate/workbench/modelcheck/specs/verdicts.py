@@ -12,13 +12,14 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from quorate._util.sizes import format_count
-from quorate.workbench.modelcheck.result import BOUNDED, Status
 from quorate.workbench.modelcheck.search import StateRef
 from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
-from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
+from quorate.workbench.modelcheck.specs.result import SpecVerdict
 from quorate.workbench.modelcheck.specs.search import SpecSearch
+from quorate.workbench.modelcheck.specs.steps import Step
 from quorate.workbench.modelcheck.specs.symmetry import trimmed
 from quorate.workbench.modelcheck.specs.variables import Row
+from quorate.workbench.modelcheck.verdict import BOUNDED, Status
 from quorate.workbench.spec import LIVENESS_KINDS, Fairness, Property, PropertyKind, fairness_of
 
 if TYPE_CHECKING:

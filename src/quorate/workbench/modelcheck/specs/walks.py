@@ -9,10 +9,11 @@ from typing import Any
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.modelcheck.specs.monitor import Monitor, Rules
-from quorate.workbench.modelcheck.specs.result import SpecVerdict, Step
+from quorate.workbench.modelcheck.specs.result import SpecVerdict
+from quorate.workbench.modelcheck.specs.steps import Step
 from quorate.workbench.modelcheck.specs.trace import exact_state
+from quorate.workbench.modelcheck.verdict import Status
 from quorate.workbench.spec import LIVENESS_KINDS, Property, PropertyKind, Spec
 
 STEPS_MAX = 100

@@ -34,7 +34,7 @@ from quorate.kernel import (
     address,
     core,
 )
-from quorate.workbench import display
+from quorate.workbench import display, listing
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.world_model import Envelope, Model
@@ -220,7 +220,7 @@ def _is_timer(event: Event) -> bool:
 
 def show(run: Stall) -> None:
     """Print the run, and the number of turns of each process."""
-    display.print_steps(display.lines_of(run.trace), None, "", None)
+    listing.print_steps(display.lines_of(run.trace), None, "", None)
     print()
     terminal.say(f"{run.stages} stages, {len(run.trace.records)} steps, and nothing is decided.")
     reachable = ", ".join(map(str, run.decisions)) or "none"

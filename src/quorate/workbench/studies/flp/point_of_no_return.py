@@ -31,7 +31,7 @@ from quorate.kernel import (
     World,
     core,
 )
-from quorate.workbench import display
+from quorate.workbench import display, listing
 from quorate.workbench.modelcheck.liveness.fairness import FairRuns, explore
 from quorate.workbench.modelcheck.liveness.scc import Lasso
 from quorate.workbench.modelcheck.search import Limits, Progress
@@ -154,7 +154,7 @@ def show(found: PointsOfNoReturn) -> None:
             f"reached. In the whole state space such a step is: {kinds}."
         )
         print()
-        display.print_steps(display.lines_of(point.trace), None, "", None)
+        listing.print_steps(display.lines_of(point.trace), None, "", None)
         terminal.say(f"      ══ {point.trace.notes[-1].note} ══")
     if not found.points:
         print("no step settles a decision before a limit of the world does")

@@ -10,7 +10,7 @@ from quorate._util.parameters import Argument, Option
 from quorate.errors import UsageError
 from quorate.kernel import Header, brief
 from quorate.protocols import build_world, settings_of, worlds_of
-from quorate.workbench import display
+from quorate.workbench import display, listing
 from quorate.workbench.studies.lockstep import Staged
 from quorate.workbench.studies.three_generals.census import Census, census
 from quorate.workbench.studies.three_generals.hexagon import Scene, hexagon, refuted
@@ -132,7 +132,7 @@ def show_scenes(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> No
     print()
     display.print_diagram(trace)
     print()
-    return display.print_steps(display.lines_of(trace), None, "")
+    return listing.print_steps(display.lines_of(trace), None, "")
 
 
 def _input(scene: Scene, headers: tuple[Header, Header]) -> str:

@@ -1,0 +1,23 @@
+"""The line that shows the progress of `quorate check`."""
+
+from __future__ import annotations
+
+import time
+
+from quorate._platform.process_info import resident_bytes
+from quorate._util import terminal
+from quorate.workbench.modelcheck.search import Progress
+
+
+def progress_on(tick: terminal.Ticker) -> Progress:
+    """Return a function that shows the progress of a search."""
+    began = time.monotonic()
+
+    def progress(distinct: int, transitions: int, depth: int, frontier: int) -> None:
+        rate = transitions / (time.monotonic() - began + 1e-9)
+        tick.show(
+            f"{distinct:,} states, {rate:,.0f} transitions/s, depth {depth} with {frontier:,}, "
+            f"{resident_bytes() / 1e6:,.0f} MB"
+        )
+
+    return progress

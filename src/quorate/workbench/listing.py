@@ -1,0 +1,36 @@
+"""Lists of steps and of warnings on a terminal."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from quorate._util.terminal import wrapped
+
+
+def print_steps(
+    lines: Sequence[str],
+    last: int | None,
+    hint: str,
+    loop: int | None = None,
+    marks: Mapping[int, str] = {},
+) -> None:
+    """Print all steps, or only the last ones; `hint` says how to see the others. From step `loop`
+    on, counted from 0, they repeat forever. `marks` are printed next to the numbers of steps."""
+    first = 0 if last is None else max(0, len(lines) - last)
+    if first:
+        print(f"      … {first} earlier steps; {hint}")
+    for number, line in enumerate(lines[first:], start=first + 1):
+        if number - 1 == loop:
+            print("   ↻  from here on, forever")
+        print_step(number, line, marks.get(number - 1, " "))
+
+
+def print_step(number: int, line: str, mark: str = " ") -> None:
+    """Print one step of a narration."""
+    print(wrapped(f"{number:4}{mark} {line}", " " * 8))
+
+
+def print_warnings(warnings: Iterable[str]) -> None:
+    """Print likely mistakes in a world, below a report on stdout."""
+    for number, warning in enumerate(warnings):
+        print(("" if number else "\n") + wrapped(f"Warning: {warning}", "  "))
