@@ -26,6 +26,8 @@ from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
+import msgspec
+
 from campaigns.live_faults import main
 from support.frameworks.processes import Project
 from support.meta.source import ROOT
@@ -59,10 +61,20 @@ Json = dict[str, Any]
 
 
 @dataclass
-class Hall:
-    """The stored data, with the fields of both releases."""
+class Ticket:
+    """A stored ticket, with the fields of both releases. The old release sets no price."""
 
-    tickets: MutableMapping[str, dict[str, Any]] = field(default_factory=dict)
+    guest: str
+    seats: list[str]
+    sold_at: datetime
+    price: int = 0
+
+
+@dataclass
+class Hall:
+    """The stored data."""
+
+    tickets: MutableMapping[str, Ticket] = field(default_factory=dict)
 
 
 class Servers:
@@ -228,7 +240,7 @@ def run(directory: Path, seconds: float, seed: int, delay_s: float = 0.0) -> Cou
             for task in ordering:
                 task.result()
             with project.client.replicated("concert", Hall) as hall:
-                stored = hall.read(lambda state: state.tickets)
+                stored = msgspec.to_builtins(hall.read(lambda state: dict(state.tickets)))
             counts += _judge(guests.tickets, stored)
             truth = {seat: ticket["guest"] for seat, ticket in stored.items()}
             waited_s = seconds_until(lambda: all(it.guests == truth for it in readers), HANG_S)
@@ -284,7 +296,7 @@ def _judge(responses: dict[str, Json | None], stored: dict[str, Json]) -> Counte
             "orders confirmed": len(confirmed),
             "orders rejected": len(responses) - len(confirmed),
             "seats sold": len(stored),
-            "seats sold by the new release": sum("price" in ticket for ticket in stored.values()),
+            "seats sold by the new release": sum(ticket["price"] > 0 for ticket in stored.values()),
         }
     )
 
