@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import gc
+import logging
 import os
 import re
 import signal
@@ -76,6 +77,16 @@ def _time_for_an_election() -> Iterator[None]:
     """On a busy machine, the replicas of a `LocalCluster` can take long to start."""
     with mock.patch.object(supervisor, "LEADER_TIMEOUT_S", HANG_S):
         yield
+
+
+@pytest.fixture(autouse=True)
+def _log_level_of_this_test() -> Iterator[None]:
+    """Undo the level that a command such as `serve` sets, or later tests would see more records."""
+    logger = logging.getLogger("quorate")
+    level = logger.level
+    yield
+    if logger.level != level:
+        logger.setLevel(level)
 
 
 @pytest.hookimpl(optionalhook=True)
