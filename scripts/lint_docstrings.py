@@ -107,7 +107,9 @@ def _class_problems(cls: type, sections: dict[Section, Any]) -> Iterator[str]:
 def _parameter_problems(
     function: Callable[..., Any], sections: dict[Section, Any]
 ) -> Iterator[str]:
-    actual = inspect.signature(function).parameters.keys() - {"self", "cls"}
+    parameters = list(inspect.signature(function).parameters)
+    receiver = {"self", "cls"}.intersection(parameters[:1])
+    actual = set(parameters) - receiver
     described = {each.name.lstrip("*") for each in sections.get(Section.parameters, ())}
     for name in sorted(actual - described):
         yield f"does not describe `{name}` under Args"
