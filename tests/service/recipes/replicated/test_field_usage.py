@@ -59,6 +59,8 @@ class Derived(Base):
         (lambda it: f"{it}", "abc"),
         (lambda it: locals(), "abc"),
         (lambda *all_of_them: all_of_them[0].a, "abc"),
+        (lambda: 1, "abc"),
+        (lambda it, other: other.it.a, "abc"),
         (Derived.inherited, "abc"),
         (Derived.aliased, "abc"),
         (attrgetter("a"), "abc"),

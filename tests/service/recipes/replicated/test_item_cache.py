@@ -69,6 +69,10 @@ def search_and_change(board: Any) -> None:
     min(map(notes_of, tasks_of(board)), key=len).append(2)
 
 
+def rename_last_key(board: Any) -> None:
+    board.tasks[-1] = board.tasks.pop(COUNT - 1)
+
+
 def caches_of(process: Process) -> dict[str, ItemCache]:
     return process.runner._caches.by_name
 
@@ -102,6 +106,8 @@ def test_records_with_unknown_fields_are_cached_and_keep_them(container: Any) ->
         assert new.read(lambda board: {task.owner for task in tasks_of(board)}) == {"ada"}
     with pytest.raises(IncompatibleVersion, match=r"Task\.owner"):
         old.call(lambda board: count_notes(board) and board.tasks.__setitem__(5, Task()))
+    with pytest.raises(InvalidType, match="got int"):
+        old.call(lambda board: setattr(board, "tasks", 5))
     old.call(lambda board: count_notes(board) and setattr(board, "spare", board.tasks.pop(5)))
     assert new.read(lambda board: board.spare) == NewerTask(5, [1], "ada")
 
@@ -207,7 +213,21 @@ def test_a_cached_property_is_no_change_and_is_not_shared(record: Any) -> None:
             assert use(lambda board: board.tasks[7].summary.pop()) == 7
 
 
+def test_an_unchanged_small_record_is_not_encoded() -> None:
+    process = holding(task=(Task, Task))
+    with converting(decoded=1, encoded=0):
+        process.call(id)
+
+
 # Reads.
+
+
+def test_a_read_can_neither_rename_a_key_nor_replace_a_factory() -> None:
+    with pytest.raises(UsageError, match=r"Board\.tasks"):
+        warm(dict).read(rename_last_key)
+    process = warm(defaultdict)
+    process.read(lambda board: setattr(board.tasks, "default_factory", None))
+    assert process.read(lambda board: board.tasks).default_factory is Task
 
 
 @pytest.mark.parametrize(
@@ -332,6 +352,50 @@ def test_a_result_is_not_a_cached_item(container: Any) -> None:
 # Commands.
 
 
+def replace_the_last_during_a_loop(board: Any) -> None:
+    for key, task in board.tasks.items():
+        if key == COUNT // 2:
+            board.tasks[COUNT - 1] = Task()
+        task.points += 1
+
+
+@pytest.mark.parametrize(
+    ("container", "command"),
+    [
+        (tuple, search_and_change),
+        (dict, rename_last_key),
+        (MutableMapping, lambda board: board.tasks.update({0: board.tasks.pop(0)})),
+        (MutableMapping, replace_the_last_during_a_loop),
+    ],
+)
+def test_a_change_of_cached_items_is_stored(container: Any, command: Function) -> None:
+    process, expected = warm(container), board_of(container)()
+    process.call(command), command(expected)
+    assert process.read(repr) == repr(expected)
+
+
+def test_a_large_record_can_be_changed_in_place() -> None:
+    process = holding(task=(Task, lambda: Task(0, [0] * 1000)))
+    process.call(lambda it: setattr(it.task, "points", 5))
+    assert process.document.item("task", "points") == b"5"
+
+
+def test_two_mappings_can_be_swapped() -> None:
+    def swap(holder: Any) -> None:
+        holder.one, holder.other = holder.other, holder.one
+
+    tasks = MutableMapping[int, Task]
+    process = holding(one=(tasks, lambda: {1: Task(1)}), other=(tasks, dict))
+    process.call(swap)
+    assert process.read(lambda it: (it.one, it.other)) == ({}, {1: Task(1)})
+
+
+def test_the_factory_of_a_nested_defaultdict_must_not_change() -> None:
+    process = holding(votes=(list[defaultdict[str, int]], lambda: [defaultdict(int)]))
+    with pytest.raises(InvalidType, match="factory"):
+        process.call(lambda it: setattr(it.votes[0], "default_factory", None))
+
+
 @pytest.mark.parametrize("container", CONTAINERS)
 def test_a_call_that_has_used_only_the_cache_still_conflicts(container: Any) -> None:
     process = warm(container)
@@ -420,6 +484,17 @@ def test_an_attribute_that_would_be_lost_is_rejected(record: Any, name: str) -> 
 
 
 # Data that this release cannot read.
+
+
+@pytest.mark.parametrize("stored", ["x" * 2000, {"x" * 2000: {}}], ids=["value", "key"])
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_a_large_field_of_another_shape_is_an_error(container: Any, stored: Any) -> None:
+    process = warm(container)
+    workspace = Workspace(process.document)
+    workspace.set_field("tasks", msgspec.json.encode(stored))
+    process.commit(workspace)
+    with pytest.raises(IncompatibleVersion, match=r"Board\.tasks"):
+        process.read(count_notes)
 
 
 @pytest.mark.parametrize("container", CONTAINERS)

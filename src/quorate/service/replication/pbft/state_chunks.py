@@ -141,7 +141,7 @@ class PieceServer:
         return spent_bytes < budget_bytes
 
     def read(self, tree: InnerNode, paths: tuple[bytes, ...]) -> tuple[bytes, ...]:
-        """Return the pieces at the first paths, as many as fit into a response."""
+        """Return the pieces at the requested paths in order, until the response is full."""
         pieces = []
         size = 0
         for path in paths:
