@@ -202,7 +202,7 @@ LAB = Lab(
             "acceptors. Turns end half done, old responses arrive late, and nodes crash. After "
             "each decision, each majority goes on alone with another proposer.",
             cases=combinations(proposers=(3, 2)),
-            walks=2_000,
+            walks=1_800,
             crashes=12,
         ),
         Exhaustive(

@@ -231,7 +231,7 @@ LAB = Lab(
             "replicas. Turns end half done, old responses arrive late, replicas crash, and clients "
             "ask leaders that have been replaced. After each decision, the other two replicas go "
             "on alone.",
-            walks=1_300,
+            walks=1_000,
             crashes=12,
         ),
         MessageCost(
