@@ -208,3 +208,10 @@ def test_a_removed_field_is_not_taken_for_a_renamed_one(
         declare(record("Shop", new=(int, 0), value=(list[item], list))),
     )
     assert len(caplog.messages) == warnings
+
+
+def test_a_class_that_contains_itself_can_get_a_field() -> None:
+    old = record("Node", parent="Node | None")
+    new = record("Node", parent="Node | None", weight=(int, 3))
+    shared = SharedObject(shop(old, old(old(None))))
+    assert shared.read(shop(new, new(None))) == new(new(None, 3), 3)
