@@ -39,38 +39,25 @@ def results(name: str, part: str, **wanted: object) -> list[dict[str, Any]]:
     return [row for row in rows if wanted.items() <= row.items()]
 
 
-def beside_servers(title: str, items: int) -> Row:
-    """Compare both layers on PostgreSQL with a row of the same server, and with Redis."""
-    rows = results("objects", "servers", processes=3, items=items)
-    rates = {(row["system"], row["store"]): row["calls_per_s"] for row in rows}
+def same_job(title: str, name: str, processes: int, mix: str) -> Row:
+    """Compare a replicated object with the other systems of benchmarks/same_job.py."""
+    # A system without a local copy competes with its up-to-date reads.
+    fallback = results(name, "rows", processes=processes, mix=mix.replace("local", "up-to-date"))
+    exact = results(name, "rows", processes=processes, mix=mix)
+    rates = {(row["system"], row["store"]): row["per_s"] for row in fallback + exact}
     return Row(
-        f"Calls per second. Three processes increment {title}. The store is PostgreSQL.",
+        f"Operations per second. {title}",
         [
-            f"object: {rates['MutableMapping', 'PostgreSQL']:,.0f}",
-            f"state machine: {rates['state machine', 'PostgreSQL']:,.0f}",
+            f"folder: {rates['Quorate', 'a folder']:,.0f}",
+            f"PostgreSQL: {rates['Quorate', 'PostgreSQL']:,.0f}",
         ],
         [
-            f"PostgreSQL row: {rates['PostgreSQL row', '']:,.0f}",
-            f"Redis with fsync: {rates['Redis with fsync', '']:,.0f}",
+            f"SQL statement: {rates['one UPDATE', '']:,.0f}",
+            f"SQL transaction: {rates['a transaction', '']:,.0f}",
+            f"Django: {rates['Django', '']:,.0f}",
+            f"ZODB: {rates['ZODB', '']:,.0f}",
         ],
-        python_of("objects"),
-    )
-
-
-def beside_pysyncobj(title: str, callers: int) -> Row:
-    """Compare both layers on a Paxos cluster with the faster tuning of PySyncObj."""
-    rows = results("objects", "pysyncobj", processes=3, callers=callers)
-    rates = {row["system"]: row["calls_per_s"] for row in rows if row["store"] == "Paxos"}
-    peer = max(row["calls_per_s"] for row in rows if row["system"].startswith("PySyncObj"))
-    return Row(
-        f"Calls per second. Three processes with {title} each increment one counter. "
-        "The store is a Paxos cluster.",
-        [
-            f"object: {rates['MutableMapping']:,.0f}",
-            f"state machine: {rates['state machine']:,.0f}",
-        ],
-        [f"PySyncObj, tuned: {peer:,.0f}"],
-        python_of("objects"),
+        python_of(name),
     )
 
 
@@ -108,10 +95,42 @@ def cell(figures: list[str]) -> str:
 def table() -> str:
     """Format the README's table of figures."""
     rows = (
-        beside_servers("random counters among 50,000", items=50_000),
-        beside_servers("the same counter", items=100),  # all calls use the first of these 100
-        beside_pysyncobj("one caller", callers=1),
-        beside_pysyncobj("64 concurrent callers", callers=64),
+        same_job(
+            "One process changes random records.",
+            "objects-lookups",
+            processes=1,
+            mix="change any record",
+        ),
+        same_job(
+            "Twelve processes change the same record.",
+            "objects-lookups",
+            processes=12,
+            mix="change the same record",
+        ),
+        same_job(
+            "One process runs a mixed load with up-to-date reads.",
+            "objects-lookups",
+            processes=1,
+            mix="95 % up-to-date reads",
+        ),
+        same_job(
+            "One process runs a mixed load with local reads.",
+            "objects-lookups",
+            processes=1,
+            mix="95 % local reads",
+        ),
+        same_job(
+            "Twelve processes run a mixed load with local reads.",
+            "objects-lookups",
+            processes=12,
+            mix="95 % local reads",
+        ),
+        same_job(
+            "One process runs a mixed load whose local reads search all records, without an index.",
+            "objects-searches",
+            processes=1,
+            mix="95 % local reads",
+        ),
         beside_etcd(),
         beside_locks(),
     )

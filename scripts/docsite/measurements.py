@@ -12,7 +12,7 @@ from typing import Any
 
 import msgspec
 
-from docsite import RESULTS
+from docsite import RESULTS, object_jobs
 from docsite.markup import block, fill, printed, table
 from quorate.protocols import find
 
@@ -914,6 +914,9 @@ def _objects() -> Parts:
     runs = seeds["done"], *(live["result"][store] for store in stores)
     large = scale["large_state"]
     return _object_speed(speed) | {
+        "lookups": object_jobs.comparison(load_result("objects-lookups")),
+        "searches": object_jobs.comparison(load_result("objects-searches")),
+        "methods": object_jobs.method_costs(load_result("objects-methods")),
         "seeds": seeds,
         "live": live,
         "live_counts": sum(map(Counter, runs[1:]), Counter[str]()),
