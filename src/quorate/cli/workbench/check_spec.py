@@ -11,7 +11,6 @@ from quorate.cli.workbench.check_progress import progress_on
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
 from quorate.protocols import load_module, unknown
-from quorate.workbench.modelcheck.specs.result import print_spec_result
 from quorate.workbench.spec import Spec, broken_property
 
 
@@ -53,6 +52,7 @@ def check_spec_file(
     """Check a specification, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown."""
     # Imported here, because they load numpy.
     from quorate.workbench.modelcheck.specs.checker import check_spec
+    from quorate.workbench.modelcheck.specs.result import print_spec_result
     from quorate.workbench.modelcheck.specs.trace import check_spec_trace_name
 
     if trace is not None:
