@@ -33,6 +33,7 @@ EXPORT = ObjectExport(1, "bank", "Bank", "1", "id", "0", {"balances": Raw(b'{"a"
 async def exported(site: Site, balances: bytes | None = None) -> ObjectExport:
     export = await export_object(site.log)
     assert isinstance(export, ObjectExport)
+    export.check()  # as for a file
     return export if balances is None else replace(export, state={"balances": Raw(balances)})
 
 
@@ -239,6 +240,8 @@ def test_a_file_keeps_the_text_of_numbers_and_the_order_of_keys(tmp_path: Path) 
         ('"balances": {', '"cents": {', "got 'cents'"),
         ('"int"', '{"type": "class", "id": "Coin"}', "Coin"),
         ('"internal": {}', '"internal": {"$schema": {}}', "must not be edited"),
+        ('"internal": {}', '"internal": {"$keys": {}}', "must not be edited"),
+        ('"internal": {}', '"internal": {"$directories": []}', "must not be edited"),
         ('"internal": {}', '"internal": {"balances": {}}', "must not be edited"),
     ],
 )

@@ -20,10 +20,8 @@ from quorate.errors import BadMessage, UsageError
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end, qualified_name
 from quorate.service.recipes.replicated.control import contents_of
-from quorate.service.recipes.replicated.stored_schema import (
-    SCHEMA_FIELD,
-    StoredSchema,
-)
+from quorate.service.recipes.replicated.idempotency import INDEX_FIELD
+from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD, StoredSchema
 from quorate.service.recipes.replicated.transactions import INTERNAL_PREFIX
 from quorate.service.recipes.state_machine.inspection import StoredObject
 from quorate.service.recipes.state_machine.log import MachineKeys, MachineLog, ObjectKind
@@ -77,8 +75,9 @@ class ObjectExport(_Export, tag=ObjectKind.OBJECT.value):
                     f'the keys of "state" must be fields of "schema", got {name!r:.60}'
                 )
         for name, value in self.internal.items():
-            is_table = bytes(value).startswith(b"{")
-            if not (name.startswith(INTERNAL_PREFIX) and name != SCHEMA_FIELD and is_table):
+            is_internal = name.startswith(INTERNAL_PREFIX) and name != SCHEMA_FIELD
+            opening_bracket = b"[" if name == INDEX_FIELD else b"{"
+            if not (is_internal and bytes(value).startswith(opening_bracket)):
                 raise BadMessage(f'"internal" must not be edited, got the field {name!r:.60}')
 
     def user_fields(self) -> dict[str, bytes]:
