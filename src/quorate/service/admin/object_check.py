@@ -108,43 +108,40 @@ async def _check(
     return check
 
 
-class _DryRun(Runner):
-    """A runner whose workspace is never committed, and which adds its findings to a check."""
+class _DryRun:
+    """Loads an object in a workspace that is never committed, and adds its findings to a check."""
 
     def __init__(self, check: ObjectCheck, definition: ObjectDefinition) -> None:
-        super().__init__(check.name, definition)
         self._check = check
-
-    def warn_once(self, topic: object, message: str) -> None:
-        if message not in self._check.warnings:
-            self._check.warnings.append(message)
+        self._definition = definition
+        self._runner = Runner(check.name, definition, check.warnings.append)
 
     def load(self, contents: ObjectContents) -> None:
         workspace = Workspace(contents.document)
         try:
-            if contents.schema is not None and self.resolve(workspace) is None:
-                due = self.definition.changes.migrations[len(contents.schema.migrations) :]
+            if contents.schema is not None and self._runner.resolve(workspace) is None:
+                due = self._definition.changes.migrations[len(contents.schema.migrations) :]
                 self._check.due_migrations = [migration.__name__ for migration in due]
-            schema = self.migrate(workspace)
+            schema = self._runner.migrate(workspace)
         except (Exception, SystemExit) as error:
             self._check.errors.append(_describe(error, self._check.due_migrations))
             return
         # A release that has removed a member of an enum or a union has a compatible schema, because
         # it looks like an older release. Only the values show whether that member is in use.
-        for name in self.definition.fields:
+        for name in self._definition.fields:
             if (json := workspace.json(name)) is not None:
                 self._decode_field(name, json, Context(schema.resolution))
 
     def _decode_field(self, name: str, json: bytes, context: Context) -> None:
         try:
-            self.definition.fields[name].codec.decode(json, context)
+            self._definition.fields[name].codec.decode(json, context)
         except BadMessage as error:
             self._check.errors.append(
                 f"{error}; let the class admit that value, or convert it in a migration"
             )
         if (unknown := context.first_unknown_value(context.partial.values())) is not None:
             class_name, field = unknown
-            self.warn_once(
+            self._runner.warn_once(
                 unknown,
                 f"{class_name}.{field} has stored values, but is not declared, so a call that "
                 f"replaces such a record is rejected. If you have removed the field, decorate "

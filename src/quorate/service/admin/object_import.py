@@ -117,8 +117,7 @@ async def _update(log: MachineLog, export: ObjectExport, force: bool) -> ImportE
         return ImportEffect.UPDATED if changed else ImportEffect.UNCHANGED
 
     copy = LocalCopy(log, document)
-    committer = Committer(copy, document, lambda _field: None)
-    copy.spawn(committer.run(), committer.stop)
+    committer = Committer(copy, document)
     try:
         await copy.load()
         if copy.follower.manifest is None:  # the object has just been deleted

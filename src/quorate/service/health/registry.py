@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-import asyncio
 import logging
 import math
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import NamedTuple
 
 from quorate._util import clock
 from quorate._util.fork import PerProcess
-from quorate.service.api.errors import IncompatibleVersion, Unavailable
+from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.health.problems import Health, HealthProblem, HealthReason, diagnose
 
 log = logging.getLogger("quorate")
@@ -216,14 +215,6 @@ class HealthIndicator:
             # What is outdated may be the user's class, so the error knows the remedy best.
             cause, remedy = f"{effect}: {error.problem}", error.advice
         self.report(reason, cause, remedy, error if is_bug else None)
-
-    def start_alarm(self, effect: str, why: Callable[[], str]) -> asyncio.TimerHandle:
-        """Report an outage after STALL_S, unless the caller cancels the timer on a response.
-
-        This is for requests with the client's timeout, which may be minutes.
-        """
-        loop = asyncio.get_running_loop()
-        return loop.call_later(STALL_S, lambda: self.report_error(Unavailable(why()), effect))
 
     def expect_progress(
         self, reason: HealthReason, cause: str, remedy: str, within_s: float = STALL_S

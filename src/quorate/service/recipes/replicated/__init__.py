@@ -29,6 +29,7 @@ Read `document` first.
 | `reclamation` | removes expired keys and dead writers, and compacts objects in a full store |
 | `change_feed` | buffers committed changes for one reader |
 | `tentative`, `journal`, `outcomes` | Bayou: calls that are made offline, and committed later |
+| `saved_arguments`, `type_checksums` | keep the meaning of stored arguments and results |
 | `object_copy` | combines the modules above into the copy of one process |
 | `examination` | limits what one object can cost the tools of an operator |
 | `control` | inspects and deletes objects for operators, without the user's class |

@@ -98,6 +98,8 @@ class _CallBatch:
 class Committer:
     """The queue of calls. One transaction is in flight at a time, so calls commit in their order.
 
+    A committer starts its own task, which ends when the copy stops.
+
     Args:
         copy: The copy whose machine is `document`.
         document: The committed state.
@@ -105,7 +107,10 @@ class Committer:
     """
 
     def __init__(
-        self, copy: LocalCopy, document: Document, on_contention: Callable[[str], None]
+        self,
+        copy: LocalCopy,
+        document: Document,
+        on_contention: Callable[[str], None] = lambda _field: None,
     ) -> None:
         self._copy = copy
         self._waiters = copy.follower.waiters
@@ -119,6 +124,7 @@ class Committer:
         self._entry_deadline = math.inf
         self._finished_at = -math.inf
         self._is_caller_busy = False
+        copy.spawn(self.run(), self.stop)
 
     def submit(
         self,
@@ -132,7 +138,8 @@ class Committer:
         Args:
             work: Changes a workspace, or raises without changing it. It runs once for each attempt.
             before_send: Is awaited before each transaction with the call's changes is sent.
-            has_caller: False for background work, which must leave WritesLost to the program.
+            has_caller: Whether the program waits for this call. WritesLost is raised only once, so
+                background work passes False, and the program's next call still gets that error.
 
         Returns:
             What `work` has returned or raised in the attempt that counts, or an error of the store.

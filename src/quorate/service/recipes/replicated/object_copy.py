@@ -54,7 +54,6 @@ class ObjectCopy(LocalCopy):
         self._is_checked = False
         self._thread_reader = ThreadReader(self.runner, self.document)
         self._committer = Committer(self, self.document, self._warn_about_contention)
-        self.spawn(self._committer.run(), self._committer.stop)
         self._tentative: TentativeLog | None = None
         if journal is not None:
             self._tentative = TentativeLog(

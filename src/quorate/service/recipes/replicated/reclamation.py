@@ -102,8 +102,7 @@ async def _compact(log: MachineLog) -> bool:
     """Load an object, and free its garbage. Returns whether there is a new snapshot."""
     document = Document()
     copy = LocalCopy(log, document)
-    committer = Committer(copy, document, lambda _field: None)
-    copy.spawn(committer.run(), committer.stop)
+    committer = Committer(copy, document)
     waiters = copy.follower.waiters
     try:
         # `load` would report a damaged object in the health of a program that does not use it.

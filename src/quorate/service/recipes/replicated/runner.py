@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import logging
 from collections.abc import Callable
 from typing import Any
@@ -29,16 +30,27 @@ class WriteNeeded(Exception):
 class Runner:
     """Turns stored data into instances of one class, and their changes back into data.
 
+    Args:
+        name: The name of the object.
+        definition: The class.
+        on_warning: Gets each warning. By default, warnings are logged.
+
     Attributes:
         definition: The class.
     """
 
-    def __init__(self, name: str, definition: ObjectDefinition) -> None:
+    def __init__(
+        self,
+        name: str,
+        definition: ObjectDefinition,
+        on_warning: Callable[[str], None] | None = None,
+    ) -> None:
         self.definition = definition
         self._resolver = SchemaResolver(name, definition, lambda text: self.warn_once(text, text))
         self._name = name
         self._defaults: dict[str, bytes] | None = None
         self._caches = ItemCaches()  # of the event loop
+        self._on_warning = on_warning or functools.partial(logger.warning, "object %r: %s", name)
         self._warnings: set[object] = set()
 
     # The schema.
@@ -182,7 +194,7 @@ class Runner:
                 )
 
     def warn_once(self, topic: object, message: str) -> None:
-        """Log a warning about the object, unless this copy has logged one on that topic."""
+        """Issue a warning about the object, unless this copy has issued one on that topic."""
         if topic not in self._warnings:
             self._warnings.add(topic)
-            logger.warning("object %r: %s", self._name, message)
+            self._on_warning(message)

@@ -36,7 +36,8 @@ class Command(NamedTuple):
     Attributes:
         data: What the machine applies.
         deadline: When the command fails, on the clock of the follower's `waiters`.
-        has_caller: False for background work, which must leave WritesLost to the program.
+        has_caller: Whether the program waits for this command. WritesLost is raised only once, so
+            it is not raised to background work, where the program would never see it.
         frees_space: Whether the command shrinks the state, so that a full store accepts it.
     """
 

@@ -168,7 +168,11 @@ class Snapshotter:
         return log_bytes + shrunk_bytes
 
     def _garbage_bytes(self) -> int:
-        """Return how many bytes a snapshot would free if it also ended the segment."""
+        """Return how many bytes a snapshot would free if it also ended the segment.
+
+        Entries are deleted only by whole segments. So the entries that the latest snapshot covers
+        still have their keys while that snapshot's segment is open, and those keys count here.
+        """
         manifest = self._follower.manifest
         covered_entries = 0 if manifest is None else manifest.position.offset
         return self._reclaimable_bytes() + covered_entries * ENTRY_OVERHEAD_BYTES
