@@ -5,8 +5,11 @@ from __future__ import annotations
 import importlib
 import inspect
 import pkgutil
+import re
+import textwrap
 from types import ModuleType
 
+from docsite.api import SECTION
 from docsite.markup import block, escape, fill, link_to_source, printed, table
 from docsite.variables import variables_of
 from quorate import properties
@@ -60,7 +63,7 @@ def _properties_of(module: ModuleType) -> str:
         if not name.startswith("_") and isinstance(value := getattr(module, name), Property)
     ]
     definitions = [
-        (f"`{name}{_parameters(value)}`", escape(" ".join(paragraphs(value))))
+        (f"`{name}{_parameters(value)}`", _description(value))
         for name, value in vars(module).items()
         if not name.startswith("_")
         and (inspect.isclass(value) or inspect.isfunction(value))
@@ -76,6 +79,21 @@ def _properties_of(module: ModuleType) -> str:
     if definitions:
         parts.append(table(("Class or function", "Description"), definitions))
     return "\n".join(parts)
+
+
+def _description(definition: object) -> str:
+    """Convert a docstring to a table cell, with a line for each entry of its sections."""
+    docstring = inspect.getdoc(definition) or ""
+    lines = [escape(SECTION.sub("", docstring))]
+    for title, indented in SECTION.findall(docstring):
+        text = textwrap.dedent(indented).strip()
+        if title in ("Args", "Attributes"):
+            for entry in re.split(r"\n(?=\S)", text):
+                name, _, meaning = entry.partition(":")
+                lines.append(f"`{name}`: {escape(meaning)}")
+        else:
+            lines.append(f"**{title}:** {escape(text)}")
+    return "<br>".join(" ".join(line.split()) for line in lines)
 
 
 def _parameters(definition: object) -> str:

@@ -63,6 +63,12 @@ def test_the_generated_pages_are_up_to_date() -> None:
     assert stale_files(generated_files(), DOCS) == [], "run `make pages`, and commit the result"
 
 
+def test_each_argument_in_the_table_of_properties_has_its_own_line() -> None:
+    page = (DOCS / "reference/properties.md").read_text()
+    assert "<br>`model`: " in page
+    assert re.findall("Args:|Attributes:", page) == []
+
+
 def test_no_page_has_a_template_field_or_markup_that_only_the_site_renders() -> None:
     found = [
         f"{page.relative_to(ROOT)}: {markup}"
