@@ -8,7 +8,7 @@ import msgspec
 import pytest
 
 from quorate.errors import StateLost, UsageError
-from quorate.kernel import Ignore, World
+from quorate.kernel import Ignore, Start, World
 from quorate.properties.delivery import Delivered, Rejected, Unconfirmed, agreement
 from quorate.properties.progress import Blocked
 from quorate.properties.views import Installed, View, rising, view_agreement
@@ -102,6 +102,28 @@ def test_each_message_of_an_excluded_member_is_reported() -> None:
     beat(group, 2)
     assert group.outputs(Unconfirmed) == [("n3", Unconfirmed("sent"))]
     assert [output.message for _, output in group.outputs(Rejected)] == ["late", "queued"]
+
+
+def test_a_member_with_an_empty_disk_stops_in_a_view_change_and_hides_no_multicast() -> None:
+    group = group_of()
+    group.say("user", "n2", Say("stable"))
+    beat(group, 2)
+    group.say("user", "n2", Say("only in the flush"))
+    group.actors["n3"] = group.initials["n3"]
+    group.take("n3", Start())
+    group.post.clear()
+
+    group.ring("n1", (SILENCE, "n3"))
+    group.post.reverse()  # the report of n3 arrives before the last one that n1 waits for
+    with pytest.raises(StateLost):
+        group.run()
+    for member in ("n1", "n2"):
+        delivered = [output.message for name, output in group.outputs(Delivered) if name == member]
+        assert delivered == ["stable", "only in the flush"]
+
+    group.restart("n3")
+    beat(group, 3)
+    assert group.actors["n3"].log == ("stable", "only in the flush")
 
 
 def test_an_unknown_node_is_not_admitted() -> None:

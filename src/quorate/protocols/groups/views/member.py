@@ -603,6 +603,7 @@ class Member(Actor, Generic[P, S]):
             return
         self.pumping = True  # payloads sent from now on belong to the next view
         for sender, held in zip(self.view.members, change.rest, strict=True):
+            self.require_held(sender, held.base)
             for payload in held.without(self.passed.get(sender) or 0).messages:
                 self.handle_multicast(ctx, sender, payload)
         self.ended(ctx)

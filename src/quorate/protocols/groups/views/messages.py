@@ -146,11 +146,16 @@ class Held(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
     def union(self, other: Held[P]) -> Held[P]:
         """Combine the multicasts that two members hold of the same sender.
 
-        The result has no gap, because a member drops only multicasts that all members have
-        received.
+        A member drops only multicasts that all members have received. So there is no gap between
+        the two, unless one member has restarted with an empty disk. Its multicasts are then left
+        out.
         """
         if other.base < self.base:
             return other.union(self)
+        # n2 has dropped multicast 1 and holds 2, while n3 has lost both. If 2 were appended to what
+        # n3 holds, it would get the number 1, and n1, which has delivered 1, would skip it.
+        if self.count < other.base:
+            return other
         return Held(self.base, (*self.messages, *other.without(self.count).messages))
 
 

@@ -135,6 +135,9 @@ class ReusesIncarnation(Talker):
         self.incarnation -= recovered
         Talker.on_start(self, ctx, recovered)
 
+    def require_held(self, sender: NodeId, count: int) -> None:
+        pass  # in some runs, this check for an empty disk would stop the node first
+
 
 @mutant(breaks="no duplication", messages=1, uniform=False)
 class TransfersCurrentState(Talker):
