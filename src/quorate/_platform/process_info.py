@@ -46,7 +46,10 @@ class Activity(NamedTuple):
 
 
 def activity(pid: int) -> Activity | None:
-    """Return what a process is doing, or None if it is gone. On Windows, each seems to sleep."""
+    """Return what a process is doing, or None if it is gone.
+
+    On Windows, `is_sleeping` is always true, so only the CPU time shows that a process is working.
+    """
     if sys.platform == "win32":
         import psutil
 

@@ -21,21 +21,21 @@ Timestamp = Annotated[float, msgspec.Meta(ge=0, le=TIMESTAMP_MAX)]
 """A Unix time in a record. A record with any other number there is invalid."""
 
 
-def decode_json(raw: bytes, kind: Any) -> Any:
+def decode_json(raw: bytes, record_type: Any) -> Any:
     """Decode a record that another program has written. Raises BadMessage if it is invalid."""
     try:
-        return msgspec.json.decode(raw, type=prepared(kind))
+        return msgspec.json.decode(raw, type=prepared(record_type))
     except DECODE_ERRORS as error:
-        name = getattr(kind, "__name__", "record")
+        name = getattr(record_type, "__name__", "record")
         raise BadMessage(f"{raw[:50]!r} is not a valid {name}: {error}") from error
 
 
-def decode_valid(records: Iterable[tuple[bytes, bytes]], kind: Any) -> list[Any]:
+def decode_valid(records: Iterable[tuple[bytes, bytes]], record_type: Any) -> list[Any]:
     """Decode the values of keys. One that is invalid is logged, and does not hide the others."""
     decoded = []
     for key, value in records:
         try:
-            decoded.append(decode_json(value, kind))
+            decoded.append(decode_json(value, record_type))
         except BadMessage as error:
             log.warning("ignoring the malformed record at %r: %r", key, str(error))
     return decoded

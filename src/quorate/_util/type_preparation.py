@@ -28,23 +28,25 @@ REMEMBERED_TYPES_MAX = 1024
 _mutexes = PerProcess[Any]()
 
 
-def prepared(kind: T) -> T:
+def prepared(annotation: T) -> T:
     """Return a type once msgspec has finished its tables, and those of all types within it.
 
     Raises TypeError if msgspec does not support the type.
     """
     try:
-        return _prepare_once(kind)  # type: ignore[no-any-return]
+        return _prepare_once(annotation)  # type: ignore[no-any-return]
     except TypeError:  # the metadata of an `Annotated` type need not be hashable
         pass
-    return _prepare(kind)
+    return _prepare(annotation)
 
 
-def _prepare(kind: T) -> T:
+def _prepare(annotation: T) -> T:
     # All types share one mutex, because two different types can contain the same class.
+    # A thread may wait here in the middle of an import. That cannot deadlock, because the holder
+    # only evaluates annotations, and imports no module that prepares a type.
     with _mutex():
-        msgspec.msgpack.Decoder(kind)
-    return kind
+        msgspec.msgpack.Decoder(annotation)
+    return annotation
 
 
 _prepare_once: Callable[[Any], Any] = functools.lru_cache(REMEMBERED_TYPES_MAX)(_prepare)

@@ -484,11 +484,11 @@ def plan_of(cls: type[Actor]) -> Plan:
     return plan
 
 
-def hints_of(kind: Any) -> dict[str, Any]:
+def hints_of(annotation: Any) -> dict[str, Any]:
     """Return the types of a class's fields, with type variables replaced by their arguments."""
-    cls = typing.get_origin(kind) or kind
+    cls = typing.get_origin(annotation) or annotation
     variables = getattr(cls, "__parameters__", ())
-    given = _type_arguments(cls) | dict(zip(variables, typing.get_args(kind), strict=False))
+    given = _type_arguments(cls) | dict(zip(variables, typing.get_args(annotation), strict=False))
     return {
         name: _substituted(hint, given)
         for name, hint in annotations_of(cls, include_extras=True).items()
@@ -517,19 +517,19 @@ def _make_plan(cls: type[Actor]) -> Plan:
         annotation = annotations_of(function, only={"m"}).get("m")
         is_union = typing.get_origin(annotation) in (typing.Union, types.UnionType)
         for hint in typing.get_args(annotation) if is_union else (annotation,):
-            kind = typing.get_origin(hint) or hint
-            if not (isinstance(kind, type) and issubclass(kind, Message)):
+            handled = typing.get_origin(hint) or hint
+            if not (isinstance(handled, type) and issubclass(handled, Message)):
                 raise UsageError(
                     f"parameter `m` of {cls.__name__}.{name} must be annotated with a subclass of "
                     f"Message, got {annotation}"
                 )
-            if kind in handlers:
+            if handled in handlers:
                 raise UsageError(
-                    f"{cls.__name__} must have only one handler for {kind.__name__}, but has two: "
-                    "merge them"
+                    f"{cls.__name__} must have only one handler for {handled.__name__}, but has "
+                    "two: merge them"
                 )
-            _check_message(kind)
-            handlers[kind] = function
+            _check_message(handled)
+            handlers[handled] = function
             messages.append(_substituted(hint, arguments))
     logged = _compile_step(cls, handlers, stable, lazy)
     unlogged = _compile_step(cls, handlers, (), ())
@@ -547,11 +547,11 @@ def _durable_fields(cls: type[Actor]) -> tuple[Fields, Fields]:
                 "field"
             )
         refuse_mutable(cls, field, hints[field], (Actor,))
-        for kind in (hints[field], *typing.get_args(hints[field])):
-            if isinstance(kind, types.UnionType) and {bool, int} <= {*typing.get_args(kind)}:
+        for hint in (hints[field], *typing.get_args(hints[field])):
+            if isinstance(hint, types.UnionType) and {bool, int} <= {*typing.get_args(hint)}:
                 raise UsageError(
                     f"{cls.__name__}.{field} must not be both bool and int, because 1 == True; "
-                    f"got {kind}"
+                    f"got {hint}"
                 )
         for note in getattr(hints[field], "__metadata__", ()):
             if kind := (getattr(note, "extra", None) or {}).get("durable"):
@@ -600,8 +600,8 @@ def _type_arguments(cls: type) -> dict[Any, Any]:
     return given
 
 
-def _check_message(kind: type[Message]) -> None:
+def _check_message(cls: type[Message]) -> None:
     """Raise UsageError if a field of a message class has a mutable type."""
-    hints = annotations_of(kind, include_extras=True)
-    for field in kind.__struct_fields__:
-        refuse_mutable(kind, field, hints[field], (Message,))
+    hints = annotations_of(cls, include_extras=True)
+    for field in cls.__struct_fields__:
+        refuse_mutable(cls, field, hints[field], (Message,))

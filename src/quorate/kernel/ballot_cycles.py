@@ -19,21 +19,21 @@ from quorate.kernel.values import Ballot
 
 def with_rounds(value: Any, fields: frozenset[str], change: Callable[[int], int]) -> Any:
     """Apply `change` to every round in `value`, both in ballots and in the integer `fields`."""
-    kind = type(value)
-    if kind is Ballot:
+    cls = type(value)
+    if cls is Ballot:
         return Ballot(change(value.round), value.proposer) if value.round else value
     if isinstance(value, msgspec.Struct):
         items = []
-        for name, item in zip(kind.__struct_fields__, msgspec.structs.astuple(value), strict=True):
+        for name, item in zip(cls.__struct_fields__, msgspec.structs.astuple(value), strict=True):
             is_round = name in fields and type(item) is int and item != 0
             if is_round:
                 items.append(change(item))
             else:
                 items.append(with_rounds(item, fields, change))
-        return kind(*items)
-    if kind is tuple or kind is frozenset:
-        return kind([with_rounds(item, fields, change) for item in value])
-    if kind is Map:
+        return cls(*items)
+    if cls is tuple or cls is frozenset:
+        return cls([with_rounds(item, fields, change) for item in value])
+    if cls is Map:
         return Map(with_rounds(tuple(value.items()), fields, change))
     if names := field_names(value):
         parts = {name: with_rounds(getattr(value, name), fields, change) for name in names}

@@ -41,15 +41,15 @@ class HandlerTable(dict[type, Callable[..., None]]):
         self._fallback = fallback
         self.instances.append(self)
 
-    def __missing__(self, kind: type) -> Callable[..., None]:
-        if issubclass(kind, type):
+    def __missing__(self, cls: type) -> Callable[..., None]:
+        if issubclass(cls, type):
             raise UsageError(
                 f"a message must be an instance, but {self._owner} received a class: send Ping(), "
                 "not Ping"
             )
-        noted.add(("took" if kind in self._handlers else "refused", self._owner, kind.__name__))
-        self[kind] = self._handlers.get(kind, self._fallback)
-        return self[kind]
+        noted.add(("took" if cls in self._handlers else "refused", self._owner, cls.__name__))
+        self[cls] = self._handlers.get(cls, self._fallback)
+        return self[cls]
 
 
 def forget() -> None:

@@ -157,10 +157,7 @@ def unwrapped(effect: Effect) -> Effect:
 
 def messages_of(actors: tuple[Actor, ...]) -> tuple[type, ...]:
     """Return the message types that any of `actors` handles, sorted by name."""
-    kinds = {
-        kind
-        for actor in actors
-        for role in roles_of(actor)
-        for kind in plan_of(type(role)).messages
+    classes = {
+        cls for actor in actors for role in roles_of(actor) for cls in plan_of(type(role)).messages
     }
-    return tuple(sorted(kinds, key=lambda kind: kind.__name__))
+    return tuple(sorted(classes, key=lambda cls: cls.__name__))

@@ -69,27 +69,27 @@ class GlobalState(msgspec.Struct, frozen=True, gc=False):
     actors: Mapping[NodeId, Actor | Observer]
     emitted: tuple[tuple[NodeId, Output], ...]
 
-    def outputs(self, kind: type[A]) -> list[tuple[NodeId, A]]:
+    def outputs(self, cls: type[A]) -> list[tuple[NodeId, A]]:
         """Select the outputs of one type.
 
         Args:
-            kind: A subclass of `Output`.
+            cls: A subclass of `Output`.
 
         Returns:
             Pairs of a role and an output that it has emitted.
         """
-        return [emitted for emitted in self.emitted if isinstance(emitted[1], kind)]  # type: ignore[misc]
+        return [emitted for emitted in self.emitted if isinstance(emitted[1], cls)]  # type: ignore[misc]
 
-    def roles(self, kind: type[A]) -> Iterator[A]:
+    def roles(self, cls: type[A]) -> Iterator[A]:
         """Select the actors of one type.
 
         Args:
-            kind: A subclass of `Actor` or `Observer`.
+            cls: A subclass of `Actor` or `Observer`.
 
         Returns:
             Their current states.
         """
-        return (actor for actor in self.actors.values() if isinstance(actor, kind))
+        return (actor for actor in self.actors.values() if isinstance(actor, cls))
 
 
 class Property(msgspec.Struct, frozen=True):

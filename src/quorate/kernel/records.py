@@ -18,13 +18,13 @@ def field_names(value: Any) -> tuple[str, ...]:
     return _cached_fields_of(value.__class__)
 
 
-def fields_of(kind: Any) -> tuple[str, ...]:
+def fields_of(cls: Any) -> tuple[str, ...]:
     """Return the names of the fields of a class of records, or () for any other class."""
-    if issubclass(kind, msgspec.Struct):
-        return tuple(kind.__struct_fields__)
-    if dataclasses.is_dataclass(kind):
-        return tuple(field.name for field in dataclasses.fields(kind) if field.init)
-    return getattr(kind, "_fields", ()) if issubclass(kind, tuple) else ()
+    if issubclass(cls, msgspec.Struct):
+        return tuple(cls.__struct_fields__)
+    if dataclasses.is_dataclass(cls):
+        return tuple(field.name for field in dataclasses.fields(cls) if field.init)
+    return getattr(cls, "_fields", ()) if issubclass(cls, tuple) else ()
 
 
 _cached_fields_of = functools.lru_cache(maxsize=4096)(fields_of)
@@ -39,12 +39,12 @@ def with_fields(record: Any, fields: dict[str, Any]) -> Any:
     return record._replace(**fields)
 
 
-def is_frozen_record(kind: Any) -> bool:
+def is_frozen_record(cls: Any) -> bool:
     """Return whether the instances of a class are immutable, and consist only of their fields."""
-    if issubclass(kind, msgspec.Struct):
-        return bool(kind.__struct_config__.frozen)
-    if dataclasses.is_dataclass(kind):
-        options = kind.__dataclass_params__  # type: ignore[union-attr]
-        fields = dataclasses.fields(kind)
+    if issubclass(cls, msgspec.Struct):
+        return bool(cls.__struct_config__.frozen)
+    if dataclasses.is_dataclass(cls):
+        options = cls.__dataclass_params__  # type: ignore[union-attr]
+        fields = dataclasses.fields(cls)
         return options.frozen and options.eq and all(f.init and f.compare for f in fields)
-    return issubclass(kind, tuple) and hasattr(kind, "_fields")
+    return issubclass(cls, tuple) and hasattr(cls, "_fields")

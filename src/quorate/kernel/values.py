@@ -87,15 +87,15 @@ def encode_hook(value: object) -> object:
     raise NotImplementedError(f"cannot encode {type(value).__name__}")
 
 
-def decode_hook(kind: type, value: object) -> object:
+def decode_hook(cls: type, value: object) -> object:
     """Undo `encode_hook`, and convert the keys and values.
 
     This is a hook for msgspec's decoders.
     """
-    if typing.get_origin(kind) is Map or kind is Map:
-        key, item = typing.get_args(kind) or (Any, Any)
+    if typing.get_origin(cls) is Map or cls is Map:
+        key, item = typing.get_args(cls) or (Any, Any)
         return Map(msgspec.convert(value, prepared(list[tuple[key, item]]), dec_hook=decode_hook))  # type: ignore[valid-type]
-    raise NotImplementedError(f"cannot decode {kind}")
+    raise NotImplementedError(f"cannot decode {cls}")
 
 
 _ATOMS = (int, float, str, bytes, bool, type(None), None, Ellipsis)
@@ -114,24 +114,24 @@ def refuse_mutable(owner: type, field: str, hint: Any, extra: tuple[type, ...] =
         for arg in args[:1] if origin is Annotated else args:
             refuse_mutable(owner, field, arg, extra)
         return
-    kind = origin or hint
-    if kind is Message and Message in extra:  # the receiver could not decode it
+    cls = origin or hint
+    if cls is Message and Message in extra:  # the receiver could not decode it
         raise UsageError(
             f"{owner.__name__}.{field} must list its message types so that the receiver can "
             "decode it, got Message: write Ping | Pong, for example"
         )
-    if origin is typing.Literal or kind in _ATOMS or isinstance(kind, TypeVar):
+    if origin is typing.Literal or cls in _ATOMS or isinstance(cls, TypeVar):
         return
-    if isinstance(kind, type):
-        if issubclass(kind, (enum.Enum, *extra)):
+    if isinstance(cls, type):
+        if issubclass(cls, (enum.Enum, *extra)):
             return
-        if is_frozen_record(kind):
-            hints = annotations_of(kind, include_extras=True)
-            for name in fields_of(kind):
+        if is_frozen_record(cls):
+            hints = annotations_of(cls, include_extras=True)
+            for name in fields_of(cls):
                 if (inner := hints.get(name, Any)) is not hint:
-                    refuse_mutable(kind, name, inner, (*extra, kind))
+                    refuse_mutable(cls, name, inner, (*extra, cls))
             for arg in args:
-                refuse_mutable(owner, field, arg, (*extra, kind))
+                refuse_mutable(owner, field, arg, (*extra, cls))
             return
     raise UsageError(
         f"{owner.__name__}.{field} must have an immutable type, got {hint!r}: use numbers, str, "

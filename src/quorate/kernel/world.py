@@ -147,9 +147,9 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
     def __post_init__(self) -> None:
         _check_fields(self)
         _check_names(self)
-        for kind in {type(observer) for observer in self.observers}:
-            for field, hint in annotations_of(kind, include_extras=True).items():
-                refuse_mutable(kind, field, hint)
+        for cls in {type(observer) for observer in self.observers}:
+            for field, hint in annotations_of(cls, include_extras=True).items():
+                refuse_mutable(cls, field, hint)
 
     def hosts(self) -> dict[NodeId, int]:
         """Find out where each role runs.

@@ -159,8 +159,8 @@ def _histories(state: GlobalState) -> Iterator[tuple[tuple[str, ...], tuple[str,
     entered: dict[int, list[tuple[str, ...]]] = {}
     for _, output in state.outputs(Entered):
         entered.setdefault(output.view, []).append(output.history)
-    for installed in entered.values():
-        yield from pairwise(installed)
+    for histories in entered.values():
+        yield from pairwise(histories)
 
 
 def _remembered(state: GlobalState) -> bool:

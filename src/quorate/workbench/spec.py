@@ -887,16 +887,16 @@ def properties_of(spec: type[Spec], constants: Spec) -> list[Property]:
     return list(found.values())
 
 
-def declared(spec: type[Spec], kind: type[D]) -> list[D]:
+def declared(spec: type[Spec], cls: type[D]) -> list[D]:
     """Return the actions or properties of a specification, inherited ones first.
 
     Each is a copy that is named for its attribute, and for its place if that is a collection.
     """
     found = []
     for attribute, value in _members(spec).items():
-        name = attribute.replace("_", " ") if kind is Property else attribute
+        name = attribute.replace("_", " ") if cls is Property else attribute
         for place, declaration in declarations_in(name, value):
-            if isinstance(declaration, kind):
+            if isinstance(declaration, cls):
                 named = copy.copy(declaration)
                 named.name = place
                 found.append(named)

@@ -273,7 +273,7 @@ class UpdateFilter:
         if change.is_snapshot:
             removed = self._hashes.keys() - {event.key for event in change.events}
             found += [Update(key, None, change.revision) for key in sorted(removed)]
-        for update in sorted(found, key=lambda event: event.revision):
+        for update in sorted(found, key=lambda update: update.revision):
             if update.item is None:
                 self._hashes.pop(update.key, None)
                 yield update

@@ -90,13 +90,13 @@ def _import_class(target: str) -> ObjectDefinition:
     )
     if not hasattr(module, name):
         raise UsageError(f"the module {module.__name__!r} has no class named {name!r}")
-    kind = getattr(module, name)
-    if not is_record(kind):
+    cls = getattr(module, name)
+    if not is_record(cls):
         raise UsageError(
             f"{target} must be a class that client.replicated() accepts, such as a dataclass, got "
-            f"{kind!r:.80}"
+            f"{cls!r:.80}"
         )
-    return definition_of(kind)
+    return definition_of(cls)
 
 
 def _check_objects(

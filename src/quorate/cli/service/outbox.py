@@ -95,10 +95,10 @@ def list_command(
     groups = _in_transaction(database, outbox, read, is_write=False)
     listed = [message for group in groups for message in group[:limit]]
     if json:
-        terminal.print_json([_data(entry) for entry in listed])
+        terminal.print_json([_data(message) for message in listed])
     elif listed:
-        for entry in listed:
-            _print(entry)
+        for message in listed:
+            _print(message)
     else:
         kind = f"{state} messages" if state else "messages"
         terminal.say(f"This database has no {kind} for the outbox {outbox!r}.")

@@ -167,7 +167,7 @@ class _Search:
                 after = (*point.done[:process], done + 1, *point.done[process + 1 :])
                 writes.append((op.called, _Point(after, point.unknown, self._written(point, op))))
                 continue
-            late = [step for step in self._unknown(op) if step not in point.unknown]
+            late = [number for number in self._unknown(op) if number not in point.unknown]
             for number in late:
                 write, writer, place = self.unknown[number]
                 if point.done[writer] >= place:

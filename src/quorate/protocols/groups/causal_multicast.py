@@ -48,7 +48,7 @@ class Member(Speaker[Stamped]):
 
     def handle_multicast(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
         self.waiting += ((src, payload),)
-        while ready := next((stamped for stamped in self.waiting if self.is_ready(*stamped)), None):
+        while ready := next((pair for pair in self.waiting if self.is_ready(*pair)), None):
             sender, stamped = ready
             at = self.waiting.index(ready)  # only this one: a later message may be equal to it
             self.waiting = self.waiting[:at] + self.waiting[at + 1 :]

@@ -19,43 +19,41 @@ from quorate.errors import UsageError
 PREFIX = "QUORATE"
 
 
-def variables(kind: type[msgspec.Struct]) -> dict[str, tuple[tuple[str, ...], Any]]:
+def variables(cls: type[msgspec.Struct]) -> dict[str, tuple[tuple[str, ...], Any]]:
     """Return the variable of each setting, with the setting's path of names and its type."""
-    return {"_".join((PREFIX, *path)).upper(): (path, of) for path, of in _settings(kind, ())}
+    return {"_".join((PREFIX, *path)).upper(): (path, hint) for path, hint in _settings(cls, ())}
 
 
-def override(
-    fields: dict[str, Any], kind: type[msgspec.Struct], environ: Mapping[str, str]
-) -> None:
+def override(fields: dict[str, Any], cls: type[msgspec.Struct], environ: Mapping[str, str]) -> None:
     """Replace the fields from a file by those in the environment. An empty variable is ignored.
 
     Raises:
         UsageError: If a value has the wrong type.
     """
-    for variable, ((*tables, name), of) in variables(kind).items():
+    for variable, ((*tables, name), hint) in variables(cls).items():
         if text := environ.get(variable):
             table = fields
             for section in tables:
                 table = table.setdefault(section, {})
             try:
-                table[name] = msgspec.to_builtins(_parse(text, of))
+                table[name] = msgspec.to_builtins(_parse(text, hint))
             except DECODE_ERRORS as error:
                 raise UsageError(f"${variable}: {error}") from error
 
 
 def _settings(
-    kind: type[msgspec.Struct], path: tuple[str, ...]
+    cls: type[msgspec.Struct], path: tuple[str, ...]
 ) -> Iterator[tuple[tuple[str, ...], Any]]:
-    for field in msgspec.structs.fields(kind):
+    for field in msgspec.structs.fields(cls):
         is_union = type(None) in typing.get_args(field.type)
-        of = typing.get_args(field.type)[0] if is_union else field.type
-        if isinstance(of, type) and issubclass(of, msgspec.Struct):
-            yield from _settings(of, (*path, field.encode_name))
+        hint = typing.get_args(field.type)[0] if is_union else field.type
+        if isinstance(hint, type) and issubclass(hint, msgspec.Struct):
+            yield from _settings(hint, (*path, field.encode_name))
         else:
-            yield (*path, field.encode_name), of
+            yield (*path, field.encode_name), hint
 
 
-def _parse(text: str, of: Any) -> Any:
-    if typing.get_origin(of) in (dict, list, tuple):
-        return msgspec.json.decode(text, type=prepared(of))
-    return msgspec.convert(text, prepared(of), strict=False)
+def _parse(text: str, hint: Any) -> Any:
+    if typing.get_origin(hint) in (dict, list, tuple):
+        return msgspec.json.decode(text, type=prepared(hint))
+    return msgspec.convert(text, prepared(hint), strict=False)

@@ -409,21 +409,21 @@ def load_members(path: Path) -> Members:
 
 
 def _read(
-    path: Path | None, kind: type[ConfigT], environ: Mapping[str, str] | None = None
+    path: Path | None, cls: type[ConfigT], environ: Mapping[str, str] | None = None
 ) -> ConfigT:
     with explain_os_errors(f"cannot read {path}"):
         content = read_file(path) if path else b""
     try:
         fields = tomllib.loads(content.decode("utf-8-sig"))
         if environ:
-            environment.override(fields, kind, environ)
-        if kind is Members:  # also accept a replica's own file
+            environment.override(fields, cls, environ)
+        if cls is Members:  # also accept a replica's own file
             fields = {
                 name: setting
                 for name, setting in fields.items()
                 if name not in Config.__annotations__
             }
-        config = msgspec.convert(fields, prepared(kind))
+        config = msgspec.convert(fields, prepared(cls))
         config.validate()
     # tomllib raises a plain ValueError for an integer with thousands of digits.
     except (ValueError, *DECODE_ERRORS, UsageError) as error:

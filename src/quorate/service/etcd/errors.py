@@ -109,7 +109,9 @@ class EtcdError(enum.Enum):
     @classmethod
     def of(cls, error: GrpcError) -> EtcdError | None:
         """Identify an error by its text. The status and the prefix vary with etcd's version."""
-        return next((code for code in cls if code.text.removeprefix(PREFIX) in error.message), None)
+        return next(
+            (known for known in cls if known.text.removeprefix(PREFIX) in error.message), None
+        )
 
 
 _BY_CODE = {

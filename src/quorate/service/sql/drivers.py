@@ -72,13 +72,13 @@ DRIVERS = {
 def packages_of(thing: object) -> tuple[str, ...]:
     """Return the top-level packages that define an object's class and then its base classes."""
     # Unlike type(), `__class__` sees through the proxies that tracing libraries put around objects.
-    kind: Any = thing.__class__
-    return _packages_of_class(kind)
+    cls: Any = thing.__class__
+    return _packages_of_class(cls)
 
 
 @functools.lru_cache(maxsize=64)
-def _packages_of_class(kind: type) -> tuple[str, ...]:
-    return tuple(base.__module__.partition(".")[0] for base in kind.__mro__)
+def _packages_of_class(cls: type) -> tuple[str, ...]:
+    return tuple(base.__module__.partition(".")[0] for base in cls.__mro__)
 
 
 def driver_of(thing: object) -> Driver | None:

@@ -173,10 +173,10 @@ def _functions_in(member: Any) -> Iterator[tuple[_Place, Any]]:
                 yield (member, name), value
 
 
-def _is(value: object, kind: type) -> bool:
+def _is(value: object, cls: type) -> bool:
     """Like isinstance, which cffi libraries can mislead, and which would load lazy objects such as
     Django's settings."""
-    return issubclass(type(value), kind)
+    return issubclass(type(value), cls)
 
 
 def _bare(value: Any) -> Any:

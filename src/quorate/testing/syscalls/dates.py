@@ -34,19 +34,19 @@ def _today(cls: type[date]) -> date:
 class _Attributes:
     """The attributes of a built-in class, which Python does not let programs set."""
 
-    _kind: type
+    _cls: type
     _own: dict[str, Any]
 
-    def __init__(self, kind: type) -> None:
-        [own] = gc.get_referents(vars(kind))  # the dict behind the read-only view
-        vars(self).update(_kind=kind, _own=own)
+    def __init__(self, cls: type) -> None:
+        [own] = gc.get_referents(vars(cls))  # the dict behind the read-only view
+        vars(self).update(_cls=cls, _own=own)
 
     def __getattr__(self, name: str) -> Any:
         return self._own[name]
 
     def __setattr__(self, name: str, value: Any) -> None:
         self._own[name] = value
-        ctypes.pythonapi.PyType_Modified(ctypes.py_object(self._kind))  # clears cached lookups
+        ctypes.pythonapi.PyType_Modified(ctypes.py_object(self._cls))  # clears cached lookups
 
 
 def date_patches(_: Simulation) -> Iterator[Patch]:
@@ -56,6 +56,6 @@ def date_patches(_: Simulation) -> Iterator[Patch]:
         (datetime, "utcnow", _utcnow),
         (date, "today", _today),
     ]
-    for kind, name, method in methods:
-        yield _Attributes(kind), name, classmethod(method)
-        yield DATE_METHODS, name, MethodType(method, kind)
+    for cls, name, method in methods:
+        yield _Attributes(cls), name, classmethod(method)
+        yield DATE_METHODS, name, MethodType(method, cls)

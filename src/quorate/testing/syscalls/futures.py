@@ -28,8 +28,8 @@ def future_patches(simulation: Simulation) -> Iterator[Patch]:
             fs = [asyncio.ensure_future(awaitable) for awaitable in dict.fromkeys(fs)]
         return real(fs, **options)
 
-    def ordered(plain: type, kind: type) -> Any:
-        return stand_in(simulation, plain, lambda _, *args, **options: kind(*args, **options))
+    def ordered(plain: type, cls: type) -> Any:
+        return stand_in(simulation, plain, lambda _, *args, **options: cls(*args, **options))
 
     yield asyncio, "as_completed", dispatch(simulation, real, as_completed)
     yield asyncio, "Future", ordered(asyncio.Future, Future)

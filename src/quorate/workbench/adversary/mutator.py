@@ -34,10 +34,10 @@ class Corruptor(Strategy, gc=False):
 
         envelopes = ((effect, envelope_of(self.me, effect)) for effect in effects)
         return tuple(
-            e
+            effect
             if envelope is None
             else self.send_effect((envelope[0], envelope[1], corrupted(envelope[2])))
-            for e, envelope in envelopes
+            for effect, envelope in envelopes
         )
 
 

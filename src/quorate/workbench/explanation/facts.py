@@ -65,9 +65,9 @@ class _RecordingState(GlobalState, frozen=True):
 
     asked: dict[type, None]
 
-    def outputs(self, kind: type[A]) -> list[tuple[NodeId, A]]:
-        self.asked[kind] = None
-        return GlobalState.outputs(self, kind)
+    def outputs(self, cls: type[A]) -> list[tuple[NodeId, A]]:
+        self.asked[cls] = None
+        return GlobalState.outputs(self, cls)
 
 
 def find_facts(
@@ -165,11 +165,11 @@ class _Experiment:
                 return True
         return False
 
-    def protocol_knows(self, kind: type) -> bool:
+    def protocol_knows(self, cls: type) -> bool:
         """Return whether a role's module names a type. Shared properties also ask for others."""
         classes = (cls for role in self._initial.values() for cls in type(role).__mro__)
         modules = {sys.modules.get(cls.__module__) for cls in classes}
-        return any(kind is value for module in modules if module for value in vars(module).values())
+        return any(cls is value for module in modules if module for value in vars(module).values())
 
     def minimize(self) -> list[_Candidate]:
         """Return the candidates that the violation needs."""
@@ -257,10 +257,10 @@ def _context(
     is_grouped = experiment.prop.per is not None
     seen = {(emission.role, emission.output) for emission in shown}
     others: dict[tuple[NodeId, Output], _Emitted] = {}
-    # A property that reads an observer asks for no types. A lone fact then gets its own kind.
-    kinds = asked or tuple(type(emission.output) for emission in shown if len(shown) == 1)
+    # A property that reads an observer asks for no types. A lone fact then gets its own type.
+    types = asked or tuple(type(emission.output) for emission in shown if len(shown) == 1)
     for emission in experiment.group:
-        is_read = isinstance(emission.output, kinds) or (is_grouped and not asked)
+        is_read = isinstance(emission.output, types) or (is_grouped and not asked)
         if is_read and (emission.role, emission.output) not in seen:
             others.setdefault((emission.role, emission.output), emission)
     if len(others) > CONTEXT_MAX:
@@ -269,6 +269,6 @@ def _context(
         yield emission.role, _output_fact(emission, notation)
     if len(shown) < 2:  # otherwise the outputs contradict each other, and nothing is missing
         outputs = [emission.output for emission in experiment.emitted]
-        absent = [kind for kind in asked if not any(isinstance(output, kind) for output in outputs)]
-        if names := [kind.__name__ for kind in absent if experiment.protocol_knows(kind)]:
+        absent = [cls for cls in asked if not any(isinstance(output, cls) for output in outputs)]
+        if names := [cls.__name__ for cls in absent if experiment.protocol_knows(cls)]:
             yield None, Fact(f"no node has output {' or '.join(names)}")

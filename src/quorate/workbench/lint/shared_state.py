@@ -91,16 +91,16 @@ def _outside_state(world: World) -> Iterator[tuple[Place, Any, str]]:
             if name == "__annotate_func__":  # since Python 3.14; it refers to the class's namespace
                 continue
             if isinstance(value, FunctionType):
-                for place, variable in _variables(value):
-                    yield place, variable, _SHARED_BY_ROLES.format(member, place[1])
+                for place, content in _variables(value):
+                    yield place, content, _SHARED_BY_ROLES.format(member, place[1])
             elif not name.startswith("__"):
                 warning = _NO_FIELD.format(member, name)
                 if _is_typed(kind, name):
                     warning = _SHARED_BY_ROLES.format(kind.__name__, name)
                 yield (kind, name), value, warning
     for prop in world.properties:
-        for place, variable in _variables(prop.holds):
-            yield place, variable, _SHARED_BY_PROPERTIES.format(prop.name, place[1])
+        for place, content in _variables(prop.holds):
+            yield place, content, _SHARED_BY_PROPERTIES.format(prop.name, place[1])
 
 
 def _variables(function: Any) -> Iterator[tuple[Place, Any]]:

@@ -184,7 +184,7 @@ def _unknown_receivers(world: World, noted: Collection[Noted]) -> Iterator[str]:
 
 def _missing_handlers(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
     for role in roles:
-        handled = {kind.__name__ for kind in plan_of(role).handlers}
+        handled = {cls.__name__ for cls in plan_of(role).handlers}
         for kind, owner, message in sorted(note for note in noted if len(note) == 3):
             if kind == "refused" and owner == role.__name__:
                 unused = {name for name in handled if ("took", owner, name) not in noted}
@@ -195,8 +195,8 @@ def _missing_handlers(roles: Iterable[type[Actor]], noted: Collection[Noted]) ->
 def _unused_handlers(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
     misaddressed = {note[-1] for note in noted if note[0] == "lost"}
     for role in roles:
-        for kind, function in plan_of(role).handlers.items():
-            name = kind.__name__
+        for cls, function in plan_of(role).handlers.items():
+            name = cls.__name__
             if name not in misaddressed and ("took", role.__name__, name) not in noted:
                 yield f"{role.__name__}.{function.__name__} is never called: no {name} arrives"
 
@@ -262,13 +262,13 @@ class _Probe:
         self.reads_state = True
         return getattr(self.state, name)
 
-    def outputs(self, kind: type) -> list[tuple[NodeId, Any]]:
-        self.asked.append(kind)
+    def outputs(self, cls: type) -> list[tuple[NodeId, Any]]:
+        self.asked.append(cls)
         return [*self._there]
 
-    def roles(self, kind: type) -> list[Any]:
-        found: list[Any] = [*self.state.roles(kind)]
-        self.asked.append(kind)
+    def roles(self, cls: type) -> list[Any]:
+        found: list[Any] = [*self.state.roles(cls)]
+        self.asked.append(cls)
         self.reads_state |= bool(found)
         return found
 
@@ -296,7 +296,7 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
             continue
         if not probe.asked:
             yield f"{prop.name!r} reads no output and no actor, so it checks nothing"
-        elif not any(_class_names(kind) & there for kind in probe.asked) and (
+        elif not any(_class_names(cls) & there for cls in probe.asked) and (
             not issubclass(probe.asked[0], Output | Actor | Observer)  # such a thing cannot exist
             or not _forbids(prop, world)
         ):
@@ -326,10 +326,10 @@ def _result(prop: Property, probe: _Probe | GlobalState) -> bool | None:
     return truth(prop.name, result)
 
 
-def _class_name(kind: type) -> tuple[str, str]:
-    return kind.__name__, kind.__module__
+def _class_name(cls: type) -> tuple[str, str]:
+    return cls.__name__, cls.__module__
 
 
-def _class_names(kind: type) -> set[tuple[str, str]]:
+def _class_names(cls: type) -> set[tuple[str, str]]:
     """The names of a class and of all its subclasses, each with that of its module."""
-    return {_class_name(kind)}.union(*map(_class_names, kind.__subclasses__()))
+    return {_class_name(cls)}.union(*map(_class_names, cls.__subclasses__()))

@@ -54,11 +54,11 @@ def _requiring_a_world(function: F) -> F:
             return function(world, **options)
         from quorate.workbench.spec import Spec  # a check of a world does not need this
 
-        kind = world if isinstance(world, type) else type(world)
-        if issubclass(kind, Spec):
+        cls = world if isinstance(world, type) else type(world)
+        if issubclass(cls, Spec):
             raise UsageError(
-                f"world must be a World, got the specification {kind.__name__}: "
-                f"use check_spec({kind.__name__}())"
+                f"world must be a World, got the specification {cls.__name__}: "
+                f"use check_spec({cls.__name__}())"
             )
         raise UsageError(f"world must be a World, got {world!r}")
 

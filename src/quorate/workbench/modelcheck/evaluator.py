@@ -43,28 +43,28 @@ def state_verdict(
 
 
 class _TrackingState:
-    """A GlobalState for a predicate on outputs, which notes the kinds of output that it asks for.
+    """A GlobalState for a predicate on outputs, which notes the types of output that it asks for.
 
-    Other kinds do not matter to that predicate. There are no actors, because its results are
+    Other types do not matter to that predicate. There are no actors, because its results are
     remembered by outputs alone.
     """
 
     def __init__(self, outputs: Emitted, reader: str) -> None:
         self._outputs = outputs
         self.actors = HiddenActors(reader)
-        self.kinds: set[type] = set()
+        self.types: set[type] = set()
 
     @property
     def emitted(self) -> Emitted:
-        self.kinds.add(object)
+        self.types.add(object)
         return self._outputs
 
-    def outputs(self, kind: type[A]) -> list[tuple[NodeId, A]]:
-        self.kinds.add(kind)
-        return [(node, output) for node, output in self._outputs if isinstance(output, kind)]
+    def outputs(self, cls: type[A]) -> list[tuple[NodeId, A]]:
+        self.types.add(cls)
+        return [(node, output) for node, output in self._outputs if isinstance(output, cls)]
 
-    def roles(self, kind: type[A]) -> Iterator[A]:
-        return (actor for actor in self.actors.values() if isinstance(actor, kind))
+    def roles(self, cls: type[A]) -> Iterator[A]:
+        return (actor for actor in self.actors.values() if isinstance(actor, cls))
 
 
 class _Predicate:
@@ -73,7 +73,7 @@ class _Predicate:
     def __init__(self, prop: Property, model: Model) -> None:
         self.prop = prop
         self._model = model
-        self._kinds: set[type] = {object} if prop.per else set()
+        self._types: set[type] = {object} if prop.per else set()
         self._forget()
         self._groups: dict[Emitted, bool] = {}
 
@@ -98,10 +98,10 @@ class _Predicate:
                 [seen[number] for seen, number in zip(self._relevant, outputs, strict=True)]
             )
         except KeyError:
-            kinds = tuple(self._kinds)
+            types = tuple(self._types)
             for process, (number, local) in enumerate(zip(outputs, locals, strict=True)):
                 emitted = self._model.locals[process][local].outputs
-                some = tuple(emission for emission in emitted if isinstance(emission[1], kinds))
+                some = tuple(emission for emission in emitted if isinstance(emission[1], types))
                 relevant = self._numbers.setdefault(some, len(self._numbers))
                 self._relevant[process][number] = relevant
             return self._key(outputs, locals)
@@ -113,12 +113,12 @@ class _Predicate:
         asked = _TrackingState(emitted, self.prop.name)
         holds = self.prop.holds_in(cast("GlobalState", asked))
         _require_any_order(self._model, self.prop, GlobalState(asked.actors, emitted), holds)
-        # Results are reused for all states with the same outputs of the kinds that the predicate
-        # has asked for so far. A predicate may ask for another kind only in some states, such as
+        # Results are reused for all states with the same outputs of the types that the predicate
+        # has asked for so far. A predicate may ask for another type only in some states, such as
         # for `Prepared` once there is a `Decided`. The old keys would then merge states that the
         # predicate can tell apart.
-        if not asked.kinds <= self._kinds:
-            self._kinds |= asked.kinds
+        if not asked.types <= self._types:
+            self._types |= asked.types
             self._forget()
         return holds
 

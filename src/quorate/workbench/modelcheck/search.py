@@ -303,7 +303,10 @@ class Search(ABC):
         rows = self.rows(numbers)
         locals = self.process_states.model.locals
         return [
-            [of[local] for of, local in zip(locals, self.process_states.locals(row), strict=True)]
+            [
+                states[local]
+                for states, local in zip(locals, self.process_states.locals(row), strict=True)
+            ]
             for row in rows
         ]
 

@@ -9,6 +9,7 @@ import msgspec
 from quorate.kernel import Trace
 
 FIRST_VIOLATION = "the first violation"
+"""The reason for which a search has stopped, if it was not told to continue after a violation."""
 BOUNDED = "up to the bound"
 """Qualifies a verdict if `within` kept the search from exploring some states."""
 

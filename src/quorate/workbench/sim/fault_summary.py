@@ -142,7 +142,7 @@ def _delayed(sent: list[Sent]) -> Iterable[str]:
     newest: dict[tuple[NodeId, NodeId], int] = {}  # for each link, the latest step heard of so far
     late: set[Ref] = set()
     arrived = [message for message in sent if message.arrivals]
-    for message in sorted(arrived, key=lambda copy: (copy.arrivals[0], copy.step)):
+    for message in sorted(arrived, key=lambda message: (message.arrivals[0], message.step)):
         link = message.source, message.target
         newest[link] = max(newest.get(link, 0), message.step)
         if newest[link] > message.step:

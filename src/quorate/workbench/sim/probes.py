@@ -44,7 +44,7 @@ POSTPONEMENT = 0.8
 
 class _Decision(NamedTuple):
     node: NodeId
-    kind: type[Output]
+    output_type: type[Output]
     is_result: bool  # whether a client has emitted it
 
 
@@ -147,7 +147,7 @@ class _Probe:
         if not decision.is_result:
             clients = clients[:1]
         self._disturb()
-        has_decided = self._serve(clients) if clients else self._lead(decision.kind)
+        has_decided = self._serve(clients) if clients else self._lead(decision.output_type)
         if has_decided:
             self._resume(decision.node, held, clients)
 
@@ -169,8 +169,8 @@ class _Probe:
             for links in (walk.old_links_to([self._leader]), walk.links_from(self._leader)):
                 walk.sent |= dict.fromkeys(links[-HELD_MAX:])
 
-    def _lead(self, kind: type[Output]) -> bool:
-        """Let the leader try until there is an output of a kind. Returns whether there was one."""
+    def _lead(self, output_type: type[Output]) -> bool:
+        """Let the leader try until there is an output of a type. Returns whether there was one."""
         walk = self._walk
         began = len(walk.steps)
         # A lease may expire before the leader's timer does, and a restart takes no time.
@@ -181,7 +181,7 @@ class _Probe:
             self._attempt()
             if walk.may_tick and any(self._outputs_since(len(walk.steps) - 1)):
                 self._attempt()  # the leader has acquired a lease, and uses it only after a timer
-            if any(type(output) is kind for _, output in self._outputs_since(began)):
+            if any(type(output) is output_type for _, output in self._outputs_since(began)):
                 return True
         return False
 

@@ -196,8 +196,8 @@ def staged(
     full: Path = [*((hosts[name], (Start(),)) for name in said), *way]
     violated = _judged(model, way, run.over)
     plain = {
-        name: tuple((to, msgspec.to_builtins(msg, enc_hook=encode_hook)) for to, msg in messages)
-        for name, messages in said.items()
+        name: tuple((to, msgspec.to_builtins(msg, enc_hook=encode_hook)) for to, msg in pairs)
+        for name, pairs in said.items()
     }
     header = msgspec.structs.replace(header, violated=next(iter(violated), None), lies=plain)
     return Staged(said, Trace(header, records_of_path(model, full)), violated)

@@ -307,7 +307,12 @@ class ViewChangeAck(Message, frozen=True):
 
 
 class NewView(Message, frozen=True):
-    """New primary → backups: the view changes that start the view, and their consequences."""
+    """New primary → backups: starts a view, and says which batches it takes over.
+
+    `votes` are the view changes that the primary has collected. From them it has chosen
+    `view_start`: a checkpoint, and the digest of a batch for each sequence number after that
+    checkpoint. A backup repeats the choice, and accepts the message only if its result is the same.
+    """
 
     view: int
     votes: tuple[ViewChange, ...]

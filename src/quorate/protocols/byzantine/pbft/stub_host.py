@@ -93,8 +93,12 @@ class StubReplica(TimedReplica):
 
 
 class BoundedReplica(StubReplica):
-    """A `StubReplica` for the checker, which may expire any timer at any time. It requests no
-    ticks, requires no throughput, and has no view timer in the last view."""
+    """A `StubReplica` with fewer timers, so that the model checker can finish its search.
+
+    The checker may let any running timer expire at any time, so each timer multiplies the number
+    of states. This replica cancels the timers with which it would request ticks and check the
+    primary's throughput. In the last view that `Group.views_max` allows, it sets no view timer.
+    """
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         super().on_start(ctx, recovered)

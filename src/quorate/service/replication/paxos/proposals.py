@@ -318,7 +318,7 @@ class Proposals:
         Call this before `abort`, which then rejects them, too.
         """
         self._queue = deque(
-            msgspec.structs.replace(proposal, is_ordered=False) for proposal in self._queue
+            msgspec.structs.replace(pending, is_ordered=False) for pending in self._queue
         )
         self._queued_ordered = self._ordered_number = 0
 

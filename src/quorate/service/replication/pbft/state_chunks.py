@@ -96,9 +96,9 @@ class PieceServer:
             if reader.requested_s < expired_s:
                 reader.pinned = None
         self._clients = {
-            name: client
-            for name, client in self._clients.items()
-            if client.requested_s >= expired_s
+            name: reader
+            for name, reader in self._clients.items()
+            if reader.requested_s >= expired_s
         }
 
     def on_request(self, peer: NodeId, request: FetchPieces) -> None:

@@ -43,10 +43,10 @@ def is_long_lived(method: Method) -> bool:
 class Carrier(Protocol):
     """The part of a call that depends on the protocol."""
 
-    def is_cheap(self, raw: bytes, kind: type[Message]) -> bool:
+    def is_cheap(self, raw: bytes, cls: type[Message]) -> bool:
         """Whether a request of more than CHEAP_BYTES_MAX costs no more than a small one may."""
 
-    def decode(self, raw: bytes, kind: type[Message]) -> Message:
+    def decode(self, raw: bytes, cls: type[Message]) -> Message:
         """Return the request in `raw`, or raise `GrpcError`."""
 
     def on_caught_up(self) -> None:

@@ -452,15 +452,15 @@ class _Stream:
 
     # For the call.
 
-    def is_cheap(self, raw: bytes, kind: type[Message]) -> bool:
+    def is_cheap(self, raw: bytes, cls: type[Message]) -> bool:
         return len(raw) <= CHEAP_WITH_VALUES_BYTES_MAX and is_small_without_values(
-            raw, kind.DESCRIPTOR, CHEAP_BYTES_MAX
+            raw, cls.DESCRIPTOR, CHEAP_BYTES_MAX
         )
 
-    def decode(self, raw: bytes, kind: type[Message]) -> Message:
+    def decode(self, raw: bytes, cls: type[Message]) -> Message:
         try:
-            check_field_count(raw, kind.DESCRIPTOR)
-            return kind.FromString(raw)
+            check_field_count(raw, cls.DESCRIPTOR)
+            return cls.FromString(raw)
         except (DecodeError, UnicodeDecodeError) as error:
             raise GrpcError(
                 StatusCode.INTERNAL, f"grpc: error unmarshalling request: {error}"

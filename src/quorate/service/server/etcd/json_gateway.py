@@ -261,13 +261,13 @@ class JsonSession:
 
     # For the call.
 
-    def is_cheap(self, raw: bytes, kind: type[Message]) -> bool:
+    def is_cheap(self, raw: bytes, cls: type[Message]) -> bool:
         """Whether a request has few elements, and none of them is very long."""
         return json_messages.is_cheap(raw)
 
-    def decode(self, raw: bytes, kind: type[Message]) -> Message:
+    def decode(self, raw: bytes, cls: type[Message]) -> Message:
         """Return the request in `raw`, or raise `GrpcError`."""
-        return json_messages.decode(raw, kind)
+        return json_messages.decode(raw, cls)
 
     def on_caught_up(self) -> None:
         """Resume reading the body."""

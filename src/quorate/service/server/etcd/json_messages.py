@@ -103,11 +103,11 @@ def is_cheap(raw: bytes) -> bool:
     return len(raw) <= CHEAP_JSON_BYTES_MAX and sum(map(raw.count, b",[{")) <= CHEAP_ELEMENTS_MAX
 
 
-def decode(raw: bytes, kind: type[Message]) -> Message:
+def decode(raw: bytes, cls: type[Message]) -> Message:
     """Return the message in a JSON object. Unknown fields are ignored. Raises GrpcError."""
     try:
         fields = msgspec.json.decode(raw, type=dict[str, Any])
-        return json_format.ParseDict(_known(fields, kind.DESCRIPTOR), kind())
+        return json_format.ParseDict(_known(fields, cls.DESCRIPTOR), cls())
     except (json_format.ParseError, OverflowError, *DECODE_ERRORS) as error:
         raise GrpcError(StatusCode.INVALID_ARGUMENT, f"invalid request: {error}"[:200]) from None
 

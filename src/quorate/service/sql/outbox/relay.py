@@ -97,8 +97,8 @@ class Relay:
     def __init__(self, spec: RelaySpec, run: SingletonRun, hooks: Hooks) -> None:
         self._spec = spec
         self._run = run
-        kind = TaskWorkerPool if spec.is_async else ThreadWorkerPool
-        self._pool = kind(spec.function, spec.concurrency, run, hooks, spec.time_limit_s)
+        pool_class = TaskWorkerPool if spec.is_async else ThreadWorkerPool
+        self._pool = pool_class(spec.function, spec.concurrency, run, hooks, spec.time_limit_s)
         self._isolation = Isolation(spec.ttl_s)
         self._next_enqueue_s = -math.inf
         self._backlog = BacklogCounter()

@@ -469,5 +469,5 @@ def _log_failure(step: Callable[[], None], branch: Branch) -> None:
 
 def aborted_by(error: BaseException) -> Aborted:
     """Return the exception to raise for a transaction that was aborted because of `error`."""
-    kind = DatabaseUnsuitable if isinstance(error, ACCESS_ERRORS) else Aborted
-    return kind(f"transaction aborted: {error}")
+    error_class = DatabaseUnsuitable if isinstance(error, ACCESS_ERRORS) else Aborted
+    return error_class(f"transaction aborted: {error}")

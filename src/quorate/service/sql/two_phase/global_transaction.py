@@ -154,7 +154,7 @@ class GlobalTransaction:
     def __enter__(self) -> Self:
         return self._begin(_directly)
 
-    def __exit__(self, _kind: object, error: BaseException | None, _traceback: object) -> bool:
+    def __exit__(self, _cls: object, error: BaseException | None, _traceback: object) -> bool:
         commit = self._commit
         assert commit is not None
         failure = error
@@ -182,9 +182,9 @@ class GlobalTransaction:
             await asyncio.to_thread(self._begin, _directly)
         return self
 
-    async def __aexit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
+    async def __aexit__(self, cls: object, error: BaseException | None, traceback: object) -> bool:
         run = _in_greenlet if self._services.has_databases else _in_own_thread
-        return bool(await run(self.__exit__, kind, error, traceback))
+        return bool(await run(self.__exit__, cls, error, traceback))
 
     def _begin(self, offload: Offload) -> Self:
         if self._commit is not None:

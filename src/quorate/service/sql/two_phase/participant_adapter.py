@@ -93,9 +93,9 @@ class ParticipantAdapter:
             yield
         except Exception as error:
             # A mistake of the programmer would only be repeated by `retrying`.
-            kind = DatabaseUnsuitable if isinstance(error, UsageError) else ParticipantError
+            cls = DatabaseUnsuitable if isinstance(error, UsageError) else ParticipantError
             reason = str(error) or type(error).__name__
-            raise kind(f"{method}() of participant {self.name!r} failed: {reason}") from error
+            raise cls(f"{method}() of participant {self.name!r} failed: {reason}") from error
 
 
 class ParticipantBranch:

@@ -135,23 +135,23 @@ def _check(
 
 
 def _spec_states(spec: Spec, whole: frozenset[str]) -> SpecStates:
-    kind = type(spec)
-    if not kind.__variables__:
+    cls = type(spec)
+    if not cls.__variables__:
         raise UsageError(
-            f"{kind.__name__} must have at least one variable: declare one, as in `n: int = 0`"
+            f"{cls.__name__} must have at least one variable: declare one, as in `n: int = 0`"
         )
     inside: list[Spec] = []
     outside: list[Spec] = []
     for state in initial_states(spec):
-        side = inside if truth("within", kind.within(state)) else outside
+        side = inside if truth("within", cls.within(state)) else outside
         side.append(state)
     if not inside:
-        raise UsageError(f"{kind.__name__} must have an initial state for which `within` is true")
-    return SpecStates(inside, outside, Variables(kind, whole))
+        raise UsageError(f"{cls.__name__} must have an initial state for which `within` is true")
+    return SpecStates(inside, outside, Variables(cls, whole))
 
 
 def _warnings(search: SpecSearch, properties: list[Property]) -> Iterator[str]:
-    taken = {label.name for label in search.process_states.actions.labels}
+    taken = {label.name for label in search.spec_states.actions.labels}
     undecided = (search.evaluator.everywhere.undecided | search.evaluator.resting.undecided).items()
     reads_nothing = {prop.name: table.reads_nothing for prop, table in undecided}
     reads_nothing |= search.reads_nothing
@@ -159,4 +159,4 @@ def _warnings(search: SpecSearch, properties: list[Property]) -> Iterator[str]:
     # some of its arguments, and `TRUE ~> on` reads nothing in one of its two predicates.
     useful = {prop.__wrapped__ for prop in properties if not reads_nothing.get(prop.name)}
     vacuous = [prop.name for prop in properties if prop.__wrapped__ not in useful]
-    return find_warnings(search.process_states.spec, taken, vacuous)
+    return find_warnings(search.spec_states.spec, taken, vacuous)

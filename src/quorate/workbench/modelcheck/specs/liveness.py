@@ -63,7 +63,7 @@ class SpecGraph:
         self._search = search
         self._size = len(search)
         source = np.repeat(np.arange(self._size, dtype=np.int32), counts)
-        labels = search.process_states.actions.labels
+        labels = search.spec_states.actions.labels
         conditions = list(dict.fromkeys(label.condition for label in labels if label.condition))
         numbers = {condition: number for number, condition in enumerate(conditions)}
         by_label = [numbers.get(label.condition, NOT_FAIR) for label in labels]

@@ -40,14 +40,14 @@ class StepRelation:
     """The initial states of a specification, and the steps from any state."""
 
     def __init__(self, spec: Spec) -> None:
-        self.kind = type(spec)
+        self.spec = type(spec)
         self.initials = initial_states(spec)
         if not self.initials:
-            raise UsageError(f"{self.kind.__name__} must have at least one initial state")
-        self._actions = declared(self.kind, Action)
-        if not self._actions and self.kind.next is Spec.next:
+            raise UsageError(f"{self.spec.__name__} must have at least one initial state")
+        self._actions = declared(self.spec, Action)
+        if not self._actions and self.spec.next is Spec.next:
             raise UsageError(
-                f"{self.kind.__name__} must have at least one @action, or override `next`"
+                f"{self.spec.__name__} must have at least one @action, or override `next`"
             )
 
     def moves(self, state: Spec) -> list[Move]:
@@ -58,9 +58,9 @@ class StepRelation:
             for given in action.choices(state)
             for after in action.successors(state, given)
         ]
-        found += named_steps(self.kind, state)
+        found += named_steps(self.spec, state)
         for label, after in found:
-            if not isinstance(after, self.kind):
+            if not isinstance(after, self.spec):
                 raise UsageError(
                     f"{label.name} must return a state, got {after!r}: use self.replace(…)"
                 )
@@ -93,7 +93,7 @@ class Rules:
 
     def expects_deadlock(self, state: Spec) -> bool:
         """Whether a run may end in a state without a successor."""
-        if self.relation.kind.allows_deadlock or self.of_kind(PropertyKind.AT_REST):
+        if self.relation.spec.allows_deadlock or self.of_kind(PropertyKind.AT_REST):
             return True
         goals = self.of_kind(*LIVENESS_KINDS)
         return bool(goals) and all(_holds(prop, state) for prop in goals)
@@ -124,7 +124,7 @@ class Monitor:
         with self._recording_failure():
             self._judge_state(state)
             self._judge_step(state)
-            self.is_cut = not truth("within", self._rules.relation.kind.within(state))
+            self.is_cut = not truth("within", self._rules.relation.spec.within(state))
             if not self.is_cut:
                 self._find_moves(state)
         self._moves_at.append(self.moves)
@@ -149,7 +149,7 @@ class Monitor:
                 images = [self._image(prop, state) for state in states[first:]]
                 moves = [_changing(image, abstract.moves(image)) for image in images]
                 if condition := _neglected(images, moves):
-                    reason = f"it is not fair to {condition.name} of {abstract.kind.__name__}"
+                    reason = f"it is not fair to {condition.name} of {abstract.spec.__name__}"
                     self._violate_refinement(prop, reason, **how)
 
     def _judge_state(self, state: Spec) -> None:
@@ -174,7 +174,7 @@ class Monitor:
             if self._image(prop, state) not in allowed:
                 what = "initial state" if before is None else "last step"
                 self._violate_refinement(
-                    prop, f"{abstract.kind.__name__} does not allow the {what}"
+                    prop, f"{abstract.spec.__name__} does not allow the {what}"
                 )
 
     def _find_moves(self, state: Spec) -> None:
@@ -189,7 +189,7 @@ class Monitor:
 
     def _image(self, prop: Property, state: Spec) -> Spec:
         image = prop.holds(state)
-        abstract = self._rules.abstract[prop.name].kind
+        abstract = self._rules.abstract[prop.name].spec
         if not isinstance(image, abstract):
             raise UsageError(
                 f"{prop.name!r} must return a state of {abstract.__name__}, got {image!r}"

@@ -108,19 +108,23 @@ class SpecSearch(NumpySearch):
     exception that ended the search, if any, and the state in which it was raised.
     """
 
-    process_states: Any
     evaluator: Any
     cut = 0
     failure: tuple[SpecRaised, StateRef] | None = None
 
+    @property
+    def spec_states(self) -> Any:
+        """The `SpecStates`, which the engine uses in place of the `ProcessStates` of a world."""
+        return self.process_states
+
     def _prepare(self) -> None:
-        variables = self.process_states.variables
-        spec = self.process_states.spec
-        bounded = spec.within is not Spec.within
+        variables = self.spec_states.variables
+        spec = self.spec_states.spec
+        bounded = self.has_bound()
         self._within = predicate_table(variables, "within", spec.within) if bounded else None
-        self._columns_at_first = len(self.process_states.columns)
-        self._successors = Successors(self.process_states.actions, self._within)
-        self._canonicalizer = self.process_states.canonicalizer
+        self._columns_at_first = len(self.spec_states.columns)
+        self._successors = Successors(self.spec_states.actions, self._within)
+        self._canonicalizer = self.spec_states.canonicalizer
         self._everywhere = _StoredStates(self.evaluator.everywhere, self._successors, False)
         symmetry = self._canonicalizer is not None
         self._resting = _StoredStates(self.evaluator.resting, self._successors, symmetry)
@@ -133,7 +137,7 @@ class SpecSearch(NumpySearch):
             super()._start()
             inside = self._successors.rows(self._states.words[:, : len(self)])
             self.evaluator.check_initials(inside, lambda at: StateRef(at, ()))
-            outside = self.process_states.outside
+            outside = self.spec_states.outside
             self.cut += len(outside)
             if outside:
                 rows = self._successors.rows(self._pack(outside))
@@ -199,11 +203,11 @@ class SpecSearch(NumpySearch):
         return [*(self.rows(numbers) if numbers else ()), *([end.row] if end.row else ())]
 
     def has_bound(self) -> bool:
-        return self.process_states.spec.within is not Spec.within
+        return self.spec_states.spec.within is not Spec.within
 
     def effort(self) -> int:
         """The number of values; with more entries, each state takes longer."""
-        columns = self.process_states.columns
+        columns = self.spec_states.columns
         met = len(columns) - self._columns_at_first
         return sum(len(column.values) for column in columns) + 2 * met * met
 
@@ -216,7 +220,7 @@ class SpecSearch(NumpySearch):
 
     def _found(self, numbers: list[int]) -> list[Spec]:
         rows = self.rows(numbers)
-        return [self.process_states.variables.state(self.process_states.spec, row) for row in rows]
+        return [self.spec_states.variables.state(self.spec_states.spec, row) for row in rows]
 
     def _check_overflow(self) -> None:
         self._successors.check_overflow()
@@ -239,10 +243,10 @@ class SpecSearch(NumpySearch):
         rows = self.rows(some.tolist())
         predicates = [*self.evaluator.everywhere.undecided.values()]
         images = [refinement.images for refinement in self.evaluator.refinements.values()]
-        for table in (*self.process_states.actions.tables, *predicates, *images):
+        for table in (*self.spec_states.actions.tables, *predicates, *images):
             with suppress(SpecRaised):  # in a state that the search ended before expanding
                 table.require_deterministic(rows[::4])
-        canonicalizer = self.process_states.canonicalizer
+        canonicalizer = self.spec_states.canonicalizer
         if canonicalizer is not None:
             canonicalizer.require_symmetric_actions(rows)
             # A representative need not be reachable itself, if the initial states are not
@@ -250,7 +254,7 @@ class SpecSearch(NumpySearch):
             for table, end in (*self.evaluator.everywhere.decided, *self.evaluator.resting.decided):
                 run = self.run_to(end)
                 canonicalizer.require_same_result(
-                    table, run[-1], self.process_states.run_through(run)[-1]
+                    table, run[-1], self.spec_states.run_through(run)[-1]
                 )
             if self._within is not None:
                 predicates.append(self._within)
@@ -270,7 +274,7 @@ class SpecSearch(NumpySearch):
 
     def where(self, name: str, holds: Callable[[Any], Any]) -> Any:
         """The states in which a predicate holds. Pass the goal of a property last."""
-        table = predicate_table(self.process_states.variables, name, holds)
+        table = predicate_table(self.spec_states.variables, name, holds)
         found = self.results(table) == 1
         # `on ~> TRUE` checks nothing, but `on ~> FALSE` and `TRUE ~> on` do.
         is_trivial = self.reads_nothing.get(name, True) or bool(found.all())

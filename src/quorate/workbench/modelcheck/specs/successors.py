@@ -213,7 +213,7 @@ class ActionGroup:
         results = [table.look_up(rows).tolist() for table in self.tables]
         for table in self.tables:
             self._dense.reads |= table.reads
-        return np.array([self._actions.joint(column) for column in zip(*results, strict=True)])
+        return np.array([self._actions.joint(of_row) for of_row in zip(*results, strict=True)])
 
 
 class Successors:

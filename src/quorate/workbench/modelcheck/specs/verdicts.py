@@ -69,7 +69,7 @@ class Judge:
                 f"The bound `within` cut the search in {format_count(self._search.cut, 'place')}. "
                 "The states just beyond it were judged, but not explored."
             )
-        if self._search.process_states.canonicalizer is not None:
+        if self._search.spec_states.canonicalizer is not None:
             yield (
                 "Symmetry is assumed as declared. It was tested for the actions on a sample of "
                 "states, and for the properties on some permutations of every state."
@@ -93,7 +93,7 @@ class Judge:
             )
 
     def _assumed_fairness(self) -> str:
-        fair = fairness_of(self._search.process_states.spec)
+        fair = fairness_of(self._search.spec_states.spec)
         parts = [
             f"{fairness} fairness of {', '.join(name for name in fair if fair[name] is fairness)}"
             for fairness in Fairness
@@ -109,7 +109,7 @@ class Judge:
             return self._with_images(replace(verdict, verdict=Status.VIOLATED, steps=steps))
         if prop.name in evaluator.witnesses:
             return replace(verdict, verdict=Status.HOLDS)
-        symmetry = self._search.process_states.canonicalizer is not None
+        symmetry = self._search.spec_states.canonicalizer is not None
         if symmetry and prop.kind in (*STEP_KINDS, *LIVENESS_KINDS):
             what = "steps" if prop.kind in STEP_KINDS else "runs"
             return replace(
@@ -182,14 +182,14 @@ class Judge:
 
     def _steps(self, rows: list[Row]) -> tuple[Step, ...]:
         """The states of a run, each with the action that led to it."""
-        spec_states = self._search.process_states
+        spec_states = self._search.spec_states
         rows = spec_states.run_through(rows)
         names = ["", *(self._action_between(before, after) for before, after in pairwise(rows))]
         states = [spec_states.variables.state(spec_states.spec, row) for row in rows]
         return tuple(map(Step, names, states))
 
     def _action_between(self, before: Row, after: Row) -> str:
-        for label, found in self._search.process_states.actions.after(before):
+        for label, found in self._search.spec_states.actions.after(before):
             if trimmed(found) == trimmed(after):
                 return str(label.name)
         raise AssertionError("no transition leads from a state's parent to the state")

@@ -295,10 +295,10 @@ def summed_up(store: Store, runs: Sequence[Transcript]) -> StoreResult:
         lost=sum(one.lost for one in found),
         series={
             side: [
-                _share(call for call in operations if call.number == number)
-                for number in range(max(call.number for call in operations) + 1)
+                _share(call for call in side_calls if call.number == number)
+                for number in range(max(call.number for call in side_calls) + 1)
             ]
-            for side, operations in by_side.items()
+            for side, side_calls in by_side.items()
         },
     )
 
