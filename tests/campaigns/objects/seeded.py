@@ -28,7 +28,7 @@ from quorate.service.recipes.replicated.transactions import (
 )
 from quorate.service.recipes.state_machine import log
 from quorate.service.recipes.state_machine.follower import MachineFollower
-from quorate.service.server.etcd import kv_commands
+from quorate.service.server.etcd import kv, kv_commands
 from quorate.testing import FaultKind, World, run_seed, start_service
 from support.service.liars import adversaries, forgery, reads, watches
 from support.service.patches import Patch, nothing, patched
@@ -65,6 +65,10 @@ LASTS_S = (0.1, 0.7, 2.0)
 TIMEOUTS_S = (1.0, 3.0)
 LATENCY_S = 0.03
 THREAD_S = 0.05
+LOST_RESPONSE_SHARE = 0.5
+"""The share of appends through etcd's API after which one program loses its connections."""
+ENTRIES = b"/entries/"
+"""The key of each log entry contains this text."""
 CONTROL_SHARE = 10
 """Each control runs one seed for this many."""
 
@@ -94,6 +98,21 @@ def _taking_time(in_thread: Any) -> Any:
     return slow
 
 
+def _losing_responses(world: World, end_s: float, txn_response: Any) -> Any:
+    """Until `end_s`, sometimes reset a program's connections between an append and its response."""
+
+    # A reset at a random time hardly ever makes a program retry an entry that is already in the
+    # log. The other program stays connected, because only a watch shows that a key was put twice.
+    async def respond(session: Any, request: Any, *args: Any) -> Any:
+        is_append = any(ENTRIES in operation.request_put.key for operation in request.success)
+        if is_append and world.now < end_s and random.random() < LOST_RESPONSE_SHARE:
+            world.counts[FaultKind.CONNECTION_RESET.value] += 1
+            world.link("app1", "n1").reset_connections()
+        return await txn_response(session, request, *args)
+
+    return respond
+
+
 class Control(NamedTuple):
     """A guard that is removed, and a run in which nothing else stands in for that guard."""
 
@@ -117,7 +136,7 @@ CONTROLS = {
         (
             log,
             "_absent",
-            lambda absent: lambda key: absent(key + b"-never" if b"/entries/" in key else key),
+            lambda absent: lambda key: absent(key + b"-never" if ENTRIES in key else key),
         ),
         "etcd's API",
         Subject.MACHINE,
@@ -172,7 +191,8 @@ async def scenario(world: World, store: str = "", subject: Subject | None = None
                 should_stop=lambda: world.now > end_s,
             )
             runs.append(host.run(program.run, url, world.draw.choice(TIMEOUTS_S)))
-        await asyncio.gather(*runs)
+        with patched((kv, "txn_response", partial(_losing_responses, world, end_s))):
+            await asyncio.gather(*runs)
         async with AsyncClient(where, timeout=HANG_S) as client:
             world.counts.update(await check(client, subject, records, now()))
     return world.counts["call"]
