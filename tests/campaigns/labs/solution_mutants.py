@@ -59,7 +59,8 @@ def solution_mutants(source: str, classes: Collection[str] = ()) -> list[Solutio
 
 def _mistakes(node: ast.AST) -> Iterator[tuple[str, ast.AST, ast.AST]]:
     """The changes to a node and to those below it: a name, the old node and the new one."""
-    if _is_call(node, "require") or getattr(node, "name", "") == "__post_init__":
+    is_assertion = isinstance(node, ast.Assert) or _is_call(node, "require")
+    if is_assertion or getattr(node, "name", "") == "__post_init__":
         return
     if isinstance(node, ast.AnnAssign) and ast.unparse(node.annotation).startswith("Stable["):
         assert isinstance(node.annotation, ast.Subscript)
