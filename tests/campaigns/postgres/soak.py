@@ -22,6 +22,7 @@ import psutil
 from campaigns.live_faults import main
 from quorate import Client
 from quorate.service.transports.postgres.schema import TABLES
+from quorate.service.transports.postgres.snapshots import KEPT_LOG_MS
 from support.servers.postgres import Postgres, role_url
 from support.servers.server import Database
 from support.service.workload.setting import Violated
@@ -37,7 +38,8 @@ WRITES_PER_S = 200
 KEYS = 1_000
 VALUE_BYTES = 200
 SAMPLE_WRITES = 250
-ROWS_MAX = 6_000
+ROWS_MAX = 6_000 + WRITES_PER_S * KEPT_LOG_MS // 1000
+"""The entries of three intervals between snapshots, and the recent ones that a snapshot keeps."""
 BYTES_MAX = 25_000_000
 """Several times what the writes between two runs of autovacuum take."""
 ROWS = " + ".join(f"(SELECT count(*) FROM quorate.{table})" for table in TABLES)
