@@ -1,4 +1,4 @@
-"""Probes, which test a decision at once (ADR 99).
+"""Probes, which test a decision at once (ADR 97).
 
 A walk that has made a bad decision would also have to contradict it by chance. So the walk is
 forked when a node decides, and each quorum without that node continues alone, under each of its
