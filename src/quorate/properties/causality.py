@@ -11,19 +11,25 @@ import msgspec
 from quorate.kernel import Map, NodeId, Observer, Output, always, eventually, sometimes
 
 Vector = tuple[int, ...]
-"""A vector timestamp: an entry for each node, in their order."""
+"""A vector timestamp, which has one entry for each node, in the order of the nodes."""
 
 
 class Step(msgspec.Struct, frozen=True, order=True, cache_hash=True):
-    """Step number `number` of a node, counted from 1."""
+    """Identifies a step by its node and its `number`. Each node counts its steps from 1."""
 
     node: NodeId
     number: int
 
 
 class Happened(Output, frozen=True):
-    """A step of this node, with its timestamps. `cause`: the sending step, if it receives a
-    message."""
+    """This node has taken a step.
+
+    Attributes:
+        number: The position of the step among this node's steps, counted from 1.
+        time: The Lamport timestamp of the step.
+        vector: The vector timestamp of the step.
+        cause: The step that sent the message, if this step receives one; otherwise None.
+    """
 
     number: int
     time: int
@@ -32,7 +38,7 @@ class Happened(Output, frozen=True):
 
 
 class Known(msgspec.Struct, frozen=True, cache_hash=True):
-    """The steps that happened before a step, and the timestamps of that step."""
+    """The record of one step: the steps that happened before it, and its two timestamps."""
 
     past: frozenset[Step]
     time: int
@@ -40,8 +46,11 @@ class Known(msgspec.Struct, frozen=True, cache_hash=True):
 
 
 class Past(Observer, frozen=True):
-    """The happened-before relation, derived from the order of steps at each node and from messages,
-    and any violation of the clock conditions."""
+    """An observer that compares the timestamps of steps with the happened-before relation.
+
+    It derives the relation from the order of the steps at each node and from the messages, and
+    records any violation of the clock conditions.
+    """
 
     nodes: tuple[NodeId, ...]
     steps: Map[Step, Known] = Map()
@@ -77,7 +86,11 @@ class Past(Observer, frozen=True):
 
 
 def less(one: Vector, other: Vector) -> bool:
-    """Return whether a vector is less than another: not greater in any entry, and not equal."""
+    """Return whether the vector `one` is less than `other`.
+
+    That is the case if the vectors differ, and no entry of `one` is greater than the corresponding
+    entry of `other`.
+    """
     return one != other and all(map(int.__le__, one, other))
 
 
@@ -86,14 +99,14 @@ clock_condition = always(
     lambda state: not any(past.disordered for past in state.roles(Past)),
     reads_actors=True,
 )
-"""If a happened before b, then C(a) < C(b)."""
+"""If step a happened before step b, then a has a lower Lamport timestamp than b."""
 
 exact_vectors = always(
     "exact vectors",
     lambda state: not any(past.inexact for past in state.roles(Past)),
     reads_actors=True,
 )
-"""a happened before b if, and only if, V(a) < V(b)."""
+"""Step a happened before step b if, and only if, a has a lower vector timestamp than b."""
 
 heard_by_all = eventually(
     "all have heard of one step",

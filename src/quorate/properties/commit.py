@@ -34,12 +34,18 @@ class Began(Request, frozen=True):
 
 
 class Prepared(Output, frozen=True):
-    """This participant is prepared: it can both commit and abort."""
+    """This participant is prepared: it is able to commit or to abort, whichever is decided."""
 
 
 class Released(Output, frozen=True):
-    """This participant has changed nothing, and needs no outcome. `voted`: it said so in its vote,
-    and did not abort."""
+    """This participant has left a transaction in which it changed nothing.
+
+    It does not need to learn the outcome.
+
+    Attributes:
+        voted: True if it left by voting read-only, which allows the transaction to commit. False if
+            it left without that vote, as when it aborts.
+    """
 
     voted: bool
 
@@ -125,8 +131,9 @@ unanimity = always("AC3 unanimity", _unanimous)
 """A transaction commits only if every participant was prepared."""
 
 nontriviality = sometimes("AC4 commit is reachable", _committed)
-"""Some run commits. AC4 requires it of every failure-free run in which all participants are
-prepared. A failure cannot be distinguished from a slow message, so one such run is enough here."""
+"""The transaction commits in some run. AC4 requires a commit in every failure-free run in which all
+participants are prepared. However, a failure cannot be distinguished from a slow message, so this
+property requires only one run that commits."""
 
 termination = eventually("AC5 termination", _ended, reads_actors=True)
 """Once all failures are repaired, every participant decides."""
@@ -135,10 +142,10 @@ forgetting = eventually("the coordinator forgets", lambda state: bool(state.outp
 """Once all failures are repaired, the coordinator can forget the transaction."""
 
 nonblocking = at_rest("no participant is blocked", _free, reads_actors=True)
-"""Every running participant decides, even if others have stopped for good."""
+"""Every running participant decides, even if other nodes have stopped permanently."""
 
 informed = at_rest("no participant waits for what another knows", _informed, reads_actors=True)
 """Either all running participants have decided, or none has."""
 
 CONDITIONS = (agreement, stability, unanimity, nontriviality, termination)
-"""AC1 to AC5."""
+"""The five conditions of atomic commit, AC1 to AC5."""

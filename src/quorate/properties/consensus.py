@@ -55,13 +55,13 @@ class Failed(Output, frozen=True):
 
 
 def _decisions(state: GlobalState) -> list[tuple[NodeId, Any]]:
-    """The decisions, each a value or a vector, with their nodes."""
+    """Return each decision as a pair of the node and the value or vector that it decided."""
     values: list[tuple[NodeId, Any]] = [(n, output.value) for n, output in state.outputs(Decided)]
     return values + [(node, output.vector) for node, output in state.outputs(Collected)]
 
 
 def _correct(state: GlobalState) -> set[NodeId]:
-    """The nodes that run and have never failed."""
+    """Return the nodes that are running and have never failed."""
     return set(state.actors) - {node for node, _ in state.outputs(Failed)}
 
 
@@ -118,19 +118,20 @@ plain_agreement = always("agreement of correct nodes", _correct_agree, reads_act
 """No two correct nodes decide differently."""
 
 validity = always("validity", lambda state: _decided(state) <= _proposed(state))
-"""C: a decided value was proposed by some node."""
+"""In consensus, every decided value was proposed by some node."""
 
 unanimity = always("unanimity", _unanimous, reads_actors=True)
-"""C: if all correct nodes propose the same value, they decide it."""
+"""In consensus, if all correct nodes propose the same value, they decide no other value."""
 
 obedience = always("obedience", _obedient, reads_actors=True)
-"""BG: if the commander is correct, its order is decided."""
+"""In command consensus, if the commander is correct, only the value it ordered is decided."""
 
 truth = always("truth", _truthful)
-"""IC: an entry of a vector is the value that its node proposed."""
+"""In interactive consistency, each entry of a decided vector is the value that the entry's node
+proposed."""
 
 completeness = always("completeness", _complete, reads_actors=True)
-"""IC: every vector has the proposals of all correct nodes."""
+"""In interactive consistency, every decided vector contains the proposals of all correct nodes."""
 
 decision = sometimes("decision is reachable", lambda state: bool(_decisions(state)))
 """Some run decides, so that the other properties are not vacuous."""

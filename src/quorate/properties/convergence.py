@@ -26,15 +26,23 @@ from quorate.properties.history.models import Value
 from quorate.properties.linearizable import Called
 
 Dot = tuple[int, NodeId]
-"""The stamp of a write: the logical time of its acceptance, and the accepting replica. Unique."""
+"""The unique stamp of a write: the logical time at which it was accepted, and the replica that
+accepted it."""
 
 Items = tuple[tuple[str, str], ...]
 """The content of a database, sorted by key."""
 
 
 class Held(Output, frozen=True):
-    """The writes that this replica holds: `omitted` committed ones that its log no longer has, then
-    `writes`. The first `committed` of all are committed; `items` is the resulting database."""
+    """This replica reports the writes that it holds, and the database that results from them.
+
+    Attributes:
+        omitted: The number of committed writes that were discarded from the start of its log.
+        writes: The stamps of the writes that are still in its log, in order.
+        committed: The number of committed writes, including the omitted ones. Committed writes come
+            before all tentative writes.
+        items: The content of the database after all of these writes.
+    """
 
     omitted: int
     writes: tuple[Dot, ...]
@@ -43,8 +51,15 @@ class Held(Output, frozen=True):
 
 
 class State(msgspec.Struct, frozen=True, cache_hash=True):
-    """What a replica holds, omitted writes included: `order` has all writes in order, and `writes`
-    is their set."""
+    """The state of a replica, as the observer reconstructs it from a `Held` output.
+
+    Attributes:
+        replica: The name of the replica.
+        order: All of its writes in order, including those that were discarded from its log.
+        writes: The writes of `order`, as a set.
+        committed: The number of writes at the start of `order` that are committed.
+        items: The content of its database.
+    """
 
     replica: NodeId
     order: tuple[Dot, ...]
@@ -54,15 +69,20 @@ class State(msgspec.Struct, frozen=True, cache_hash=True):
 
 
 class Replicas(Observer, frozen=True):
-    """The successive states of all replicas, the commit order first observed, and the names of
-    violated properties."""
+    """An observer that records the states of all replicas, and checks each new state.
+
+    Attributes:
+        states: Every state reported so far, grouped by replica, with the oldest state first.
+        order: The longest sequence of committed writes that any replica has reported.
+        broken: The names of the properties that have been violated.
+    """
 
     states: tuple[State, ...] = ()
     order: tuple[Dot, ...] = ()
     broken: frozenset[str] = frozenset()
 
     def see(self, node: NodeId, output: Output) -> Self:
-        """See Observer. Outputs of other kinds change nothing."""
+        """Record and check the state that a `Held` output reports. Ignore all other outputs."""
         if not isinstance(output, Held):
             return self
         order = (*self.order[: output.omitted], *output.writes)
@@ -88,14 +108,16 @@ class Replicas(Observer, frozen=True):
         )
 
     def _skips(self, state: State, other: State) -> bool:
-        """Return whether `state` lacks a write accepted by the other replica, but has a later
-        one."""
+        """Return whether `state` has a gap in the writes that `other.replica` accepted.
+
+        There is a gap if `state` lacks one of those writes, but holds a later one.
+        """
         latest = max((dot for dot in state.order if dot[1] == other.replica), default=(0, ""))
         lacks = other.writes - state.writes
         return any(dot[1] == other.replica and dot < latest for dot in lacks)
 
     def latest(self) -> list[State]:
-        """The last state of each replica."""
+        """Return the most recent state of each replica."""
         return list({state.replica: state for state in self.states}.values())
 
 
@@ -104,7 +126,7 @@ def _known(state: State) -> tuple[frozenset[Dot], int]:
 
 
 def unbroken(name: str) -> Property:
-    """A property that holds unless an observer has recorded its violation."""
+    """Make an invariant that holds until a `Replicas` observer records a violation of `name`."""
     return always(
         name,
         lambda state: not any(name in seen.broken for seen in state.roles(Replicas)),
@@ -137,19 +159,19 @@ NO_GAPS = "prefix property"
 SAME = "strong convergence"
 
 one_order = unbroken(ONE_ORDER)
-"""The committed writes of any two replicas are in the same order, without duplicates, as far as
-both have them."""
+"""All replicas commit writes in the same order, though some may lag behind. No replica holds a
+write twice."""
 
 for_good = unbroken(FOR_GOOD)
-"""No replica loses a write, or reverses its commitment, even in a crash."""
+"""No replica loses a write or makes a committed write tentative again, even if it crashes."""
 
 no_gaps = unbroken(NO_GAPS)
-"""The prefix property: a replica that holds a write holds all earlier ones of the same accepting
-replica."""
+"""If a replica holds a write that replica R accepted, it also holds all writes that R accepted
+earlier."""
 
 same = unbroken(SAME)
-"""Replicas with the same writes, of which as many are committed, have the same order and
-database."""
+"""If two replicas hold the same writes and have committed the same number of them, then they order
+the writes in the same way, and their databases are equal."""
 
 reordered = sometimes("a tentative write is reordered", _reordered, reads_actors=True)
 """A tentative write is reordered in some run, so that the other properties are not vacuous."""
@@ -180,7 +202,7 @@ def _placed(global_state: GlobalState) -> bool:
 
 
 moved = sometimes("a booking is moved", _moved, reads_actors=True)
-"""Some session gets another slot than its first choice."""
+"""In some run, a session gets a slot other than its first choice."""
 
 placed = eventually("every booking has one place", _placed, reads_actors=True)
 """Once faults have ceased, every session has exactly one slot, the same at all replicas."""

@@ -29,29 +29,41 @@ from quorate.kernel import (
 
 
 class Multicast(Request, frozen=True):
-    """This node multicasts `message` to its group, itself included. `number` tells equal
-    messages of one node apart."""
+    """This node multicasts `message` to its group, including itself.
+
+    If the node multicasts the same message several times, `number` distinguishes the repetitions.
+    """
 
     message: str
     number: int = 1
 
 
 class Rejected(Output, frozen=True):
-    """This node has not sent `message`, and will not: no member delivers it."""
+    """This node has not sent `message` and never will, so no member delivers the message."""
 
     message: str
     reason: str
 
 
 class Unconfirmed(Output, frozen=True):
-    """This node was excluded after it had sent `message`. Whether the group has it is unknown."""
+    """This node was excluded from the group after it had sent `message`.
+
+    It does not know whether the remaining members deliver the message.
+    """
 
     message: str
 
 
 class Delivered(Output, frozen=True):
-    """This member delivers `message` in a view. `number`: its position among all messages
-    delivered, those in the state transferred to this member included."""
+    """This member delivers a message.
+
+    Attributes:
+        view: The number of the view in which the message is delivered.
+        number: The position of the message among all that this member has delivered, counted from
+            1. The count includes the messages that it received by state transfer.
+        message: The content of the message.
+        sender: The node that multicast the message, or "" if the protocol does not report it.
+    """
 
     view: int
     number: int
@@ -60,9 +72,17 @@ class Delivered(Output, frozen=True):
 
 
 class Entered(Output, frozen=True):
-    """This member has entered a view. `history`: the messages delivered before; if it has `joined`,
-    those in the state transferred to it, which replaces its own. Later views have higher numbers.
-    Members of the first view need not emit this. `omitted`: how many messages precede `history`."""
+    """This member has entered a view.
+
+    The members of the first view do not need to emit this output for that view.
+
+    Attributes:
+        view: The number of the view. Later views have higher numbers.
+        history: The messages that the member delivered before this view, in order.
+        joined: Whether the member has just joined the group. If so, it received `history` by state
+            transfer, and that history replaces whatever it had delivered before.
+        omitted: The number of earlier messages that are left out at the start of `history`.
+    """
 
     view: int
     history: tuple[str, ...]
@@ -71,8 +91,16 @@ class Entered(Output, frozen=True):
 
 
 class Incarnation(msgspec.Struct):
-    """One incarnation of a member: the messages it delivered, with their numbers, and the causes of
-    those that it multicast."""
+    """The record of one incarnation of a member. Each join starts a new incarnation.
+
+    Attributes:
+        node: The name of the member.
+        log: The messages that it has delivered or received by state transfer, in order.
+        numbers: The position that it reported for each message in `log`, counted from 0.
+        causes: For each message that it multicast, the messages that it had delivered or multicast
+            before.
+        sent: Its `Multicast` outputs.
+    """
 
     node: NodeId
     log: list[str]
@@ -82,7 +110,7 @@ class Incarnation(msgspec.Struct):
 
 
 def _incarnations(state: GlobalState) -> list[Incarnation]:
-    """The incarnations of all nodes; the last one of each is the current one."""
+    """Return the incarnations of all nodes. A node's current incarnation is its last one."""
     incarnations: list[Incarnation] = []
     now: dict[NodeId, Incarnation] = {}
     for node, output in state.emitted:
@@ -105,7 +133,10 @@ def _incarnations(state: GlobalState) -> list[Incarnation]:
 
 
 def _present(state: GlobalState) -> list[Incarnation]:
-    """The current incarnation of each running node, except for the instances within a node."""
+    """Return the current incarnation of each running node.
+
+    Roles that run as instances inside another role are left out.
+    """
     nodes = [node for node in state.actors if runner_of(node) not in state.actors]
     incarnations = {incarnation.node: incarnation for incarnation in _incarnations(state)}
     return [incarnations.get(node) or Incarnation(node, [], [], {}) for node in nodes]
@@ -132,7 +163,7 @@ def _known(state: GlobalState) -> bool:
 
 
 def _after(causes: Callable[[Incarnation, str], frozenset[str]]) -> Callable[[GlobalState], bool]:
-    """Check that the causes of every delivered message were delivered before it."""
+    """Make a predicate that checks that each message is delivered only after its `causes`."""
 
     def holds(state: GlobalState) -> bool:
         incarnations = _incarnations(state)
@@ -155,7 +186,7 @@ def _after(causes: Callable[[Incarnation, str], frozenset[str]]) -> Callable[[Gl
 
 
 def _histories(state: GlobalState) -> Iterator[tuple[tuple[str, ...], tuple[str, ...]]]:
-    """Pairs of histories with which members entered the same view."""
+    """Yield pairs of histories with which two members entered the same view."""
     entered: dict[int, list[tuple[str, ...]]] = {}
     for _, output in state.outputs(Entered):
         entered.setdefault(output.view, []).append(output.history)
@@ -230,12 +261,12 @@ total_order = always(
 """Members that enter a view together have delivered the same messages in the same order."""
 
 uniform_agreement = always("uniform agreement", _remembered)
-"""Dynamic uniformity: a message delivered by any node, even one that fails then, is delivered by
-all members of later views."""
+"""Dynamic uniformity: if any node delivers a message, then all members of later views deliver it
+too, even if that node fails afterwards."""
 
 uniform_total_order = always("uniform total order", _compatible)
-"""Of the messages delivered by any two nodes, even if they fail, one sequence is a prefix of the
-other."""
+"""For any two nodes, including nodes that fail, the sequence of messages that one has delivered is
+a prefix of the other's sequence."""
 
 same_delivery = eventually("all deliver the same", _same_in_the_end, reads_actors=True)
 """Once faults have ceased, all nodes have delivered the same messages."""
@@ -243,12 +274,12 @@ same_delivery = eventually("all deliver the same", _same_in_the_end, reads_actor
 uniform_delivery = eventually(
     "all deliver what any delivered", _everything_anyone_delivered, reads_actors=True
 )
-"""Once faults have ceased, all nodes have delivered every message that any node delivered, failed
-ones included."""
+"""Once faults have ceased, all running nodes have delivered every message that any node delivered,
+even if that node has failed."""
 
 delivery = eventually("delivery", _all_delivered, reads_actors=True)
-"""Once faults have ceased, all running nodes have delivered every message that one of them
-multicast since it last joined."""
+"""Once faults have ceased, every message that a running node has multicast since it last joined is
+delivered by all running nodes."""
 
 delivered = sometimes(
     "all is delivered",

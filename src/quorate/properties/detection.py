@@ -20,41 +20,56 @@ class Began(Output, frozen=True):
 
 
 class Trusted(Output, frozen=True):
-    """This node trusts `node`, from which it has received a message, in this `incarnation`."""
+    """This node has received a message from `node`, and trusts that `node` is running.
+
+    Attributes:
+        node: The trusted node.
+        incarnation: The incarnation number of the trusted node.
+    """
 
     node: NodeId
     incarnation: int
 
 
 class Suspected(Output, frozen=True):
-    """This node suspects `node` in this `incarnation`; 0: in any."""
+    """This node suspects that `node` has failed.
+
+    Attributes:
+        node: The suspected node.
+        incarnation: The incarnation of `node` that is suspected. The value 0 means that the
+            suspicion applies to any incarnation.
+    """
 
     node: NodeId
     incarnation: int
 
 
 class Detector(Actor):
-    """A failure detector, as the properties see it."""
+    """The base class of failure detectors. The properties query a detector through its methods."""
 
     def monitored(self) -> tuple[NodeId, ...]:
-        """The nodes that it monitors."""
+        """Return the nodes that this detector monitors."""
         raise NotImplementedError
 
     def suspects(self, node: NodeId) -> bool:
-        """Return whether it suspects `node`."""
+        """Return whether this detector currently suspects `node`."""
         raise NotImplementedError
 
     def knows(self, node: NodeId) -> int:
-        """The highest incarnation number of `node` that it knows; 0: none."""
+        """Return the highest known incarnation number of `node`, or 0 if none is known."""
         raise NotImplementedError
 
     def steady(self, node: NodeId) -> int:
-        """The number of probes of `node` since the last suspicion."""
+        """Return the number of probes of `node` since this detector last suspected it."""
         raise NotImplementedError
 
 
 def _pairs(state: GlobalState, live: bool) -> Iterator[tuple[Detector, NodeId]]:
-    """Pairs of a running detector and a node it monitors, which runs only if `live`."""
+    """Yield pairs of a running detector and a node that it monitors.
+
+    If `live` is true, yield only the monitored nodes that are running. Otherwise, yield only those
+    that have stopped.
+    """
     for detector in state.roles(Detector):
         for node in detector.monitored():
             if (node in state.actors) is live:
@@ -77,7 +92,7 @@ def _notified(state: GlobalState) -> bool:
 
 
 def _wronged(state: GlobalState) -> set[NodeId]:
-    """The running nodes that were suspected before they had failed."""
+    """Return the running nodes that were suspected although they had not failed."""
     incarnations = _incarnations(state)
     return {
         output.node
@@ -113,35 +128,35 @@ completeness = eventually(
     lambda state: all(d.suspects(node) for d, node in _pairs(state, live=False)),
     reads_actors=True,
 )
-"""Eventually, every node that has stopped for good is suspected by every running one."""
+"""Eventually, every node that has stopped permanently is suspected by every running node."""
 
 eventual_accuracy = eventually(
     "eventual strong accuracy",
     lambda state: all(_trusts(detector, node) for detector, node in _pairs(state, live=True)),
     reads_actors=True,
 )
-"""Eventually, no running node is suspected by a running one: the last STEADY probes were answered
-in time."""
+"""Eventually, no running node suspects another running node, and the last 10 probes (`STEADY`) of
+each running node were answered in time."""
 
 strong_accuracy = always("strong accuracy", lambda state: not _wronged(state), reads_actors=True)
 """No node is suspected before it has failed."""
 
 weak_completeness = eventually("weak completeness", _by_some, reads_actors=True)
-"""Eventually, every node that has stopped for good is suspected by some running one."""
+"""Eventually, every node that has stopped permanently is suspected by some running node."""
 
 weak_accuracy = eventually(
     "weak accuracy",
     lambda state: not {detector.me for detector in state.roles(Detector)} <= _wronged(state),
     reads_actors=True,
 )
-"""Some running node is never suspected without having failed."""
+"""At least one running node is never wrongly suspected."""
 
 eventual_weak_accuracy = eventually("eventual weak accuracy", _some_trusted, reads_actors=True)
-"""Eventually, some running node is suspected by no running one."""
+"""Eventually, at least one running node is not suspected by any running node."""
 
 notification = eventually("recovery notification", _notified, reads_actors=True)
-"""Eventually, every running node knows the latest incarnation number of every other, and so which
-of them had failed."""
+"""Eventually, every running node knows the latest incarnation number of each running node that it
+monitors. It therefore knows which of those nodes have failed and restarted."""
 
 honesty = always("only started incarnations are trusted", _honest)
 """A node is trusted only in an incarnation that it has started."""
@@ -153,7 +168,9 @@ EVENTUALLY_PERFECT = (completeness, eventual_accuracy, notification, honesty, no
 """The properties of an eventually perfect detector (◇P)."""
 
 ACCURATE = (strong_accuracy, notification, honesty, noticed, completeness)
-"""The properties of an accurate detector that is not complete: the last one is violated."""
+"""The properties to check for a detector that is accurate but not complete. Such a detector
+violates `completeness`."""
 
 LIVE = (completeness, notification, honesty, noticed, eventual_accuracy, strong_accuracy)
-"""The properties of a complete detector that is not accurate: the last two are violated."""
+"""The properties to check for a detector that is complete but not accurate. Such a detector
+violates `eventual_accuracy` and `strong_accuracy`."""

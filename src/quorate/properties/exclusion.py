@@ -11,7 +11,7 @@ import msgspec
 from quorate.kernel import GlobalState, NodeId, Observer, Output, always, eventually, sometimes
 
 Stamp = tuple[int, NodeId]
-"""A Lamport timestamp and its node, which makes it unique."""
+"""A Lamport timestamp, paired with the name of its node so that it is unique."""
 
 
 class Asked(Output, frozen=True):
@@ -21,7 +21,7 @@ class Asked(Output, frozen=True):
 
 
 class Entered(Output, frozen=True):
-    """This node has entered the critical section, by the request with this timestamp."""
+    """This node has entered the critical section. `stamp` is the timestamp of its request."""
 
     stamp: Stamp
 
@@ -33,8 +33,14 @@ class Left(Output, frozen=True):
 
 
 class Door(Observer, frozen=True):
-    """The nodes in the critical section, and whether two were in it at once or a request was
-    overtaken."""
+    """An observer that tracks which nodes are in the critical section.
+
+    Attributes:
+        inside: The timestamps of the requests whose nodes are in the critical section now.
+        latest: The highest timestamp of any request that has been granted.
+        crowded: Whether two nodes were ever in the critical section at the same time.
+        overtaken: Whether a request was ever granted after one with a higher timestamp.
+    """
 
     inside: frozenset[Stamp] = frozenset()
     latest: Stamp = (0, "")

@@ -24,9 +24,10 @@ PPM = 1_000_000
 
 
 def lease_ms(term_ms: int, drift_ppm: int) -> int:
-    """How long a holder may rely on a term, given the maximum clock drift.
+    """Return how many milliseconds a holder may rely on a lease that was granted for `term_ms`.
 
-    This is 1 ms less than it could be, because clock readings are rounded.
+    `drift_ppm` is the maximum drift of each clock, in parts per million. One millisecond is
+    subtracted from the term, because clock readings are rounded.
     """
     return (term_ms - 1) * (PPM - drift_ppm) // (PPM + drift_ppm)
 
@@ -54,7 +55,14 @@ class Written(Output, frozen=True):
 
 
 class Ledger(Observer, frozen=True):
-    """The highest tokens used and written, and whether a lower one followed a higher one."""
+    """An observer that checks that fencing tokens never decrease.
+
+    Attributes:
+        used: The highest token with which a client has acted as the holder.
+        written: The highest token with which the resource has performed a write.
+        overlap: Whether a client has acted after a client with a higher token had acted.
+        stale: Whether a write has followed a write with a higher token.
+    """
 
     used: Ballot = Ballot()
     written: Ballot = Ballot()
@@ -62,7 +70,10 @@ class Ledger(Observer, frozen=True):
     stale: bool = False
 
     def see(self, node: NodeId, output: Output) -> Ledger:
-        """A holder that acts after a later holder has acted held the lease at the same time."""
+        """Record the token of a `Used` or `Written` output.
+
+        If a holder acts after a later holder has acted, both held the lease at the same time.
+        """
         if isinstance(output, Used):
             overlap = self.overlap or output.token < self.used
             return msgspec.structs.replace(self, used=max(self.used, output.token), overlap=overlap)
@@ -91,7 +102,7 @@ fencing = always(
     lambda state: not any(ledger.stale for ledger in state.roles(Ledger)),
     reads_actors=True,
 )
-"""The resource performs no write of a former holder after one of a later holder."""
+"""After the resource has performed a holder's write, it performs no write of an earlier holder."""
 
 held = sometimes("the lease is held", lambda state: any(state.outputs(Used)))
 """A holder acts in some run, so that the other properties are not vacuous."""

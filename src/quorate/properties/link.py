@@ -12,7 +12,10 @@ from quorate.kernel import GlobalState, NodeId, Output, always, eventually, some
 
 
 class Sent(Output, frozen=True):
-    """This node sends `item` to `to`, as number `number` on that link."""
+    """This node sends `item` to the node `to`.
+
+    `number` is the position of the item among those sent on that link.
+    """
 
     to: NodeId
     number: int
@@ -20,7 +23,10 @@ class Sent(Output, frozen=True):
 
 
 class Delivered(Output, frozen=True):
-    """This node delivers `item` of `src`, as number `number` on that link."""
+    """This node delivers `item`, which it received from the node `src`.
+
+    `number` is the position of the item among those delivered on that link.
+    """
 
     src: NodeId
     number: int

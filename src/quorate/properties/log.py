@@ -17,7 +17,7 @@ class Offered(Request, frozen=True):
 
 
 class Decided(Output, frozen=True):
-    """This replica has decided `value` for `slot`; b"" is a no-op."""
+    """This replica has decided `value` for `slot`. An empty value is a no-op."""
 
     slot: int
     value: bytes

@@ -22,13 +22,16 @@ from quorate.kernel import (
 
 
 class Requested(Request, frozen=True):
-    """This client requests the operation, which is its only one."""
+    """This client requests `operation`. Each client requests only one operation."""
 
     operation: str
 
 
 class Prepared(Output, frozen=True):
-    """This replica knows that no other operation can be prepared with this sequence number."""
+    """This replica has prepared `operation` with the sequence number `seq`.
+
+    It therefore knows that no other operation can be prepared with that number.
+    """
 
     seq: int
     operation: str
@@ -42,13 +45,16 @@ class Executed(Output, frozen=True):
 
 
 class Accepted(Output, frozen=True):
-    """This client accepts a result: the position of its operation among those executed, from 1."""
+    """This client accepts `result` as the result of its operation.
+
+    The result is the position of the operation in the order of execution, counted from 1.
+    """
 
     result: int
 
 
 def _orders(state: GlobalState) -> list[list[str]]:
-    """For each replica that has executed operations, these in their order."""
+    """Return one list for each replica that has executed anything: its operations, in order."""
     orders: dict[NodeId, list[str]] = {}
     for node, output in dict.fromkeys(state.outputs(Executed)):
         orders.setdefault(node, []).append(output.operation)
@@ -100,7 +106,8 @@ validity = always("request validity", _requested)
 """If the clients are correct, every executed operation was requested by one of them."""
 
 true_results = always("true results", _results_are_true)
-"""A correct client accepts only the position at which a correct replica executed its operation."""
+"""A correct client accepts a result only if a correct replica executed the client's operation at
+the position that the result names."""
 
 executes = sometimes("an operation is executed", lambda state: any(state.outputs(Executed)))
 """An operation is executed in some run, so that the invariants are not vacuous."""
@@ -110,7 +117,7 @@ progress = eventually("every request has its result", _all_accepted)
 
 
 def invariants(faults: int) -> tuple[Property, ...]:
-    """All invariants, for a system that tolerates `faults` Byzantine replicas."""
+    """Return all invariants for a system that tolerates `faults` Byzantine replicas."""
 
     def is_prepared_first(state: GlobalState) -> bool:
         """An operation is executed only once f + 1 correct replicas have prepared it with that

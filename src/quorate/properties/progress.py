@@ -6,6 +6,9 @@ from quorate.kernel import Output
 
 
 class Blocked(Output, frozen=True):
-    """This node has waited for other nodes for long, and keeps trying. `reason` is for people."""
+    """This node has been waiting for other nodes for a long time, and is still trying.
+
+    `reason` is a human-readable explanation.
+    """
 
     reason: str

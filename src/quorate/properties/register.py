@@ -12,8 +12,10 @@ from quorate.properties.linearizable import History, Returned, linearizable
 
 
 class Conflict(Output, frozen=True):
-    """This client found conflicting versions of `key`, and kept one of them: acknowledged writes
-    are lost."""
+    """This client found conflicting versions of `key`, so acknowledged writes have been lost.
+
+    `kept` is the value that the client kept, and `lost` contains the values that it discarded.
+    """
 
     key: str
     kept: str | None

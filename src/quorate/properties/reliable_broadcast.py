@@ -36,7 +36,7 @@ def _total(state: GlobalState) -> bool:
 
 
 consistency = always("consistency", lambda state: len(_delivered(state)) <= 1)
-"""No two correct nodes deliver different values, and none delivers twice."""
+"""No two correct nodes deliver different values, and no correct node delivers two values."""
 
 integrity = always(
     "integrity", lambda state: not _broadcast(state) or _delivered(state) <= _broadcast(state)

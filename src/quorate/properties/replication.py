@@ -42,8 +42,10 @@ class Prepared(Output, frozen=True):
 
 
 class Committed(Output, frozen=True):
-    """This replica has committed and executed `digest` at `seq` in `view`; up to `faults` replicas
-    may be faulty."""
+    """This replica has committed and executed `digest` at sequence number `seq` in `view`.
+
+    `faults` is the number of faulty replicas that the system tolerates.
+    """
 
     view: int
     seq: int
@@ -84,17 +86,18 @@ class Accepted(Output, frozen=True):
 
 
 class Equivocation(Output, frozen=True):
-    """Evidence that a node is faulty: it has signed two contradictory contents."""
+    """Evidence that a node is faulty: it has signed two messages that contradict each other."""
 
     one: Signed[Any]
     other: Signed[Any]
 
 
 def equivocation(one: Proof, other: Proof) -> Equivocation | None:
-    """Evidence against the signer of two contents with the same `place`; None if there is none.
+    """Return evidence that one node has signed two contradictory messages, or else None.
 
-    A correct node signs only one content for each place. MACs are no evidence, because a receiver
-    could have made them.
+    Two different messages contradict each other if they have the same type and the same `place`,
+    because a correct node signs only one message for each place. Messages with MACs are not
+    evidence, because their receiver could have created the MACs itself.
     """
     if not (isinstance(one, Signed) and isinstance(other, Signed)):
         return None
@@ -171,20 +174,21 @@ one_order = always("one order", _one_performance, per=_place, nodes=False)
 """No two operations have the same position in the order of execution."""
 
 request_validity = always("request validity", _requested, per=_client, nodes=False)
-"""An operation executed for a correct client was requested by it."""
+"""Every operation that is executed for a correct client was requested by that client."""
 
 true_results = always("true results", _performed, per=_operation, nodes=False)
-"""A result accepted by a correct client is that of the execution."""
+"""A correct client accepts only a result that a correct replica computed for its operation."""
 
 prepared_first = always("prepared before it is committed", _prepared, per=_seq)
-"""A request committed by a correct replica is prepared at f + 1 correct ones, so that it survives
-view changes."""
+"""If a correct replica has committed a request, then at least f + 1 correct replicas have prepared
+it. This ensures that the request survives view changes."""
 
 result_accepted = sometimes("a result is accepted", lambda state: any(state.outputs(Accepted)))
 """A result is accepted in some run, so that the other properties are not vacuous."""
 
 request_committed = sometimes("a request is committed", lambda state: any(state.outputs(Committed)))
-"""A request is committed in some run: for worlds without correct clients."""
+"""A request is committed in some run. In worlds without correct clients, this shows that the other
+properties are not vacuous."""
 
 replica_progress = eventually("every request has its result", _all_accepted)
 """Once message delays are bounded, every request of a correct client is answered."""

@@ -18,8 +18,15 @@ from quorate.properties.linearizable import Returned
 
 
 class Read(Returned, frozen=True):
-    """The result of a read, with the state of the replica: how many writes it held and had
-    committed."""
+    """This session has completed a read.
+
+    Attributes:
+        result: The value that was read.
+        number: The number of the operation within the session.
+        replica: The replica that served the read.
+        held: The number of writes that the replica held at that time.
+        committed: The number of those writes that were committed.
+    """
 
     number: int = 0
     replica: NodeId = ""
@@ -28,14 +35,21 @@ class Read(Returned, frozen=True):
 
 
 class Wrote(Returned, frozen=True):
-    """The result of a write: its stamp."""
+    """This session has completed a write.
+
+    `number` is the number of the operation within the session, and `dot` is the stamp that the
+    accepting replica gave to the write.
+    """
 
     number: int = 0
     dot: Dot = (0, "")
 
 
 class Past(msgspec.Struct, frozen=True, cache_hash=True):
-    """The writes that a session has read and made so far."""
+    """The history of one session.
+
+    `read` contains the writes that its reads have reflected, and `wrote` contains its own writes.
+    """
 
     session: NodeId
     read: frozenset[Dot] = frozenset()
@@ -43,8 +57,11 @@ class Past(msgspec.Struct, frozen=True, cache_hash=True):
 
 
 class Rule(msgspec.Struct, frozen=True, cache_hash=True):
-    """A rule: a replica that holds the write `dot` also holds those of `before`, ordered before
-    it."""
+    """A constraint that a session guarantee places on the order of writes.
+
+    Every replica that holds the write `dot` must also hold all writes in `before`, and must order
+    them before `dot`. Otherwise, the guarantee whose name is `guarantee` is violated.
+    """
 
     guarantee: str
     dot: Dot
@@ -58,14 +75,17 @@ class Rule(msgspec.Struct, frozen=True, cache_hash=True):
 
 
 class Sessions(Replicas, frozen=True):
-    """The sessions' reads and writes, with the rules that follow from them, and the replicas'
-    states."""
+    """An observer that extends `Replicas` to check the four session guarantees.
+
+    It records the reads and writes of each session in `pasts`. For each write, it adds constraints
+    to `rules`, and checks them against every state of every replica.
+    """
 
     pasts: tuple[Past, ...] = ()
     rules: tuple[Rule, ...] = ()
 
     def see(self, node: NodeId, output: Output) -> Self:
-        """See Observer. Outputs of other kinds change nothing."""
+        """Record and check a `Held`, `Read` or `Wrote` output. Ignore all other outputs."""
         if isinstance(output, Held):
             seen = super().see(node, output)
             return seen._judged(seen.rules, [s for s in seen.states if s.replica == node][-1:])
@@ -118,7 +138,10 @@ monotonic_writes = unbroken(MONOTONIC_WRITES)
 
 
 def anomaly(guarantee: Property) -> Property:
-    """The property that a session guarantee is violated in some run, because none was requested."""
+    """Make the property that `guarantee` is violated in some run.
+
+    Use it in a world whose sessions do not request that guarantee.
+    """
     return sometimes(
         f"not {guarantee.name}",
         lambda state: any(guarantee.name in seen.broken for seen in state.roles(Replicas)),

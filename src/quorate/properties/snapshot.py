@@ -16,7 +16,11 @@ class Opened(Output, frozen=True):
 
 
 class Moved(Output, frozen=True):
-    """This node sends money to another one. Amounts are unique for each pair."""
+    """This node sends `amount` to the node `to`.
+
+    A node must never send the same amount to the same receiver twice, because the amount identifies
+    the transfer.
+    """
 
     to: NodeId
     amount: int
@@ -99,10 +103,11 @@ consistent_cut = always("consistent cut", _is_consistent)
 """A message received in the cut was sent in the cut."""
 
 exact_channels = always("exact channels", _channels_are_exact)
-"""The recorded state of a channel has the messages sent, but not received, in the cut."""
+"""The recorded state of a channel consists of exactly the messages that were sent in the cut but
+not received in the cut."""
 
 conservation = always("conservation of money", _is_conserved)
-"""The recorded state has the total amount of money, in balances and in transit."""
+"""In a complete snapshot, the balances and the money in transit add up to the initial total."""
 
 money_under_way = sometimes(
     "money is recorded in transit",

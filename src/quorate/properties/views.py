@@ -15,9 +15,15 @@ from quorate.kernel import GlobalState, NodeId, Output, always, sometimes
 
 
 class View(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
-    """The members of a group, by rank: the oldest first. `incarnations`: their incarnation
-    numbers, since a restarted node is a new member; `weights`: their votes; both in the order of
-    `members`."""
+    """The membership of a group at one time.
+
+    Attributes:
+        number: The number of the view. Later views have higher numbers.
+        members: The members in order of rank, with the oldest member first.
+        incarnations: The incarnation number of each member, in the order of `members`. A node that
+            has restarted counts as a new member.
+        weights: The number of votes of each member, in the order of `members`.
+    """
 
     number: int
     members: tuple[NodeId, ...]
@@ -25,12 +31,15 @@ class View(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
     weights: tuple[int, ...]
 
     def incarnation(self, node: NodeId) -> int:
-        """The incarnation number of a member."""
+        """Return the incarnation number of the member `node`."""
         return self.incarnations[self.members.index(node)]
 
     def continues(self, stay: Collection[NodeId], left: Collection[NodeId] = ()) -> bool:
-        """Return whether these members may continue the group: they need a majority of the votes,
-        where members that `left` in an orderly way count half."""
+        """Return whether the members in `stay` may continue as the group.
+
+        They need a majority of this view's votes. The members in `left` have left in an orderly
+        way, and half of their votes count towards that majority.
+        """
         weights = dict(zip(self.members, self.weights, strict=True))
         stays, leaves = (sum(weights.get(node, 0) for node in side) for side in (stay, left))
         return 2 * stays + leaves > sum(self.weights)
@@ -71,7 +80,7 @@ self_inclusion = always("self-inclusion", _inside)
 """A node is a member of every view that it installs."""
 
 rising = always("view order", _rising)
-"""A node installs views in increasing order, within an incarnation."""
+"""Each incarnation of a node installs views in increasing order of their numbers."""
 
 succeeded = sometimes(
     "a view follows another",

@@ -67,7 +67,10 @@ _ESCAPE = re.compile(r"(?:\\u[0-9a-fA-F]{4})+|\\([0-7]{1,3})|\\.", re.DOTALL)
 
 
 def read_edn(text: str) -> Iterator[tuple[int, Any]]:
-    """The values of a text, each with the position at which it begins. Raises NotEdn."""
+    """Yield the starting position and the value of each top-level element of `text`.
+
+    Raises NotEdn if the text is not valid EDN.
+    """
     opened: list[tuple[str, list[Any], int]] = []
     items: list[Any] = []
     begin = 0

@@ -25,10 +25,10 @@ from quorate.properties.history.values import freeze
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """A line of a log.
+    """One line of a log, which records the call or the end of an operation.
 
-    `value`: the argument of a call, or the result at its end. `time`: a number in any unit, or text
-    in ISO 8601.
+    `value` is the argument in a call, and the result at the end of an operation. `time` is a number
+    in any unit, or a string in ISO 8601 format.
     """
 
     process: int | str | None
@@ -40,7 +40,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 
 def operations_of(entries: Sequence[Entry]) -> tuple[RecordedOperation, ...]:
-    """The operations of a log, in order of their calls; those that failed are left out.
+    """Return the operations of a log in the order of their calls, without those that failed.
 
     Raises UsageError if a process ends an operation that it did not begin, or begins two at once.
     """
@@ -57,7 +57,9 @@ def operations_of(entries: Sequence[Entry]) -> tuple[RecordedOperation, ...]:
 
 
 def pair_entries(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
-    """The call and the end of each operation, as positions counted from 1, in order of the calls.
+    """Return the positions of the call and the end of each operation, in the order of the calls.
+
+    Positions are counted from 1. The end is None if the operation never ended.
 
     Raises UsageError as `operations_of` does.
     """
@@ -86,7 +88,7 @@ def pair_entries(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
 
 
 def _require_same_operation(call: Entry, end: Entry, at: int) -> None:
-    """Raise UsageError if a process ends another operation than it called."""
+    """Raise UsageError if `end` names a different operation or key than `call` does."""
     for began, ended in ((call.f, end.f), (call.key, end.key)):
         if ended not in ("", None, began) and end.type != "info":
             raise UsageError(

@@ -118,10 +118,11 @@ def check_history(
 
 
 def _round_robin(searches: Iterable[Search]) -> Counterexample | None:
-    """The first violation found, if any. Raises BudgetExceeded.
+    """Run the searches in rotation, and return the first violation found, or None.
 
-    Each search has a turn. Those that have not ended get longer turns, and are simplified first if
-    possible.
+    In each round, every unfinished search runs for a limited number of steps, and that limit grows
+    from round to round. After the first round, the unfinished searches are simplified if possible.
+    Raises BudgetExceeded if the searches exhaust their budget.
     """
     turn = TURN
     while True:

@@ -182,7 +182,7 @@ class Model:
 
 
 def _revision(op: RecordedOperation) -> int:
-    """The revision of a KeyValue that the result names; 0 if none."""
+    """Return the revision in the result of a `KeyValue` operation, or 0 if it has none."""
     named = op.result[2] if type(op.result) is tuple and len(op.result) == 4 else op.result
     return named if type(named) is int else 0
 
@@ -199,7 +199,7 @@ def validate_model(model: Model) -> None:
 
 
 def fields_of(model: Model) -> str:
-    """The fields of a model as text; no step may change them."""
+    """Return the fields of a model as text, which is used to detect a `step` that changes them."""
     shared = [
         member for member in vars(type(model)).values() if isinstance(member, list | dict | set)
     ]
@@ -207,7 +207,7 @@ def fields_of(model: Model) -> str:
 
 
 class Register(Model):
-    """A register: `read` → value; `write` value.
+    """A register, in which `write(value)` stores a value and `read` returns the current value.
 
     Args:
         value: The initial value.
@@ -234,7 +234,7 @@ class Register(Model):
 class CasRegister(Register):
     """A register that also has compare-and-set.
 
-    `cas` (old, new) writes new if the value is old, and returns False if it was not.
+    `cas(old, new)` writes `new` if the current value is `old`. Otherwise, it returns False.
     """
 
     name = "cas-register"
@@ -256,7 +256,7 @@ class CasRegister(Register):
 
 
 class TextRegister(Register):
-    """A register of text, which also has `append` text.
+    """A register that holds a string, and also has the operation `append(text)`.
 
     Porcupine's key-value store has one for each key.
 
@@ -307,7 +307,7 @@ class VersionedMap:
         return self.digest
 
     def bind(self, key: Any, item: Any) -> VersionedMap:
-        """The store after one more change, which sets a key to `item` or, if None, removes it."""
+        """Return the next revision of the map, with `key` set to `item`. None removes the key."""
         # Hashing all items each time would take time proportional to the size of the map.
         digest = self.digest ^ hash((key, self.items.get(key))) ^ hash((key, item))
         items = self.items.drop([key]) if item is None else self.items.put(key, item)
@@ -319,12 +319,15 @@ class VersionedMap:
 
 
 class KeyValue(Model):
-    """Keys with revisions, as in the service: each change of any key increments the revision.
+    """A key-value store in which every change increments one revision, as in the service.
 
-    `put` (key, value) → revision; `delete` key → revision, or 0; `cas` (key, old, new) → revision,
-    or 0; an old value of None means that the key does not exist. `get` key → None, or (value,
-    created, modified, version); created and modified are revisions. The keys share the revision, so
-    they form one object, and the key is part of the argument.
+    `put(key, value)`, `delete(key)` and `cas(key, old, new)` return the new revision, or 0 if they
+    changed nothing. In `cas`, an `old` value of None means that the key must not exist.
+
+    `get(key)` returns `(value, created, modified, version)`, where `created` and `modified` are
+    revisions. It returns None if the key does not exist.
+
+    All keys share the revision, so they form one object, and the key is part of the argument.
     """
 
     name = "key-value"
@@ -334,9 +337,11 @@ class KeyValue(Model):
         {"get": (tuple, NoneType), "put": (int,), "delete": (int,), "cas": (int,)}
     )
     _changes: Mapping[int, Any] = MappingProxyType({})
-    """By revision: the key and result of a get; None if a call that returned made the change."""
+    """Maps a revision to the key and the result of a get that observed its change. The entry is
+    None if an operation that returned made the change."""
     _stays: Mapping[Any, int] = MappingProxyType({})
-    """By key and revision of its last change: the revision until which it surely did not change."""
+    """Maps a key and the revision of one of its changes to the revision up to which the key
+    certainly did not change again."""
 
     def pruned(self, operations: Sequence[RecordedOperation]) -> Model:
         ended = sorted((op.returned, _revision(op)) for op in operations if op.returned is not None)
@@ -397,7 +402,10 @@ class KeyValue(Model):
 
 
 class Counter(Model):
-    """A counter, initially 0: `add` number (default: 1) → the new value; `read` → the value.
+    """A counter that starts at 0.
+
+    `add(number)` adds the number, which is 1 by default, and returns the new value. `read` returns
+    the current value.
 
     The result of `add` may also be None or, as in Jepsen's histories, the number added.
     """
@@ -420,8 +428,9 @@ class Counter(Model):
 class LockModel(Model):
     """A lock with fencing tokens.
 
-    `acquire` → a token higher than all earlier ones, or None if it is held; `release` token → True,
-    or False if it is not held under that token, or None if the result is unknown.
+    `acquire` returns a token that is higher than all earlier tokens, or None if the lock is already
+    held. `release(token)` returns True, or False if the lock is not held under that token. If the
+    result of a release is recorded as None, either outcome is accepted.
     """
 
     name = "lock"
@@ -460,7 +469,11 @@ class LockModel(Model):
 
 
 class Mutex(Model):
-    """A lock without tokens: `acquire` if it is free; `release` if it is held; otherwise False."""
+    """A lock without tokens.
+
+    `acquire` succeeds if the lock is free, and `release` succeeds if it is held. An operation that
+    does not succeed returns False.
+    """
 
     name = "mutex"
     operations = ("acquire", "release")
@@ -485,13 +498,18 @@ EMPTY = VersionedMap(0, Map())
 
 
 class FifoQueue(Model):
-    """A queue: `enqueue` value; `dequeue` → the oldest value, or None if it is empty."""
+    """A first-in, first-out queue.
+
+    `enqueue(value)` adds a value. `dequeue` removes and returns the oldest value, or returns None
+    if the queue is empty.
+    """
 
     name = "fifo-queue"
     operations = ("enqueue", "dequeue")
     initial: Any = ((), 0)  # its values; how many of those in `_before` have entered
     _before: Mapping[Any, int] = MappingProxyType({})
-    """For each value that entered and left once: how many such values surely left before it."""
+    """Maps each value that was enqueued and dequeued exactly once to the number of such values that
+    were certainly dequeued before it."""
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         return name == "dequeue" and result is None
@@ -543,10 +561,11 @@ class FifoQueue(Model):
 
 
 class UnorderedQueue(Model):
-    """A queue without an order.
+    """A queue that may return its values in any order.
 
-    `enqueue` value; `dequeue` → any of its values, or None if it is empty; `drain` → a list of the
-    values dequeued, one after the other, until it was empty.
+    `enqueue(value)` adds a value. `dequeue` removes and returns any value, or returns None if the
+    queue is empty. `drain` dequeues values one at a time until the queue is empty, and returns them
+    as a list.
     """
 
     name = "unordered-queue"
@@ -603,7 +622,7 @@ class UnorderedQueue(Model):
 
 
 def _single(op: RecordedOperation) -> Iterable[RecordedOperation]:
-    """The operation, or those that a drain consists of."""
+    """Split a completed drain into its dequeues. Any other operation is kept as it is."""
     if op.name != "drain" or type(op.result) is not tuple:
         return [op]
     return [replace(op, name="dequeue", result=value) for value in (*op.result, None)]
@@ -614,7 +633,7 @@ def _value(op: RecordedOperation) -> Any:
 
 
 def _narrowed(op: RecordedOperation) -> RecordedOperation:
-    """The same operation, as late as possible if it enqueues, otherwise as early as possible."""
+    """Narrow an enqueue to the instant of its return, and any other operation to its call."""
     if op.name == "enqueue":
         return replace(op, called=op.returned)
     return replace(op, returned=op.called)
@@ -626,7 +645,7 @@ def _counted(values: VersionedMap, value: Any, more: int) -> VersionedMap:
 
 
 class Set(Model):
-    """A set, initially empty: `add` value; `read` → all its values."""
+    """A set that starts empty. `add(value)` adds a value, and `read` returns all values."""
 
     name = "set"
     operations = ("add", "read")
@@ -701,7 +720,10 @@ def _moved(
 
 
 def _listed(values: Iterable[Any], late: Iterable[Any]) -> str:
-    """Format marked values for people, with others that may be present."""
+    """Format the `values` that are present, and the `late` values that may be present.
+
+    Both collections contain pairs made by `with_type`.
+    """
     some, others = (
         format_value(tuple(sorted([value for value, _ in which], key=repr)))
         for which in (values, late)

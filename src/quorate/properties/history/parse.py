@@ -52,11 +52,11 @@ def read_history(
 
 
 def read_entries(path: Path | str, independent: bool | None = None) -> list[Entry]:
-    """The entries of a file, in any of the formats above.
+    """Read the entries of a history file, in any format that this module supports.
 
-    `independent`: each value is [key value], as jepsen.independent writes it. None: find out, which
-    needs a call with the value `[key nil]`. Raises UsageError, with the line, if the file is not a
-    history.
+    `independent` says whether each value is `[key value]`, as jepsen.independent writes it. If it
+    is None, that form is detected, provided that some call has the value `[key nil]`. Raises
+    UsageError, with the line number, if the file is not a history.
     """
     text = _text(path) + "\n"
     entries = [
@@ -83,9 +83,9 @@ _MEANINGFUL = r'(?!\s|null|true|"ok"|""|\[\s*\]|\{\s*\})'  # a value that says s
 
 
 def _check_field_names(path: Path | str, text: str, entries: Sequence[Entry]) -> None:
-    """Raise UsageError if values or keys have another name in JSON.
+    """Raise UsageError if the JSON seems to use another name for the field "value" or "key".
 
-    Without them, the verdict on the history would mean nothing.
+    Such a field would be ignored, and the verdict on the history would be meaningless.
     """
     for (kind, name), others in _MISNAMED.items():
         if not any(getattr(entry, name) is not None for entry in entries if entry.type == kind):
@@ -98,10 +98,10 @@ def _check_field_names(path: Path | str, text: str, entries: Sequence[Entry]) ->
 
 
 def _by_client(entries: list[Entry]) -> list[Entry]:
-    """The entries, sorted by time for each client if their own order makes no sense.
+    """Sort the entries by client and time, if their calls and ends do not pair up as given.
 
-    The last line may be the oldest, or there may be no order. Without times, the entries stay as
-    they are.
+    That happens if the file lists the newest entry first, or has no order at all. If any entry
+    lacks a time, the entries are returned unchanged.
     """
     try:
         pair_entries(entries)
@@ -117,7 +117,7 @@ def _by_client(entries: list[Entry]) -> list[Entry]:
 
 
 def _text(path: Path | str) -> str:
-    """The text of a file, which may be compressed; `-` is stdin."""
+    """Read the text of a file, which may be compressed. The path `-` means standard input."""
     try:
         data = sys.stdin.buffer.read() if str(path) == "-" else Path(path).read_bytes()
         data = gzip.decompress(data) if data.startswith(GZIP) else data
@@ -129,12 +129,12 @@ def _text(path: Path | str) -> str:
 
 
 _MAPS = re.compile(r"(?:\s|;[^\n]*\n)*(?:[\[(]\s*)?(?:\{\s*:|#\w)")
-"""How maps and records of EDN begin."""
+"""Matches the beginning of a text that consists of EDN maps or records."""
 _LOGGED = re.compile(r"\s*(\d{4}-\d\d-\d\d.*?\s)?(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b")
 _KINDS = ":(invoke|ok|fail|info)"
 _OPERATION = re.compile(rf"(?<!\S)(\S+)\t{_KINDS}\t(\S+)(?:\t(.*))?", re.DOTALL)
 _PASTED = re.compile(rf"\s*(\S+)\s+{_KINDS}\s+(\S+)(?:\s+(.*))?", re.DOTALL)
-"""An operation with spaces for tabs, as after copy and paste."""
+"""Matches an operation whose tabs have become spaces, as happens after copy and paste."""
 
 
 def _entries(path: Path | str, text: str) -> Iterator[Entry]:
@@ -169,9 +169,9 @@ _any_json = json.JSONDecoder().raw_decode
 
 
 def _json(text: str, at: int, end: int) -> tuple[Sequence[Entry], int]:
-    """The entries of the object or array that begins in this line, and the position after it.
+    """Parse the JSON object or array at `at`, and return its entries and the position after it.
 
-    It may have several lines, and Python's additions to JSON, such as NaN.
+    The value may span several lines, and may use Python's extensions to JSON, such as NaN.
     """
     try:
         return [_entry_of(text[at:end])], end + 1
@@ -183,7 +183,7 @@ def _json(text: str, at: int, end: int) -> tuple[Sequence[Entry], int]:
 
 
 def _of_line(line: str, in_log: bool) -> Iterator[Entry]:
-    """The entry in a line of a log: process, type, function and value, with tabs between them."""
+    """Yield the entry in a line, if any. Tabs separate its process, type, function and value."""
     found = _OPERATION.search(line) or (None if in_log else _PASTED.match(line))
     if found is None:
         if in_log:
@@ -229,7 +229,11 @@ def _entry(fields: dict[str, Any]) -> Entry:
 
 
 def _looks_independent(entries: Sequence[Entry]) -> bool:
-    """Whether all calls have a pair as value and no `key`, and some have `[key nil]`."""
+    """Return whether the entries seem to have been written by jepsen.independent.
+
+    In that case, every call has a pair as its value and has no `key`, and at least one of the pairs
+    is `[key nil]`.
+    """
     calls = [entry for entry in entries if entry.type == "invoke"]
     pairs = all(_is_pair(call.value) and call.key is None for call in calls)
     return pairs and any(call.value[1] is None for call in calls)

@@ -87,7 +87,10 @@ def check_sequential(
 
 
 class _Late(NamedTuple):
-    """A write that never returned, its process, and the number of operations before it there."""
+    """A write that never returned.
+
+    `place` is the number of operations that its `process` had completed before the write.
+    """
 
     write: RecordedOperation
     process: int
@@ -123,8 +126,10 @@ class _Search:
         self.seen = {self._begin}
 
     def run(self, budget: Budget, steps_max: float = math.inf) -> bool | None:
-        """Whether there is an order; None after more than `steps_max` steps. Raises
-        BudgetExceeded."""
+        """Return whether a valid order exists, or None if the search exceeds `steps_max` steps.
+
+        Raises BudgetExceeded if `budget` is exhausted.
+        """
         ends = tuple(map(len, self._lines))
         stack = [self._begin]
         while stack:
@@ -152,11 +157,14 @@ class _Search:
         return _Point(tuple(done), point.unknown, point.contents)
 
     def _after(self, point: _Point) -> Iterator[_Point]:
-        """The points after one more write, or no points if a read needs an overwritten value.
+        """Return the points that the search can reach by placing one more write.
 
-        The write is the next one of a process, or one that never returned and that a read needs.
-        The last point is tried first. Its write was called first, because most orders are close to
-        real time.
+        That write is either the next operation of a process, or a write that never returned and
+        whose value a read needs. There are no such points if a read needs a value that can no
+        longer be written.
+
+        The search tries the last point first. The write that was called first therefore comes last,
+        because most valid orders are close to the order in real time.
         """
         writes: list[tuple[int, _Point]] = []
         for process, (done, line) in enumerate(zip(point.done, self._lines, strict=True)):

@@ -11,10 +11,11 @@ from quorate.properties.history.edn import Tagged
 
 
 def positions(entries: Sequence[tuple[Any, Any]]) -> Sequence[int]:
-    """When each entry happened, given as (process, time): its position in the log, from 1 on.
+    """Return the position of each `(process, time)` entry in the order of events, counted from 1.
 
-    If all entries have times that are in order only for each process, it is the position by time.
-    Entries with equal times then have the same position, because their order is unknown.
+    Normally, this is the position in the log. If all entries have times, which are in order for
+    each process but not for the whole log, the entries are ranked by time instead. Entries with
+    equal times then have the same position, because their order is unknown.
     """
     times = [to_number(time) for _, time in entries]
     if None in times or why_times_are_ignored(entries) or (inorder := sorted(times)) == times:
@@ -23,7 +24,10 @@ def positions(entries: Sequence[tuple[Any, Any]]) -> Sequence[int]:
 
 
 def why_times_are_ignored(entries: Sequence[tuple[Any, Any]]) -> str | None:
-    """Why the times of entries are ignored although they are out of order; otherwise None."""
+    """Explain why the times cannot be used to sort a log that is out of order.
+
+    Returns None if the times can be used, or if they are already in order.
+    """
     times = [to_number(time) for _, time in entries]
     known = [time for time in times if time is not None]
     if sorted(known) == known:
@@ -42,7 +46,7 @@ def why_times_are_ignored(entries: Sequence[tuple[Any, Any]]) -> str | None:
 
 
 def to_number(time: Any) -> Any:
-    """A time as a number in any unit; None if `time` is not a time."""
+    """Convert a time to a number in any unit. Return None if `time` is not a valid time."""
     if isinstance(time, Tagged):
         time = time.value  # #inst "…"
     if isinstance(time, str):

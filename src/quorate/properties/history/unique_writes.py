@@ -29,7 +29,7 @@ REGISTERS = (Register, CasRegister, TextRegister)
 def find_violation(
     model: Model, operations: Sequence[RecordedOperation]
 ) -> Sequence[RecordedOperation] | None:
-    """A few operations that no order explains, whatever the others did.
+    """Find a few operations that are not linearizable, whatever the other operations did.
 
     Returns an empty sequence if some order explains all operations, and None if only a search can
     tell.
@@ -52,7 +52,10 @@ def find_violation(
 def _read_before_write(
     initial: Any, operations: Sequence[RecordedOperation]
 ) -> Sequence[RecordedOperation]:
-    """A read of a value that no call had tried to write yet, with the later writes of it."""
+    """Find a read that returned a value before any call had tried to write that value.
+
+    Returns the read and the later writes of the value, or an empty sequence if none is found.
+    """
     sources: dict[Any, list[RecordedOperation]] = {}
     for op in operations:
         if op.name == "append":
@@ -74,9 +77,9 @@ def _ends(op: RecordedOperation) -> float:
 
 
 class _Zone(NamedTuple):
-    """The operations on one value of a register; no others can come between them.
+    """The write and the reads of one value of a register, which must be adjacent in any order.
 
-    The `first` one returned before all others; the `last` one was called after all others.
+    Among these operations, `first` was the first to return, and `last` was the last to be called.
     """
 
     ends: float
@@ -126,7 +129,7 @@ def _of_register(
 def _process_order(
     operations: Sequence[RecordedOperation], spans: Sequence[_Zone]
 ) -> Iterator[tuple[int, int]]:
-    """Pairs of spans, by number, whose order is known although their times do not show it."""
+    """Yield pairs of indexes of spans that a process has ordered, although their times have not."""
     number = {id(op): at for at, span in enumerate(spans) for op in span.operations}
     for before, op in _back_to_back(operations):
         one = number[id(before)]
@@ -138,7 +141,7 @@ def _process_order(
 def _back_to_back(
     operations: Sequence[RecordedOperation],
 ) -> Iterator[tuple[RecordedOperation, RecordedOperation]]:
-    """Pairs of operations of one process, the second called just when the first returned."""
+    """Yield pairs of operations in which a process called the second just as the first returned."""
     former: dict[Any, RecordedOperation] = {}
     for op in operations:
         if op.returned is not None:
@@ -188,7 +191,10 @@ def _in_some_order(spans: Sequence[_Zone], pairs: Iterable[tuple[int, int]]) -> 
 
 
 def _of_queue(operations: Sequence[RecordedOperation]) -> Sequence[RecordedOperation] | None:
-    """See `find_violation`. If a dequeue never returned, the result is never an empty sequence."""
+    """Find a violation in the history of a FIFO queue, with results as in `find_violation`.
+
+    If a dequeue never returned, this function can find a violation, but cannot rule one out.
+    """
     entered = {with_type(op.argument): op for op in operations if op.name == "enqueue"}
     left: dict[Any, RecordedOperation] = {}
     took = [op for op in operations if op.name == "dequeue"]
@@ -230,7 +236,7 @@ class _Stay(NamedTuple):
 
 
 def _overtaken(through: Sequence[_Stay]) -> Sequence[RecordedOperation]:
-    """The operations on two values that did not leave in the order in which they entered."""
+    """Find two values that were dequeued out of order, and return their operations."""
     waiting = sorted(through, key=lambda stay: _ends(stay.put), reverse=True)
     latest = None
     for stay in sorted(through, key=lambda stay: stay.put.called):
@@ -246,7 +252,10 @@ def _overtaken(through: Sequence[_Stay]) -> Sequence[RecordedOperation]:
 def _not_empty(
     through: Sequence[_Stay], empty: Sequence[RecordedOperation]
 ) -> Sequence[RecordedOperation]:
-    """A dequeue that found the queue empty although it surely was not, and what proves that."""
+    """Find a dequeue that reported an empty queue while the queue certainly held a value.
+
+    Returns that dequeue and the operations that prove it wrong, or else an empty sequence.
+    """
     chains: list[list[_Stay]] = []  # each value of a chain entered before the previous one left
     for stay in sorted(through, key=lambda stay: _ends(stay.put)):
         since = _ends(stay.put)

@@ -10,7 +10,10 @@ from quorate.kernel import brief
 
 
 def with_type(value: Any) -> tuple[Any, Any]:
-    """A value for use in states: unlike in Python, True and 1 differ, even inside other values."""
+    """Pair a value with a type marker, so that True and 1 differ, even inside other values.
+
+    Python considers them equal, but the states of a model must distinguish them.
+    """
     if type(value) is tuple:
         return value, tuple([with_type(item)[1] for item in value])
     if type(value) is frozenset:

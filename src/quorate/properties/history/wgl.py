@@ -134,9 +134,11 @@ class Search:
         self._point: _Point = model.initial, self._options(model.initial), []
 
     def simplified(self) -> Search | None:
-        """A simpler search: among a few operations that are surely wrong, or with a pruned model.
+        """Return a simpler search to run instead of this one.
 
-        Returns None if there surely is an order, and this search if it cannot be simplified.
+        The new search either covers only a few operations that are certainly wrong, or uses a
+        pruned model. Returns None if a valid order certainly exists, and this search itself if it
+        cannot be simplified.
         """
         few = find_violation(self._model, self._ops)
         if few is not None:
@@ -147,10 +149,11 @@ class Search:
         return Search(pruned, self._key, self._ops, self._budget)
 
     def _twins(self) -> list[int]:
-        """For each operation, the one that must be placed before it, or -1.
+        """Return, for each operation, the number of one that must be placed before it, or -1.
 
-        This is a twin, or the previous operation of its process if that returned just at the time
-        of the call.
+        For an operation that never returned, this is the previous equal operation that never
+        returned (its twin). For any other operation, it is the previous operation of the same
+        process, if that one returned exactly when this one was called.
         """
         last: dict[Any, int] = {}
         twin = [-1] * len(self._ops)
@@ -167,10 +170,10 @@ class Search:
         return twin
 
     def run(self, steps: int) -> bool:
-        """Continue the search for at most so many steps. Returns whether it has ended.
+        """Continue the search for about `steps` steps, and return whether it has ended.
 
-        It ends with an order, or with the longest one found in `counterexample`. Raises
-        BudgetExceeded.
+        If the search ends without a valid order, `counterexample` holds the longest order that it
+        found. Raises BudgetExceeded if the budget is exhausted.
         """
         state, options, stack = self._point
         while self._left:
@@ -202,10 +205,11 @@ class Search:
         return True
 
     def _is_new(self, state: Any, placed: int) -> bool:
-        """Whether this state is new, and record it.
+        """Record that the search has reached `state`, and return whether it must be explored.
 
-        It is known if it was reached with the same operations that returned and with the same, or
-        fewer, of the others.
+        `placed` is the bit set of the placed operations that never returned. The state need not be
+        explored if it was reached before with the same completed operations, and with a subset of
+        `placed`.
         """
         reached = self._seen.setdefault((self._low, self._bits, state), [])
         self._budget.compared += len(reached)
@@ -216,7 +220,7 @@ class Search:
         return True
 
     def _candidates(self) -> list[int]:
-        """The operations called before any unplaced one returned."""
+        """Return the unplaced operations that were called before any unplaced one returned."""
         found = []
         entry = self._next[0]
         following = self._next
@@ -322,7 +326,7 @@ class Search:
             self._longest = self._left, state, waiting
 
     def _explained(self) -> Counterexample | None:
-        """The longest order found."""
+        """Build a counterexample from the longest order that the search has found."""
         if self._longest is None:
             return None
         left, state, waiting = self._longest
