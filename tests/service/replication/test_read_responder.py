@@ -23,6 +23,7 @@ from quorate.service.replication.read_responder import (
 from quorate.service.store.state_machine import StateMachine
 from support.service.fakes import FakeClient
 from support.service.store.machines import opened, write
+from support.timers import count_timers
 from support.virtual_time import in_virtual_time
 
 
@@ -185,3 +186,11 @@ async def test_an_error_code_is_sent_in_the_place_of_an_item() -> None:
     with mock.patch.object(store, "read", return_value=Code.STORE_RETIRED):
         ReadResponder(store).add(client := FakeClient(), Query(1, [Get(b"key")]))
     assert [frame.results for frame in client.received] == [[Code.STORE_RETIRED]]
+
+
+@in_virtual_time
+async def test_all_waiting_responses_share_one_timer() -> None:
+    responder = ReadResponder(opened())
+    for _ in range(3):
+        responder.add(SlowClient(), Query(1, [Info()] * 2))
+    assert count_timers(responder) == 1

@@ -476,3 +476,11 @@ def test_a_snapshot_that_a_later_one_has_removed_is_not_opened(tmp_path: Path) -
     store = saved(tmp_path, 1)
     store._open(2)
     assert store.serve(FetchRecord(0, 0)).slot == 1
+
+
+@pytest.mark.usefixtures("small_chunks")
+def test_the_pages_of_a_snapshot_are_released_while_it_is_read(tmp_path: Path) -> None:
+    saved(tmp_path, 1)
+    with mock.patch("quorate.service.replication.snapshots.files.release_pages") as release_pages:
+        SnapshotStore(tmp_path).load()
+    assert release_pages.call_count >= ITEMS // cursor.CHUNK_ITEMS

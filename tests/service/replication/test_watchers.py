@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import functools
+import weakref
 from collections import deque
 from collections.abc import Callable, Coroutine, Iterator
 from itertools import count
@@ -27,6 +28,7 @@ from quorate.service.transports.watch import WatchBuffer, WatchSpec, WatchTable
 from support.service.fakes import FakeClient
 from support.service.profiling import CallCounter
 from support.service.store.machines import opened, write
+from support.timers import count_timers
 from support.virtual_time import in_virtual_time
 
 P = ParamSpec("P")
@@ -736,3 +738,43 @@ async def test_a_new_watch_does_not_hide_changes_from_the_others() -> None:
     leader.watch(all_keys(0))
     leader.watchers.notify()
     assert client.keys() == [b"a"]
+
+
+@pytest.mark.usefixtures("one_change_in_each_page")
+@in_virtual_time
+async def test_a_cancelled_watch_closes_its_cursor_without_being_collected() -> None:
+    leader = PopulatedLeader(b"a", b"b", b"c")
+    client = leader.watch(all_keys(NO_REVISION), room=1)
+    watch = leader.watchers._watches[client][1]  # this reference prevents the collection
+    assert leader.store.keyspace._cursors
+    leader.watchers.remove(client, watch.request.id)
+    assert not leader.store.keyspace._cursors
+
+
+@in_virtual_time
+async def test_the_index_of_recent_changes_is_dropped_while_a_watch_continues() -> None:
+    leader = PopulatedLeader(b"a")
+    leader.watch(all_keys(0))
+    index = weakref.ref(leader.watchers._recent)
+    leader.put(b"b")
+    await asyncio.sleep(2 * PROGRESS_S)
+    assert index() is None
+
+
+@in_virtual_time
+async def test_lagging_watches_share_one_timer_until_they_have_caught_up() -> None:
+    leader = PopulatedLeader(b"a")
+    clients = [leader.watch(all_keys(0), room=0) for _ in range(3)]
+    assert count_timers(leader.watchers) == 1
+    for client in clients:
+        await client.read()
+    assert count_timers(leader.watchers) == 0
+
+
+@in_virtual_time
+async def test_consecutive_changes_share_one_progress_timer() -> None:
+    leader = PopulatedLeader(b"a", b"b", b"c", b"d")
+    leader.watch(all_keys(4))
+    leader.put(b"e")
+    leader.put(b"f")
+    assert count_timers(leader.watchers) == 1

@@ -27,6 +27,7 @@ from support.service.audit_events import AuditEvents
 from support.service.fakes import FakeClient, first_write
 from support.service.secured import ROOT, SecuredReplica
 from support.service.store.machines import opened, reloaded
+from support.timers import count_timers
 
 Check = Callable[[SecuredReplica, Principal], Awaitable[None]]
 CHECKS: list[Check] = []
@@ -355,3 +356,23 @@ def test_a_failed_login_is_reported_in_the_events_and_in_the_audit_log(
 
     asyncio.run(main())
     assert [it["address"] for it in audit_events.find("login.rejected")] == ["10.0.0.9"]
+
+
+@simulate(seeds=1)
+async def test_all_clients_share_one_expiry_timer_until_the_stop(world: World) -> None:
+    authenticator, _ = authenticator_of(store_with_alice())
+    for _ in range(3):
+        authenticator.track(FakeClient(), ALICE, authenticator.authenticate(ALICE))
+    assert count_timers(authenticator) == 1
+    authenticator.stop()
+    assert count_timers(authenticator) == 0
+
+
+@simulate(seeds=1)
+async def test_the_expiry_timer_ends_after_the_last_client_has_left(world: World) -> None:
+    authenticator, _ = authenticator_of(store_with_alice())
+    authenticator.track(client := FakeClient(), ALICE, authenticator.authenticate(ALICE))
+    authenticator.forget(client)
+    await asyncio.sleep(2 * auth.EXPIRY_CHECK_S)
+    assert count_timers(authenticator) == 0
+    authenticator.stop()  # this must also work without a timer

@@ -13,6 +13,7 @@ from quorate import LeaseExpired, OutcomeUnknown, Unavailable, WrongStore
 from quorate.service.api.errors import outcome_of
 from quorate.service.recipes.multicast.sender import BATCH_BYTES_MAX, RETRY_S, Sender
 from quorate.testing import World, simulate
+from support.timers import count_timers
 
 
 class Member:
@@ -104,3 +105,10 @@ async def test_a_batch_that_another_store_rejects_stays_in_doubt(world: World) -
     member.sender.abandon(LeaseExpired())
     with pytest.raises(OutcomeUnknown):
         await send
+
+
+@simulate(seeds=1)
+async def test_a_completed_send_leaves_no_timer_behind(world: World) -> None:
+    member = Member()
+    await member.send("a")
+    assert count_timers(member.sender) == 0

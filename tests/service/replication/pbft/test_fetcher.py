@@ -194,3 +194,10 @@ async def test_the_next_tree_keeps_the_pieces_but_not_the_failures_of_an_abandon
     await sources.fetch(later, is_obsolete=True)
     assert sources.fetcher.fetched_bytes - before < later.size_bytes / 2
     assert sources.progress[-1].copied_bytes == later.size_bytes
+
+
+@in_virtual_time
+async def test_a_fetcher_keeps_no_nodes_of_a_tree_that_it_has_returned() -> None:
+    sources = Sources()
+    await sources.fetch()
+    assert not sources.fetcher._known

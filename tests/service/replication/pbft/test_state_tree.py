@@ -195,3 +195,12 @@ def test_long_parts_of_a_tree_are_split_so_that_they_fit_a_message(
     assert [len(part) for part in state_tree._blocks(undo).values()] == [4, 4, 2]
     groups = list(state_tree._groups(tree_of(store_of(12)), Table.ITEMS))
     assert {len(group) for group in groups} == {4}
+
+
+def test_a_refresh_forgets_which_keys_leases_and_owners_have_changed() -> None:
+    store = with_users()
+    state = StateTree(store)
+    run(store, Put(b"a", b"", ttl_ms=1_000), user="alice")
+    assert (state.backlog, len(state._owned_keys)) == (2, 1)
+    state.refresh()
+    assert (state.backlog, len(state._owned_keys)) == (0, 0)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import queue
 import sqlite3
 import threading
 import time
@@ -30,6 +31,7 @@ from quorate.service.sql.status import OutboxStatus, StatusPublisher
 from quorate.sql import OutboxMessage, create_outbox
 from support.service.mistakes.table import Immediate
 from support.service.sql.outbox.shop import OUTBOX, in_virtual_time
+from support.waiting import HANG_S
 
 PAST = datetime(1999, 1, 1, tzinfo=UTC)
 FOREVER_S = 10_000
@@ -651,3 +653,28 @@ async def test_a_distant_database_gets_batches(site: Site, options: dict[str, An
         await asyncio.sleep(8)
     assert site.rows() == []
     assert len(site.statements) < 100
+
+
+def test_a_thread_that_outlives_the_relay_ends_its_own_problems(site: Site) -> None:
+    threads = queue.SimpleQueue[threading.Thread]()
+    is_cancelled = threading.Event()
+    reported: list[HealthReason] = []
+
+    async def report_late(relay: Relay) -> None:
+        threads.put(threading.current_thread())
+        is_cancelled.wait(HANG_S)
+        relay._database.report(HealthReason.STALLED, "cause", "remedy")
+        reported.extend(site.problems())
+
+    async def main() -> None:
+        serving = site.start(is_async=False)
+        thread = await asyncio.to_thread(threads.get, timeout=HANG_S)
+        serving.cancel()
+        await asyncio.wait([serving])
+        is_cancelled.set()
+        await asyncio.to_thread(thread.join, HANG_S)
+
+    with mock.patch.object(Relay, "_work", report_late):
+        asyncio.run(main())
+    assert reported == [HealthReason.STALLED]
+    assert not site.problems()

@@ -108,7 +108,7 @@ def test_a_thread_ends_the_problems_that_it_has_reported_during_stop(task: Task)
     task.threads.stop()
     for indicator in task.threads._indicators:  # the thread had passed its check for `stop`
         indicator.report(HealthReason.STALLED, "cause", "remedy")
-    task.end_call()
+    task.end_call(OSError())  # a success would end one of the problems by itself
     task.thread.join(HANG_S)
     assert task.reasons() == []
 

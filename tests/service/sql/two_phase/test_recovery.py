@@ -15,7 +15,7 @@ import psycopg
 import pytest
 
 import quorate
-from quorate import Item, Unavailable
+from quorate import HealthReason, Item, Unavailable
 from quorate.cli import run
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.health.registry import HealthRegistry
@@ -457,3 +457,19 @@ def test_coordinators_that_close_at_once_delete_old_decisions_and_markers(
     assert counters == [1, 1, 1, 0]
     name = TransactionId.parse(tx.id).counter_name
     assert not accounts.postgres.sql(f"SELECT 1 FROM quorate_markers WHERE counter = '{name}'")
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_a_foreign_branch_is_a_problem_until_it_ends_or_recovery_is_closed(is_closed: bool) -> None:
+    health = HealthRegistry()
+    database: Any = FakeDatabase()
+    recovery = Recovery(mock.Mock(), database, DELAY_S, health)
+    with mock.patch.object(recovery, "settle", return_value=Decision.FOREIGN):
+        recovery.sweep(database)
+    assert [problem.reason for problem in health.snapshot().problems] == [HealthReason.WRONG_STORE]
+    if is_closed:
+        recovery.close()
+    else:
+        database.branches.clear()
+        recovery.sweep(database)
+    assert not health.snapshot().problems

@@ -126,3 +126,13 @@ def test_after_a_login_only_the_sessions_that_the_server_has_listed_count() -> N
         sessions.keep_only([listed])
         assert (sessions.sessions, sessions.is_full()) == ([listed], True)
         sessions.keep_only([])
+
+
+def test_the_socket_of_a_forgotten_session_is_closed(
+    left: tuple[AbandonedSessions, socket.socket],
+) -> None:
+    sessions, _ = left
+    (kept,) = sessions._sockets
+    with kept:
+        sessions.keep_only([])
+        assert kept.fileno() == -1

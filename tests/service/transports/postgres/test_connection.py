@@ -21,6 +21,7 @@ from quorate.service.transports.postgres.table import ReadOnlyServer
 from quorate.service.transports.postgres.url import PostgresUrl
 from support.servers.ports import HOST
 from support.servers.postgres import ROLE
+from support.timers import count_timers
 from support.waiting import HANG_S
 
 
@@ -309,3 +310,10 @@ def test_a_login_that_times_out_is_closed(url: PostgresUrl) -> None:
     with timing_out as poll, pytest.raises(Unavailable):
         asyncio.run(connection.connect(url))
     assert poll.call_args.args[0].pgconn_ptr is None
+
+
+def test_all_requests_share_one_timer(scripted: Scripted) -> None:
+    for _ in range(3):
+        scripted.start()
+        scripted.respond()
+    assert count_timers(scripted.connection, scripted.loop) == 1

@@ -16,6 +16,7 @@ from quorate.service.api.errors import (
     StoreFull,
     Unavailable,
 )
+from quorate.service.replication.read_responder import UNSENT_BYTES_MAX
 from quorate.service.transports.postgres import (
     follower,
     snapshots,
@@ -38,6 +39,7 @@ from quorate.service.transports.postgres.table import (
 from quorate.service.transports.target import StoreAccess
 from quorate.testing import World, simulate
 from support.service.transports.postgres.model import LocalTable, Tables
+from support.timers import count_timers
 
 PUT = messages.Put(b"x", b"")
 QUERY = messages.Query(9, [messages.Get(b"x")])
@@ -404,3 +406,37 @@ async def test_an_inspection_expires_leases_only_in_its_copy_and_reloads_before_
         await program.responses()
         assert await is_served() != is_ahead
         await command.attach()
+
+
+@simulate(seeds=1)
+async def test_behind_a_pooler_a_wait_that_has_ended_is_forgotten(world: World) -> None:
+    setup = await started(can_listen=False)
+    setup.write(messages.Put(b"q/0", b""), messages.Put(b"q/1", b""))
+    await setup.responses()
+    setup.submit(messages.QueueWatch(1, b"q/", b"q/1\0", messages.NO_REVISION))
+    assert setup.follower._service.waits
+    setup.submit(messages.Unwatch(1))
+    assert not setup.follower._service.waits
+
+
+@simulate(seeds=1)
+async def test_nothing_is_kept_for_a_congested_client_that_has_detached(world: World) -> None:
+    setup = await started()
+    setup.client.congested = True
+    setup.client.unsent_bytes = UNSENT_BYTES_MAX + 1
+    setup.submit(QUERY)
+    setup.submit(messages.QueueWatch(1, b"q/", b"q/1\0", messages.NO_REVISION))
+    await setup.responses()
+    service = setup.follower._service
+    assert (len(service.responder._waiting), service.watchers.count) == (1, 1)
+    setup.follower.detach(setup.client)
+    assert (len(service.responder._waiting), service.watchers.count) == (0, 0)
+
+
+@simulate(seeds=1)
+async def test_requests_that_wake_the_follower_leave_no_timers_behind(world: World) -> None:
+    setup = await started()
+    for _ in range(3):
+        setup.submit(QUERY)
+        await setup.responses()
+    assert count_timers(setup.follower) == 1
