@@ -594,3 +594,7 @@ def test_other_data_is_a_bad_message(annotation: Any, data: bytes, message: str)
 
 def test_the_tag_of_a_path_does_not_depend_on_the_operating_system() -> None:
     assert Codec(Path | str, "value").encode(Path("a")) == b'{"$Path":"a"}'
+
+
+def test_a_dollar_sign_is_not_doubled_if_all_keys_are_strings() -> None:
+    assert KeyCodec(str, "prices").encode("$é") == "$é"

@@ -10,8 +10,11 @@ import pydantic
 import pytest
 
 from quorate import IncompatibleVersion, schema_changes
-from quorate.errors import BadMessage, InvalidType
+from quorate.errors import BadMessage, InvalidType, InvalidValue
 from quorate.service.api.codec import Codec, Context, Resolution
+from quorate.service.api.codec.compatibility import SchemaMerge
+from quorate.service.api.codec.converter import DEPTH_MAX
+from quorate.service.api.codec.description import Description
 from support.service.recipes.releases import SharedObject, record, shop
 
 
@@ -209,3 +212,19 @@ def test_an_immutable_object_may_be_stored_twice(part: Any) -> None:
 def test_an_error_names_the_key() -> None:
     with pytest.raises(BadMessage, match=r"line\[7\]\.name"):
         Codec(Line, "line").decode(b"{}", key=7)
+
+
+def test_an_item_is_rejected_if_its_container_would_be_nested_too_deeply() -> None:
+    codec, json = Codec(Any, "items"), b"[" * DEPTH_MAX + b"]" * DEPTH_MAX
+    deepest = codec.decode(json)
+    assert codec.encode(deepest) == json
+    with pytest.raises(InvalidValue, match=str(DEPTH_MAX)):
+        codec.encode(deepest, key="a")
+
+
+def test_a_context_keeps_no_record_whose_class_has_all_fields() -> None:
+    codec = Codec(Line | Order, "value")
+    description = Description("Shop", {"value": codec})
+    context = Context(SchemaMerge(description.schema, description).resolution)
+    assert codec.decode(codec.encode(Line("a")), context) == Line("a")
+    assert not context.partial

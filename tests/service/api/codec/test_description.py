@@ -145,6 +145,7 @@ Audit = record("Audit", created=(date, date.today))
         (date, date.min, True),
         (int, 1_800_000_000, True),
         (int | None, None, True),
+        (int | None, lambda: None, True),
         (Line, lambda: Line("a"), True),
         (UUID, uuid4, False),
         (date, date.today, False),

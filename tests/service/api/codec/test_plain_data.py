@@ -6,9 +6,7 @@ from collections import Counter, OrderedDict, deque
 from collections.abc import MutableMapping
 from datetime import date
 from decimal import Decimal
-from typing import (
-    Any,
-)
+from typing import Any, TypedDict
 
 import pytest
 
@@ -49,6 +47,14 @@ PLACES = {
     "key like a tag in a union": (lambda kind: dict[str, kind] | int, lambda it: {"$dict": it}),
     "key like the tag of a set": (lambda kind: dict[str, kind] | set[int], lambda it: {"$set": it}),
     "beside a mapping": (lambda kind: Counter[str] | tuple[kind], lambda it: (it,)),
+    "beside a scalar": (lambda kind: int | tuple[kind], lambda it: (it,)),
+    "second tag": (lambda kind: set[int] | tuple[kind], lambda it: (it,)),
+    "tagged deque": (lambda kind: deque[kind] | dict[str, int], lambda it: deque([it], 3)),
+    "tagged mapping": (
+        lambda kind: dict[str, int] | OrderedDict[str, kind],
+        lambda it: OrderedDict(a=it),
+    ),
+    "escaped key": (lambda kind: dict[str, kind] | list[int] | set[int], lambda it: {"$list": it}),
     "ordered dict": (lambda kind: OrderedDict[str, kind], lambda it: OrderedDict(a=it)),
     "any": (lambda kind: Any | kind, lambda it: {"a": [(it,)]}),
     "alias": (lambda kind: recursive(lambda it: kind | list[it]), lambda it: [[it]]),
@@ -116,6 +122,7 @@ def test_the_class_of_a_record_is_never_guessed(annotation: Any, migration: Any)
         (Decimal, Any, Decimal(1)),
         (Colour, Colour | str, Colour.RED),
         (tuple[int], tuple[int] | list[int], (1,)),
+        (tuple[Fee], tuple[Fee] | list[Fee], (Fee(1),)),
         (Fee, Fee | dict[str, int], Fee(1)),
         (dict[int, int], dict[int | str, int], {1: 1}),
         (Box(date), Box(date | str), Box(date)(date.min)),
@@ -170,3 +177,18 @@ def test_a_value_that_does_not_fit_the_schema_is_rejected_until_it_is_migrated(
     with pytest.raises(IncompatibleVersion, match=r"value\[0\]"):
         shared.read(table(Fee))
     assert after(shared, Fee, repair) == [Fee(2)]
+
+
+def test_an_optional_key_that_is_absent_stays_absent() -> None:
+    class Options(TypedDict, total=False):
+        unit: str
+
+    assert after(SharedObject(table(Options, {})), Options) == [{}]
+
+
+def test_a_stored_tag_follows_a_class_that_was_renamed_in_another_field() -> None:
+    def release(cls: Any) -> Any:
+        return record("Shop", other=(list[cls], list), value=(Any | cls, lambda: cls(1)))
+
+    shared = SharedObject(release(Charge), record("Shop", other=(list[Fee], list)))
+    assert shared.read(migrated(release(Fee), change_nothing)) == Fee(1)

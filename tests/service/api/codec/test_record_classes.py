@@ -11,6 +11,8 @@ import pytest
 
 from quorate.errors import BadMessage, InvalidType
 from quorate.service.api.codec import Codec, check_attributes, field_annotations
+from quorate.service.api.codec.record_classes import derived_attributes
+from support.service.recipes.boards import Task
 
 T = TypeVar("T")
 
@@ -171,3 +173,7 @@ def test_a_type_variable_belongs_to_the_class_that_declares_the_field() -> None:
     assert field_annotations(Shelf[int]) == {"item": int, "spare": Box}
     batch = {"item": [1], "label": 2}
     assert round_trip(batch, Batch[int]) == batch
+
+
+def test_an_inherited_cached_property_is_a_derived_attribute() -> None:
+    assert derived_attributes(type("Subtask", (Task,), {})) == ["summary"]

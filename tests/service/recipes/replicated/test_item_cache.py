@@ -483,6 +483,12 @@ def test_an_attribute_that_would_be_lost_is_rejected(record: Any, name: str) -> 
         warm(list, record).call(lambda board: setattr(board.tasks[1], name, 1))
 
 
+def test_an_extra_value_of_a_model_is_rejected() -> None:
+    process = holding(task=(OpenTask, OpenTask))
+    with pytest.raises(InvalidType, match="rank"):
+        process.call(lambda it: it.task.model_extra.update(rank=1))
+
+
 # Data that this release cannot read.
 
 

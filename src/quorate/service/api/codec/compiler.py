@@ -19,7 +19,6 @@ from quorate.service.api.codec.converter import Converter
 from quorate.service.api.codec.hints import (
     class_annotations,
     class_of,
-    is_alias,
     is_typed_dict,
     options_of,
 )
@@ -63,11 +62,10 @@ _PYDANTIC_MARKERS = {
 
 def _mapping_annotations(annotation: Any) -> tuple[Any, Any] | None:
     """Return the annotations of the keys and the values, if `annotation` is of a mapping."""
-    option, *others = options_of(annotation)
-    cls = class_of(option)
-    if others or cls not in (*_MAPPINGS, defaultdict, abc.Mapping, abc.MutableMapping):
+    cls = class_of(annotation)
+    if cls not in (*_MAPPINGS, defaultdict, abc.Mapping, abc.MutableMapping):
         return None
-    keys, values, *_ = *get_args(option), Any, Any
+    keys, values, *_ = *get_args(annotation), Any, Any
     return keys, float if cls is Counter else values
 
 
@@ -99,9 +97,8 @@ class Compiler:
         options = list(options_of(annotation))
         if Any in options or object in options:
             return self._anything(options, where)
-        has_alias = any(map(is_alias, (annotation, *get_args(annotation))))
-        if has_alias and (enclosing := _find(self._unfinished, annotation, is_key)):
-            return enclosing  # The alias refers to itself.
+        if enclosing := _find(self._unfinished, annotation, is_key):
+            return enclosing  # A type alias refers to itself.
         union = Union()
         self._unfinished.append(((annotation, is_key), union))
         members = list(self._members(options, where, is_key))

@@ -198,7 +198,7 @@ def _container_of(members: Type, data: Any) -> tuple[Member | None, Any]:
         for member in members
         if isinstance(member, Elements | Tuple | Pairs)
     }
-    if type(data) is dict and len(data) == 1 and is_union(members):
+    if type(data) is dict and len(data) == 1:
         ((tag, content),) = data.items()
         for name, member in containers.items():
             if tag == f"${name}" and _can_have_tag(member, members):
@@ -213,9 +213,10 @@ def _container_of(members: Type, data: Any) -> tuple[Member | None, Any]:
 
 
 def _can_have_tag(container: Member, members: Type) -> bool:
-    """Check whether a union tags a container. Otherwise, "$set" is an ordinary key of a mapping."""
+    """Check whether another member of a union may have JSON of the same shape as a container.
+
+    Only then does the union use tags. Otherwise, "$set" is an ordinary key of a mapping.
+    """
     names = list(map(_name_of, members))
-    if _name_of(container) in ("list", "dict"):
-        return False
     rivals = (Pairs, ClassRef) if isinstance(container, Pairs) else (Elements, Tuple)
     return "deque" in names or sum(isinstance(member, rivals) for member in members) > 1

@@ -182,9 +182,7 @@ def _is_mutable(value: object) -> bool:
 
 
 def _is_class_variable(cls: type, name: str) -> bool:
-    if is_pydantic_model(cls):
-        return name in getattr(cls, "__class_vars__", ())
-    return class_of(annotations_of(cls).get(name)) in (ClassVar, Final)
+    return class_of(annotations_of(cls, only={name}).get(name)) in (ClassVar, Final)
 
 
 def check_attributes(instance: Any, fields: Collection[str], name: str) -> None:
@@ -233,7 +231,7 @@ def _layout(cls: Any) -> tuple[list[str], bool]:
 def state_attributes(cls: Any) -> list[str]:
     """Return the fields of a class, and the attributes in which pydantic keeps further values."""
     names = [field.name for field in declarations(cls)]
-    if is_pydantic_model(cls) and not cls.__pydantic_root_model__:
+    if is_pydantic_model(cls):
         if cls.model_config.get("extra") == "allow":
             names.append("__pydantic_extra__")
         if cls.__private_attributes__:
