@@ -122,11 +122,13 @@ def mutated(node: Any, mutant: Mutant) -> ast.AST:
 
 
 def _functions(
-    scope: ast.Module | ast.ClassDef, prefix: str = ""
+    scope: ast.Module | ast.ClassDef | ast.If, prefix: str = ""
 ) -> Iterator[tuple[str, Function]]:
     for node in scope.body:
         if isinstance(node, ast.ClassDef):
             yield from _functions(node, f"{prefix}{node.name}.")
+        elif isinstance(node, ast.If) and ast.unparse(node.test) == "not TYPE_CHECKING":
+            yield from _functions(node, prefix)
         elif isinstance(node, Function) and node.name not in SKIPPED_FUNCTIONS:
             yield prefix + node.name, node
 

@@ -53,6 +53,11 @@ def test_the_only_call_of_super_can_be_deleted(
     assert stack == [2]
 
 
+def test_a_method_that_is_hidden_from_type_checkers_is_mutated() -> None:
+    source = "class A:\n    if not TYPE_CHECKING:\n        def f(self): step()"
+    assert [mutant.function for mutant in mutants_of("a.py", source)] == ["A.f"]
+
+
 def test_the_version_of_a_mutant_changes_only_with_its_function() -> None:
     (original,) = mutants_of("a.py", "def f():\n    step()")
     (moved,) = mutants_of("a.py", "def g(): pass\ndef f():\n    step()  # a comment")
