@@ -50,6 +50,7 @@ MUTATED = {
     "pbft": "the service's PBFT",
     "recipes": "a recipe",
     "objects": "replicated objects",
+    "object-tools": "the handles or the tools of replicated objects",
     "jobs": "jobs",
     "postgres": "the store on PostgreSQL",
     "two-phase": "two-phase commit",

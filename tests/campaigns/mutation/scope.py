@@ -55,6 +55,29 @@ PARTS = {
         ("recipes/replicated", "recipes/state_machine", "api/codec", "recipes/consensus.py"),
         ("recipes/replicated", "recipes/state_machine", "api/codec", "recipes/test_consensus.py"),
     ),
+    # What programs and operators use to reach replicated objects.
+    "object-tools": Part(
+        (
+            "admin/doctor/objects.py",
+            "admin/object_check.py",
+            "admin/object_export.py",
+            "admin/object_import.py",
+            "api/schema_changes.py",
+            "client/assignment_guard.py",
+            "client/async_replicated.py",
+            "client/async_state_machine.py",
+            "server/object_scan.py",
+        ),
+        (
+            "admin/test_object_*.py",
+            "api/test_schema_changes.py",
+            "client/test_object_handles.py",
+            "recipes/replicated/test_examination.py",
+            "recipes/replicated/test_mistakes.py",
+            "server/test_object_scan.py",
+            "../cli/service/test_object*.py",
+        ),
+    ),
     "jobs": Part(("recipes/jobs",), ("recipes/jobs",)),
     "postgres": Part(
         ("transports/postgres", "transports/native/loss_notice.py"), ("transports/postgres",)

@@ -1,5 +1,6 @@
 """Exports and imports of objects, beside open copies."""
 
+import asyncio
 import json
 from collections.abc import Awaitable, Callable
 from pathlib import Path
@@ -12,6 +13,7 @@ from msgspec.structs import replace
 from quorate import IncompatibleVersion, ObjectDeleted, StoreFull, UsageError
 from quorate.errors import BadMessage
 from quorate.service.admin.object_export import (
+    MachineExport,
     ObjectExport,
     encode_export,
     export_object,
@@ -21,7 +23,10 @@ from quorate.service.admin.object_import import ImportEffect, ImportResult, impo
 from quorate.service.api.codec.schema import Pairs, Schema
 from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.stored_schema import StoredSchema
+from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import MachineLog
+from quorate.service.recipes.state_machine.snapshotter import Snapshotter
+from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.objects import Site, copy_of, on_site
 from support.service.recipes.releases import migrated, record
@@ -78,6 +83,41 @@ async def test_a_call_that_commits_during_the_import_is_not_overwritten(site: Si
     with pytest.raises(UsageError, match="changed since the export"):
         await import_object(site.log, export, force=False)
     assert await site.state() == {"balances": {"a": 1, "b": 2}}
+    await bank.read(Bank.balance, "a")
+    assert not copy_of(bank).document.queue  # later calls do not wait for the import
+
+
+@on_site
+async def test_only_an_import_that_changes_the_object_is_audited(site: Site) -> None:
+    await site.open()
+    with spy(MachineLog, "mark_imported") as mark_imported:
+        for _ in range(2):
+            await import_object(site.log, EXPORT, force=True)
+            assert mark_imported.call_count == 1
+
+
+@on_site
+async def test_an_import_stores_a_snapshot_that_is_due_and_leaves_no_task(site: Site) -> None:
+    await (await site.open(client=site.client)).close()
+    site.patch(Snapshotter, "_is_due", lambda it: it._reclaimable_bytes() > 0)
+    tasks = asyncio.all_tasks()
+    await import_object(site.log, EXPORT, force=True)
+    assert (await site.manifest()).position.entries > 0
+    await asyncio.sleep(1)
+    assert asyncio.all_tasks() <= tasks
+
+
+@on_site
+async def test_an_object_that_is_deleted_during_an_update_stays_deleted(site: Site) -> None:
+    async def delete_first(load: Callable[[], Awaitable[None]]) -> None:
+        await site.log.delete()
+        await load()
+
+    await site.open()
+    site.intercept_once(LocalCopy, "load", delete_first)
+    with pytest.raises(UsageError, match="bank"):
+        await import_object(site.log, EXPORT, force=True)
+    assert await site.count() == 0
 
 
 @on_site
@@ -95,11 +135,12 @@ async def test_a_new_object_keeps_the_id_only_in_the_place_of_the_original(site:
 
 @on_site
 async def test_an_object_that_a_program_creates_during_the_import_is_kept(site: Site) -> None:
-    async def create_first(restore: Callable[[], Awaitable[bool]]) -> bool:
+    async def create_after(read_items: Callable[[], Awaitable[object]]) -> object:
+        items = await read_items()
         await (await site.open()).call(Bank.deposit, "b", 2)
-        return await restore()
+        return items
 
-    site.intercept_once(MachineLog, "restore", create_first)
+    site.intercept_once(MachineLog, "read_items", create_after)
     with pytest.raises(UsageError, match="during the import"):
         await import_object(site.log, EXPORT, force=False)
     assert await site.state() == {"balances": {"b": 2}}
@@ -137,6 +178,9 @@ async def test_a_failed_replacement_says_that_the_object_is_gone(site: Site) -> 
 
     site.intercept_once(MachineLog, "restore", fail)
     with pytest.raises(UsageError, match=r"was deleted.*full.*import it again"):
+        await import_object(site.log, EXPORT, force=True)
+    site.intercept_once(MachineLog, "restore", fail)
+    with pytest.raises(StoreFull):  # this import has deleted nothing
         await import_object(site.log, EXPORT, force=True)
     assert (await import_object(site.log, EXPORT, force=False)).effect is ImportEffect.CREATED
 
@@ -215,6 +259,23 @@ async def test_a_damaged_schema_is_not_exported(site: Site) -> None:
     await copy._commit(lambda workspace: workspace.set_field("$schema", b"[1]"))
     with pytest.raises(IncompatibleVersion, match="schema"):
         await exported(site)
+
+
+@on_site
+async def test_the_export_of_a_state_machine_must_have_the_keys_of_one(site: Site) -> None:
+    await site.open()
+    items = await site.log.read_items(site.log.prefix)
+    object_keys = {item.key.removeprefix(site.log.prefix).decode(): item.value for item in items}
+    for keys in {}, object_keys:
+        with pytest.raises(BadMessage, match='"keys"'):
+            MachineExport(1, "bank", "Bank", keys).check()
+
+
+def test_a_file_must_contain_a_json_object(tmp_path: Path) -> None:
+    file = tmp_path / "list.json"
+    file.write_text("[]")
+    with pytest.raises(UsageError, match=file.name):
+        read_export(file)
 
 
 def test_a_file_keeps_the_text_of_numbers_and_the_order_of_keys(tmp_path: Path) -> None:

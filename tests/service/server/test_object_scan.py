@@ -5,6 +5,7 @@ from msgspec import msgpack
 
 from quorate.service.api.messages import Delete, Put
 from quorate.service.recipes.state_machine.log import (
+    ENTRY_OVERHEAD_BYTES,
     LogPosition,
     MachineKeys,
     Manifest,
@@ -48,6 +49,31 @@ def test_steps_continue_through_all_objects_and_name_only_a_few(
     add_object(store, names[0])
     run(store, Delete(MachineKeys(names[1]).prefix, MachineKeys(names[2]).prefix))
     assert after_steps(15) == names[2 : NAMES_MAX + 2]
+
+
+@pytest.mark.parametrize(
+    ("limit", "value"),
+    [
+        ("KEYS_PER_STEP", object_scan.OBJECT_COST_KEYS + 5),
+        ("CHECKED_LOG_BYTES_MAX", ENTRY_OVERHEAD_BYTES + 100),
+    ],
+)
+def test_a_step_ends_with_the_object_that_reaches_a_limit(
+    monkeypatch: pytest.MonkeyPatch, limit: str, value: int
+) -> None:
+    monkeypatch.setattr(object_scan, limit, value)
+    store, scan = StateMachine(), ObjectScan()
+    for name in "a", "b":  # each has five keys, including a damaged entry
+        run(store, Put(add_object(store, name).entries + b"0/0", bytes(100)))
+    scan.step(store.keyspace, 0, 0)
+    assert scan.problems()["object_damaged"] == ["a"]
+
+
+def test_a_step_may_begin_with_a_stray_key() -> None:
+    store, scan = StateMachine(), ObjectScan()
+    run(store, Put(b"quorate/objects/" + b"\xff" * 3000 + b"/id", b""))
+    scan.step(store.keyspace, 0, 0)
+    assert not any(scan.problems().values())
 
 
 def test_the_size_of_a_long_log_is_estimated(monkeypatch: pytest.MonkeyPatch) -> None:
