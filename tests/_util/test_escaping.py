@@ -10,6 +10,7 @@ import sys
 import pytest
 
 from quorate._util import terminal
+from quorate._util.escaping import shortened
 from quorate._util.progress import progress_on_stderr
 from quorate.cli import streams
 from quorate.service.api.errors import Code, error_for
@@ -73,3 +74,8 @@ def test_a_message_cannot_forge_a_record(formatter: logging.Formatter) -> None:
 
 def test_the_error_of_a_server_is_harmless_in_a_programs_log() -> None:
     assert str(error_for(Code.INVALID_ARGUMENT, HOSTILE)).isprintable()
+
+
+def test_only_a_text_above_the_limit_loses_its_middle() -> None:
+    assert shortened("1234567", 7) == "1234567"
+    assert shortened("12345678", 7) == "12...78"

@@ -58,6 +58,9 @@ class Sum:
 class DailySum(Sum):
     day: date | None = None
 
+class Invoice:
+    def date(self, total: Decimal) -> date: ...
+
 @dataclass
 class Priced:
     price: Decimal | None = None
@@ -129,6 +132,16 @@ def test_other_expressions_that_only_type_checkers_accept(program: Any) -> None:
     for function in program.only_in_stubs, program.only_in_a_submodule:
         assert "size" in signature_of(function).parameters
         assert annotations_of(function, only={"size"}) == {"size": int}
+
+
+def test_a_method_does_not_hide_a_type_with_its_name(program: Any) -> None:
+    assert annotations_of(program.Invoice.date, only={"return"}) == {"return": date}
+
+
+def test_only_the_requested_annotations_are_returned() -> None:
+    def repeat(text: str, count: int) -> None: ...
+
+    assert annotations_of(repeat, only={"count"}) == {"count": int}
 
 
 def test_a_scenario_receives_its_fixtures(program: Any) -> None:

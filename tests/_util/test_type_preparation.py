@@ -6,6 +6,7 @@ from typing import Annotated
 
 import pytest
 
+from quorate._util.type_preparation import prepared
 from quorate.service.api.values import decode
 
 # The annotation of `Inner` is evaluated while the table of `Outer` is unfinished. The delay only
@@ -56,3 +57,8 @@ def test_a_type_is_used_during_its_first_use(second_use: str) -> None:
 
 def test_a_type_need_not_be_hashable() -> None:
     assert decode(b"[1]", list[Annotated[int, ["a remark"]]]) == [1]
+
+
+def test_preparing_a_type_examines_the_types_within_it() -> None:
+    with pytest.raises(TypeError):  # msgspec cannot tell two kinds of array apart
+        prepared(dict[str, list[int] | set[int]])

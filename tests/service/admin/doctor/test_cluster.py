@@ -56,6 +56,7 @@ def assert_is(finding: Finding, code: FindingCode, *data: str) -> None:
         ({"revision": 8}, FindingCode.DIVERGED, ["9", "n3", "n1 n2"]),
         ({"scrub": ScrubStatus(damaged=["1.wal"])}, FindingCode.DAMAGED_FILE, ["1.wal", "n3"]),
         ({"scrub": ScrubStatus(repaired=["1.wal"])}, FindingCode.REPAIRED_FILE, ["1.wal", "n3"]),
+        ({"users_near_quota": ["web"]}, FindingCode.USER_NEAR_QUOTA, ["'web'"]),
         ({"disk_free": 5 << 20}, FindingCode.LOW_DISK_SPACE, ["n3", "5.0 MiB"]),
         ({"clients_max": 128, "clients": 3}, FindingCode.CONNECTION_LIMIT, ["n3", "128", "3"]),
         ({"clients": 60_000}, FindingCode.CONNECTION_LIMIT, ["n3", "60000", "60000"]),
@@ -71,6 +72,11 @@ def test_each_problem_is_reported_alone(
     also = msgspec.structs.replace(answers[2], endpoint="localhost:1")  # n3 has two addresses
     (finding,) = diagnose([*answers, also])
     assert_is(finding, code, *data)
+
+
+def test_a_user_whose_name_is_withheld_is_not_shown_with_an_empty_name() -> None:
+    (finding,) = diagnose(replicas(users_near_quota=[""]))
+    assert repr("") not in finding.problem
 
 
 def test_a_replica_that_is_ahead_of_its_leader_has_another_history() -> None:

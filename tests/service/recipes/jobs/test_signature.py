@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from quorate import InvalidType, JobRun
-from quorate.service.recipes.jobs.signature import bind_run, run_parameter
+from quorate.service.recipes.jobs.signature import accepts, bind_run, run_parameter
 
 RUN = object()
 
@@ -57,3 +57,7 @@ def test_only_a_parameter_that_is_meant_for_the_run_receives_it(case: str) -> No
 def test_another_required_parameter_is_rejected_by_name(function: Callable[..., object]) -> None:
     with pytest.raises(InvalidType, match="days"):
         run_parameter("job", function)
+
+
+def test_a_function_accepts_only_as_many_arguments_as_it_has_parameters() -> None:
+    assert [count for count in range(3) if accepts(needs_days, count)] == [1]

@@ -7,13 +7,16 @@ import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
 from quorate import Unavailable, UsageError
 from quorate._util import net
 from quorate.service.client.async_client import AsyncClient
+from quorate.service.transports.kinds import find_target
 from quorate.service.transports.native import folder_launcher
+from quorate.service.transports.native.leader import LeaderSearch
 
 
 @pytest.mark.parametrize("kind", [Path, str])
@@ -55,6 +58,18 @@ def test_a_timeout_during_a_slow_start_names_the_folder(
     monkeypatch.setattr(folder_launcher, "ensure_server", lambda *_: asyncio.Event().wait())
     with pytest.raises(Unavailable, match="slow-folder"):
         asyncio.run(AsyncClient(tmp_path / "slow-folder", timeout=0.05).get("key"))
+
+
+def test_the_folder_is_also_named_while_its_server_is_not_ready(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def reach_a_server_that_does_not_lead(search: LeaderSearch, _receiver: object) -> None:
+        search.problem = None
+
+    monkeypatch.setattr(LeaderSearch, "connect", reach_a_server_that_does_not_lead)
+    search = find_target(tmp_path / "slow-folder").connector()
+    assert asyncio.run(search.connect(mock.Mock())) is None
+    assert "slow-folder" in search.problem
 
 
 def test_a_frozen_program_is_told_at_once_that_it_cannot_use_a_folder(

@@ -243,6 +243,18 @@ def test_no_other_error_makes_the_table_resend_an_append(
     assert table.can_listen
 
 
+@pytest.mark.parametrize(("statement", "request_after"), [("append", "listen"), ("flush", "read")])
+def test_a_channel_is_listened_to_again_only_if_an_error_has_undone_that(
+    statement: str, request_after: str
+) -> None:
+    # Without an entry, the statement that listens takes the place of the append.
+    table = scripted(failure_at(statement, LOCK_TIMEOUT), [], row(None))
+    with pytest.raises(TablesLocked):
+        asyncio.run(table.exchange(0, None, frozenset({"all"})))
+    asyncio.run(table.exchange(0, None, frozenset({"all"})))
+    assert take_requests(table) == ["listen", "rollback", request_after]
+
+
 def test_a_resent_append_listens_again() -> None:
     table = scripted(failure_at("append", DENIED), [], row(None), [])
     asyncio.run(table.exchange(0, NOTIFYING, frozenset({"all"})))
