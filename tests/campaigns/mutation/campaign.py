@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Mapping
 from pathlib import PurePath
 from typing import Any
@@ -158,12 +158,19 @@ class Campaign:
         """The tests that reach a mutant: new ones first, then the most promising for their cost."""
         proven = self._proven[mutant.function]
         own_file = f"test_{PurePath(mutant.file).stem}"
-
-        def rank(test: str) -> tuple[bool, float]:
-            promise = (10 if test in proven else 1) * (4 if own_file in test else 1)
-            return not self._journal.is_newer(test, mutant.version), self._cost_s(test) / promise
-
-        return sorted(self._reaching[mutant.version], key=rank)
+        ranks: dict[str, tuple[bool, float]] = {}
+        cases = Counter[str]()
+        for test in sorted(self._reaching[mutant.version], key=self._cost_s):
+            # The cases of one parametrized test tend to miss the same mutants. If each were as
+            # promising as the first, a hundred cheap cases would use up the budget.
+            function = test.partition("[")[0]
+            cases[function] += 1
+            promise = 10 if test in proven else 1 / cases[function]
+            if own_file in test:
+                promise *= 4
+            is_new = self._journal.is_newer(test, mutant.version)
+            ranks[test] = not is_new, self._cost_s(test) / promise
+        return sorted(ranks, key=ranks.__getitem__)
 
     def _cost_s(self, test: str) -> float:
         result = self._journal.surveyed[test]

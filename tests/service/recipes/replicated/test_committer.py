@@ -5,6 +5,7 @@ import contextlib
 import contextvars
 import time
 from collections.abc import Callable
+from operator import methodcaller
 from typing import Any
 from unittest import mock
 
@@ -25,6 +26,7 @@ from quorate.service.recipes.replicated import (
 from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request
 from quorate.service.recipes.state_machine import log
 from quorate.service.recipes.state_machine.follower import SLICE_S, MachineFollower
+from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.client.helpers import spy
 from support.service.recipes.documents import Script
@@ -514,3 +516,30 @@ async def test_a_cancelled_call_leaves_a_loss_to_the_next_call(site: Site) -> No
     await asyncio.sleep(0.1)
     with pytest.raises(quorate.WritesLost):
         await start(script)
+
+
+@on_site
+async def test_a_call_that_has_run_often_keeps_its_deadline_but_gets_no_more_time(
+    site: Site,
+) -> None:
+    site.patch(log, "VALUE_BYTES", 300)
+    site.patch(committer, "UNTIMED_RUNS", 0)
+    script = await site.open(Script, timeout=1)
+    assert await start(script) == 1
+    make_distant(site, script, 0.6)
+    with pytest.raises(Unavailable):
+        await start(script, fill)
+    await asyncio.sleep(3)
+    site.patch(committer, "UNTIMED_RUNS", 1)
+    await start(script, fill)
+    assert len((await site.state())["items"]) == 100
+
+
+@on_site
+async def test_an_entry_may_report_a_loss_only_if_the_program_waits_for_it(site: Site) -> None:
+    copy = copy_of(await site.open(Script))
+    for has_caller in (True, False):
+        with spy(LocalCopy, "submit") as submit:
+            work = methodcaller("set_field", "count", b"%d" % has_caller)
+            await copy._committer.submit(work, has_caller=has_caller)
+        assert submit.call_args.args[1].has_caller is has_caller

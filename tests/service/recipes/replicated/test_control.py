@@ -4,7 +4,9 @@ import msgspec
 import pytest
 
 from quorate import IncompatibleVersion, UsageError
+from quorate.service.api.codec.schema import Schema
 from quorate.service.recipes.replicated import control
+from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD, StoredSchema
 from quorate.service.recipes.replicated.transactions import ObjectTransaction, Request, SetValue
 from quorate.service.recipes.state_machine.log import VALUE_BYTES
 from support.service.recipes.bank import Bank, Counter
@@ -92,3 +94,22 @@ async def test_a_state_machine_is_verified_but_not_decoded(site: Site) -> None:
     assert not (await control.summarize(site.log)).damage
     with pytest.raises(UsageError, match="only its program"):
         await control.current_state(site.log)
+
+
+@on_site
+async def test_a_listing_replays_only_small_objects_for_the_current_class(site: Site) -> None:
+    await site.open()
+    await (await site.open(type("Vault", (Bank,), {}))).call(Bank.deposit, "a", 1)
+    size_bytes = (await control.summarize(site.log)).size_bytes
+    for limit, class_name in ((size_bytes, "Vault"), (size_bytes - 1, "Bank")):
+        site.patch(control, "REPLAYED_BYTES_MAX", limit)
+        (summary,) = await control.list_with_current_classes(site.log.core)
+        assert summary.class_name == class_name
+
+
+@on_site
+async def test_a_schema_without_names_shows_the_class_of_the_manifest(site: Site) -> None:
+    writes = {SCHEMA_FIELD: SetValue(StoredSchema([], [], Schema({})).encode())}
+    await append_request(await site.open(), Request(1, ObjectTransaction(1, {}, writes)))
+    summary = await control.summarize(site.log)
+    assert (summary.class_name, summary.idempotency_bytes) == ("Bank", 0)

@@ -16,6 +16,7 @@ from quorate.service.recipes.replicated import (
 )
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.transactions import (
+    WHOLE_OBJECT,
     FieldRead,
     ObjectTransaction,
     SetValue,
@@ -193,3 +194,16 @@ def test_a_snapshot_is_encoded_a_few_items_at_a_time(monkeypatch: pytest.MonkeyP
     state = Document()
     run_on(state, lambda it: it.items.update(dict.fromkeys("abcde", "marker")))
     assert [frame.count(b"marker") for frame in state.snapshot()] == [0, 2, 2, 1]
+
+
+def test_the_object_has_the_latest_version_and_nothing_is_cacheable_during_a_commit() -> None:
+    commit(state := Document(), ObjectTransaction(7, {}, {"count": SetValue(b"1")}))
+    assert state.version_of(WHOLE_OBJECT) == state.cacheable_version("count") == 7
+    state.sequence += 1
+    assert state.cacheable_version("count") is None
+
+
+def test_loading_a_snapshot_of_the_present_state_is_not_a_reload() -> None:
+    commit(state := Document(), ObjectTransaction(7, {}, {"count": SetValue(b"1")}))
+    state.restore(b"".join(state.snapshot()))
+    assert state.reloads == 0

@@ -109,6 +109,7 @@ async def test_a_key_lasts_ten_to_fifteen_minutes_and_is_then_deleted(site: Site
     await pay(bank)
     fields = copy_of(bank).document.fields
     assert sum(name.startswith(idempotency.TABLE_PREFIX) for name in fields) == 1
+    assert fields[idempotency.INDEX_FIELD].value == b"[%d]" % (NOON + 6 * 600)
 
 
 @on_site

@@ -178,6 +178,20 @@ def test_a_mapping_is_cached_only_as_far_as_it_is_searched() -> None:
             process.read(lambda board: len(list(islice(board.tasks.values(), 50))))
 
 
+def test_a_deleted_tuple_leaves_the_cache() -> None:
+    process = warm(list, TupleTask)
+    process.call(lambda board: board.tasks.pop())
+    process.read(count_notes)
+    assert len(set(caches_of(process)["tasks"]._owners.values())) == COUNT - 1
+
+
+def test_an_old_release_decodes_only_the_item_that_it_changes() -> None:
+    old = Process(board_of(MutableMapping), Process(board_of(MutableMapping, NewerTask)).document)
+    with converting(decoded=1, encoded=1):
+        old.call(lambda board: board.tasks[7].notes.clear())
+    assert not caches_of(old)
+
+
 @pytest.mark.parametrize("container", CONTAINERS)
 def test_deleted_records_leave_the_cache(container: Any) -> None:
     process = warm(container)
@@ -347,6 +361,16 @@ def test_a_result_is_not_a_cached_item(container: Any) -> None:
     process = warm(container)
     first, second = (process.read(lambda it: count_notes(it) and it.tasks[7]) for _ in range(2))
     assert first is not second
+
+
+def test_a_loop_of_a_read_sees_an_item_that_the_read_has_replaced_for_a_while() -> None:
+    def count_without_the_last(board: Any) -> int:
+        last, board.tasks[COUNT - 1] = board.tasks[COUNT - 1], Task()
+        count = count_notes(board)
+        board.tasks[COUNT - 1] = last
+        return count
+
+    assert warm(MutableMapping).read(count_without_the_last) == COUNT - 1
 
 
 # Commands.

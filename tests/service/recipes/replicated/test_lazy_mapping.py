@@ -16,6 +16,7 @@ from quorate import (
 )
 from quorate.service.recipes.replicated.document import Document
 from support.service.recipes.documents import Script, commit, prepare, run_on
+from support.service.recipes.releases import SharedObject, shop
 
 STEPS: list[Callable[[Any, str], Any]] = [
     lambda items, key: items.__setitem__(key, [len(items)]),
@@ -71,8 +72,9 @@ def test_a_dict_is_logged_item_by_item_and_can_become_a_mutable_mapping() -> Non
 def test_a_mapping_rejects_a_key_of_another_type_and_any_use_after_its_command() -> None:
     state, kept = Document(), []
     run_on(state, lambda it: it.items.update(a=1))
-    with pytest.raises(InvalidType, match="key of"):
-        run_on(state, lambda it: it.items.get(1))
+    for look_up in (lambda it: it.items.get(1), lambda it: 1 in it.items):
+        with pytest.raises(InvalidType, match="key of"):
+            run_on(state, look_up)
     run_on(state, lambda it: kept.extend((it.items, it.items.get(None), None in it.items)))
     assert kept[1:] == [None, False]
     for use in (len, list, lambda items: items.update(b=1), lambda items: items.clear()):
@@ -94,3 +96,8 @@ def test_deleted_items_are_gone_at_once_even_during_a_loop() -> None:
     state = Document()
     run_on(state, lambda it: it.items.update(a=0, b=0))
     run_on(state, command)
+
+
+def test_none_is_a_key_if_the_annotation_admits_it() -> None:
+    cls = shop(MutableMapping[str | None, int], {None: 1})
+    assert SharedObject(cls).read(cls, lambda it: it.value[None]) == 1

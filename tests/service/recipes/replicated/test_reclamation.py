@@ -9,9 +9,12 @@ import pytest
 import quorate
 from campaigns.objects import longevity
 from campaigns.objects.longevity import Room
+from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.replicated import reclamation, turns
+from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.transactions import Request, TransactionPart
 from quorate.service.recipes.state_machine import appender
+from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import MachineLog
 from quorate.service.transports.postgres.snapshots import QUOTA_BYTES
 from support.service.client.helpers import spy
@@ -117,6 +120,60 @@ async def test_a_sweep_ends_at_the_timeout_and_the_next_call_continues_it(site: 
         site.intercept_once(MachineLog, "read_snapshot", delayed(0.3))
         assert await reclamation.reclaim_space(site.log.core, 0.2)
         assert await site.client.count(prefix="quorate/objects/") == 15 + 30 * remaining
+
+
+@on_site
+async def test_an_idle_writer_removes_abandoned_parts_without_a_transaction(site: Site) -> None:
+    site.patch(reclamation, "COLLECTION_INTERVAL_S", 1)
+    site.patch(turns, "ABANDONED_S", 0)
+    await deposit(bank := await site.open())
+    await leave_parts(site)
+    with spy(Committer, "submit") as submit:
+        await asyncio.sleep(3)
+    assert (copy_of(bank).document.queue, submit.call_count) == ({}, 0)
+
+
+@on_site
+async def test_a_copy_that_has_stopped_or_is_disconnected_collects_nothing(site: Site) -> None:
+    site.patch(reclamation, "COLLECTION_INTERVAL_S", 1)
+    with spy(reclamation, "_collect_garbage") as collect:
+        await deposit(stopped := await site.open())
+        copy_of(stopped).follower.waiters.fail(quorate.Diverged("stopped"))
+        await asyncio.sleep(1)
+        await deposit(await site.open())
+        site.patch(ClientCore, "is_connected", False)
+        await asyncio.sleep(1)
+    assert collect.call_count == 0
+
+
+@on_site
+async def test_a_sweep_compacts_several_objects_and_closes_their_copies(site: Site) -> None:
+    for name in "ab":
+        await leave_log(site, name)
+    with spy(LocalCopy, "compact") as compact:
+        assert await reclamation.reclaim_space(site.log.core, 5)
+    assert [call.args[0].is_current for call in compact.call_args_list] == [False, False]
+
+
+@on_site
+async def test_a_long_sweep_that_frees_nothing_is_followed_by_a_long_delay(site: Site) -> None:
+    await leave_log(site, "quiet")
+    assert await reclamation.reclaim_space(site.log.core, 5)
+    site.intercept_once(MachineLog, "read_snapshot", delayed(1))
+    with spy(LocalCopy, "compact") as compact:
+        for sweeps in (1, 1, 2):
+            assert not await reclamation.reclaim_space(site.log.core, 1.2)
+            assert compact.call_count == sweeps
+            await asyncio.sleep(0.6 * reclamation.DELAY_FACTOR)
+
+
+@on_site
+async def test_an_object_that_does_not_load_in_time_is_skipped(site: Site) -> None:
+    await leave_log(site, "quiet")
+    site.intercept_once(MachineLog, "read_snapshot", delayed(2 * site.log.timeout))
+    with spy(LocalCopy, "compact") as compact:
+        assert not await reclamation.reclaim_space(site.log.core, 1)
+    assert compact.call_count == 0
 
 
 @on_site

@@ -98,3 +98,9 @@ def test_neither_a_read_nor_a_failed_call_extends_the_schema() -> None:
     with pytest.raises(ZeroDivisionError):
         shared.update(new, lambda value: value // 0)
     assert shared.contents() == before
+
+
+def test_the_names_of_a_class_stay_in_their_order() -> None:
+    last = schema_changes(former_names=["Store"])(with_fields("Market", "a"))
+    shared = SharedObject(with_fields("Shop", "a"), with_fields("Store", "a"), last)
+    assert decode_schema(shared.document.json("$schema")).class_names == ["Shop", "Store", "Market"]

@@ -36,3 +36,14 @@ async def test_a_waiter_ends_with_its_condition_its_deadline_or_an_error(site: S
     with pytest.raises(Unavailable, match="stopped"):
         await asyncio.wait_for(failed, 1)
     assert not waiters._conditions
+
+
+@on_site
+async def test_a_waiter_that_ends_early_leaves_no_timer(site: Site) -> None:
+    waiters, loop = Waiters(), asyncio.get_running_loop()
+    waiting = asyncio.create_task(waiters.wait(lambda: False, waiters.clock() + 1e6))
+    await asyncio.sleep(0)
+    (timer,) = (timer for timer in loop._scheduled if timer.when() > loop.time() + 9e5)
+    waiting.cancel()
+    await asyncio.wait([waiting])
+    assert timer.cancelled()
