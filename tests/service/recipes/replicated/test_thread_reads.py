@@ -4,12 +4,14 @@ import threading
 from collections.abc import Iterator, MutableMapping
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
+from unittest import mock
 
 import pytest
 
 import quorate
 from quorate.service.api.codec.records import RecordConverter
 from quorate.service.recipes.replicated import document, thread_reads
+from quorate.service.recipes.replicated.decoded_items import DecodedItem
 from quorate.service.recipes.replicated.thread_reads import ThreadReader
 from quorate.testing import temporary_store
 from support.service.client.helpers import spy
@@ -173,3 +175,49 @@ def test_an_interrupted_read_discards_the_cache_and_releases_it() -> None:
     with spy(RecordConverter, "load") as load:
         assert read(count_notes) == read(count_notes) == COUNT
     assert load.call_count == COUNT
+
+
+def test_a_read_waits_for_the_end_of_a_commit(monkeypatch: pytest.MonkeyPatch) -> None:
+    def finish_commit(_seconds: float) -> None:
+        process.document.sequence += 1
+
+    process = Process(board_of(dict, count=1))
+    process.document.sequence += 1
+    monkeypatch.setattr(thread_reads, "time", mock.Mock(sleep=finish_commit))
+    assert reader_of(process)(count_notes) == 1
+
+
+@pytest.mark.parametrize(
+    "make_progress",
+    [
+        lambda shared: shared.unlock(),
+        lambda shared: shared.acquire("tasks", b"").add(DecodedItem("a", "a", b"1", 1)),
+    ],
+    ids=["other reads", "decoding"],
+)
+def test_a_thread_waits_for_the_caches_while_others_make_progress(make_progress: Any) -> None:
+    def acquire(**_options: Any) -> bool:
+        make_progress(shared)
+        return next(results)
+
+    shared, results = thread_reads._SharedCaches(), iter([False, False, False, True])
+    shared._lock = mock.Mock(acquire=acquire)
+    assert shared.lock()
+
+
+def test_a_thread_gives_up_behind_a_stalled_one_but_takes_a_free_lock(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(thread_reads, "STALL_S", 0)
+    shared = thread_reads._SharedCaches()
+    with shared._turnstile:
+        assert not shared.lock()
+    assert shared.lock()
+
+
+def test_a_read_of_two_fields_locks_the_caches_once() -> None:
+    shared = thread_reads._SharedCaches()
+    caches = thread_reads._CachesOfRead(shared)
+    assert {name: caches.acquire(name, b"") for name in "ab"} == shared.by_name
+    caches.release()
+    assert shared.lock()

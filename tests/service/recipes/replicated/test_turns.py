@@ -327,3 +327,14 @@ async def test_a_call_for_which_the_others_do_not_wait_times_out(site: Site) -> 
 def test_the_size_of_a_claim_does_not_depend_on_the_length_of_the_keys() -> None:
     reads = {str(field): FieldRead(items={"é" * 10_000: b""}) for field in range(100)}
     assert len(msgpack.encode(new_turns(Document()).request(None, reads))) < turns.CLAIM_BYTES_MAX
+
+
+def test_neither_a_renewed_place_nor_the_writers_own_is_abandoned() -> None:
+    mine = new_turns(state := Document())
+    silent, renewed = (Request(writer, None, {"count": None}) for writer in (1, 2))
+    for request in (mine.request(None, {"count": FieldRead(0)}), silent, renewed):
+        state.apply(msgpack.encode(request))
+    assert mine.abandoned_places() == []
+    state.apply(msgpack.encode(renewed))
+    mine._waiters.clock = lambda: 2 * turns.ABANDONED_S
+    assert mine.abandoned_places() == [silent.writer]

@@ -31,6 +31,7 @@ def reloaded(old: Any, value: Any, new: Any) -> Any:
         (list[Decimal], [Decimal(1)], list[Decimal | str]),
         (dict[str, str], {"a": "1"}, dict[str, Decimal]),
         (dict[int, int], {1: 1}, dict[str, int]),
+        (tuple[int, ...], (1,), set[int]),
         (Receipt, Receipt(Decimal(1)), TextReceipt),
         (TextReceipt, TextReceipt("1"), Receipt),
         (TextReceipt, TextReceipt("1"), dict[str, str]),
@@ -46,6 +47,10 @@ def test_classes_can_be_renamed_and_extended() -> None:
     assert reloaded(Receipt, Receipt(Decimal(1)), Invoice | None) == Invoice(Decimal(1))
     assert reloaded(Invoice, Invoice(Decimal(1)), Receipt) == Receipt(Decimal(1))
     assert reloaded(Colour, Colour.RED, Color) is Color.RED
+
+
+def test_a_plain_result_is_stored_without_checksums() -> None:
+    assert outcome_of_result(Codec(Any, "result"), b'{"a":[1,"b",null]}').types == {}
 
 
 def release(price: Any) -> Any:

@@ -12,7 +12,7 @@ from quorate.service.recipes.replicated.transactions import (
     Write,
 )
 from quorate.service.recipes.replicated.workspace import Workspace
-from support.service.recipes.documents import commit
+from support.service.recipes.documents import commit, run_on
 
 
 def stored() -> Document:
@@ -95,3 +95,25 @@ def test_a_replaced_field_is_logged_as_its_smallest_change_with_its_growth(
     size = document.size
     assert commit(document, ObjectTransaction(2, workspace.reads, writes))
     assert (document.json(name), document.size) == (json, size + growth)
+
+
+def test_listing_the_fields_conflicts_with_a_new_one() -> None:
+    workspace = Workspace(state := Document())
+    assert workspace.names() == []
+    run_on(state, id)
+    assert state.first_conflict(workspace.reads) is not None
+
+
+def test_only_an_unchanged_field_is_cacheable() -> None:
+    run_on(state := Document(), id)
+    workspace = Workspace(state)
+    assert workspace.cacheable_version("items") == state.version
+    workspace.set_item("items", "a", b"1")
+    assert workspace.cacheable_version("items") is None
+
+
+def test_new_json_has_its_own_size_and_a_new_table_keeps_the_old_estimate() -> None:
+    workspace = Workspace(Document())
+    for value in (b'{"a":1}', {"a": b"2"}):
+        workspace.set_field("items", value)
+        assert workspace.size_of("items") == 7

@@ -669,3 +669,13 @@ async def test_the_backoff_grows_during_an_outage_and_starts_over_in_the_next(si
             await asyncio.sleep(10)
             assert follow.call_count < 20  # the first delay alone would allow over 100 attempts
         await asyncio.sleep(3)
+
+
+@on_site
+async def test_old_and_new_copies_know_the_size_of_the_state_at_the_snapshot(site: Site) -> None:
+    await deposit(bank := await site.open())
+    await store_snapshot(bank)
+    size = copy_of(bank).document.size
+    await bank.call(Bank.deposit, "b", 1)
+    for handle in (bank, await site.open()):
+        assert copy_of(handle).follower.size_at_snapshot == size

@@ -18,6 +18,7 @@ from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.state_machine import snapshotter
 from quorate.service.recipes.state_machine.appender import Command
 from quorate.service.recipes.state_machine.follower import MachineFollower, _Resynchronize
+from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import MachineLog
 from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import (
@@ -416,3 +417,17 @@ async def test_a_closed_copy_is_freed_while_its_client_stays_open(site: Site) ->
     await asyncio.sleep(1)
     gc.collect()
     assert copy() is None
+
+
+@on_site
+async def test_only_an_open_copy_of_a_program_reclaims_space_to_create_its_log(site: Site) -> None:
+    reclaim = mock.AsyncMock(return_value=False)
+    site.patch(MachineLog, "create", mock.AsyncMock(side_effect=quorate.StoreFull("full")))
+    for reclaim_space in (None, reclaim):
+        copy = LocalCopy(site.log, Document(), reclaim_space=reclaim_space)
+        await copy.load()
+        with pytest.raises(quorate.StoreFull):
+            await copy.create(math.inf)
+        await copy.close()
+        assert not await copy._reclaim(math.inf)
+    assert reclaim.call_count == 1

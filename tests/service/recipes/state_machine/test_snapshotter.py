@@ -451,3 +451,39 @@ async def test_a_manifest_of_another_format_stops_open_and_new_copies(site: Site
     for attempt in (bank.read(balance), site.open()):
         with pytest.raises(quorate.IncompatibleVersion, match="77"):
             await attempt
+
+
+@on_site
+async def test_a_large_state_is_not_stored_again_to_free_a_short_log(site: Site) -> None:
+    bank = await site.open()
+    await bank.call(Bank.deposit, "b" * 20_000, 1)
+    assert await copy_of(bank).compact()
+    await deposit(bank)
+    assert not await copy_of(bank).compact()
+
+
+@on_site
+async def test_a_writer_that_has_not_created_its_object_can_be_closed(site: Site) -> None:
+    async with site.client.replicated("bank", Bank) as bank:
+        with pytest.raises(TypeError):
+            await bank.call(Bank.deposit, "a", "one")
+    assert await site.count() == 0
+
+
+@on_site
+async def test_trimming_does_not_replace_the_snapshot_of_another_writer(site: Site) -> None:
+    await make_calls(bank := await site.open())
+    storing = await begin_slow_snapshot(site, 1)
+    await bank.close()
+    assert await covered_entries(site) == 0
+    await storing
+
+
+@on_site
+async def test_a_trim_that_is_due_during_an_outage_waits_for_its_end(site: Site) -> None:
+    site.patch(snapshotter, "QUIET_S", 0.5)
+    await make_calls(await site.open())
+    for is_connected, entries in ((False, 12), (True, 0)):
+        site.patch(type(site.log.core), "is_connected", is_connected)
+        await asyncio.sleep(2)
+        assert await site.count("log/entries/") == entries

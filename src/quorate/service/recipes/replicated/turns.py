@@ -86,22 +86,19 @@ class Turns:
             return
         # All timeouts count from the same moment, so that several dead writers expire together.
         # They start again when a writer moves, because those behind it had to wait for it, too.
-        began_at, has_queue_moved = self._waiters.clock(), False
-        sightings = self._observe_queue()
+        began_at, sightings = self._waiters.clock(), self._observe_queue()
         while self.has_place and (other := self._first_ahead()) is not None:
             sighting = sightings.get(other) or _Sighting(self._document.queue[other], began_at)
 
             def has_moved(other: int = other, place: Place = sighting.place) -> bool:
                 return self._document.queue.get(other) is not place
 
-            deadline = began_at + sighting.timeout_s
-            if not has_queue_moved:
-                # A wait that is longer than a call would start again with each short program, and
-                # a dead writer would never lose its place. So the age of the place counts, too.
-                expires_at = sighting.since + sighting.timeout_s
-                deadline = min(deadline, max(expires_at, began_at + self._half_timeout_s))
+            # A wait that is longer than a call would start again with each short program, and a
+            # dead writer would never lose its place. So the age of the place counts, too.
+            expires_at = max(sighting.since + sighting.timeout_s, began_at + self._half_timeout_s)
+            deadline = min(began_at + sighting.timeout_s, expires_at)
             if await self._waiters.wait(has_moved, deadline):
-                began_at, has_queue_moved, sightings = self._waiters.clock(), True, {}
+                began_at, sightings = self._waiters.clock(), {}
             else:
                 self._expired.append(other)
 
