@@ -477,7 +477,7 @@ async def test_a_large_call_removes_a_dead_writer_from_the_queue(site: Site) -> 
     script = await site.open(Script)
     await append_request(script, Request(1, None, {"items": None}, 100))
     site.patch(log, "VALUE_BYTES", 300)
-    await start(script, fill)
+    await asyncio.wait_for(start(script, fill), 1)
     assert not copy_of(script).document.queue
 
 
@@ -543,3 +543,24 @@ async def test_an_entry_may_report_a_loss_only_if_the_program_waits_for_it(site:
             work = methodcaller("set_field", "count", b"%d" % has_caller)
             await copy._committer.submit(work, has_caller=has_caller)
         assert submit.call_args.args[1].has_caller is has_caller
+
+
+@on_site
+async def test_conflicts_commits_and_the_latency_are_measured(site: Site) -> None:
+    script = await site.open(Script)
+    await start(script)
+    await conflict_once(site)
+    make_distant(site, script, 0.1)
+    own = copy_of(script)._committer
+    own._contention = meter = mock.Mock()
+    await start(script)
+    assert meter.mock_calls == [mock.call.note_conflict("count"), mock.call.note_commit(True)]
+    assert own._turns.latency_s >= 0.1
+
+
+@on_site
+async def test_a_single_call_takes_no_place_in_advance(site: Site) -> None:
+    script = await site.open(Script)
+    site.patch(committer.Turns, "should_queue_again", lambda _: True)
+    await start(script)
+    assert not copy_of(script).document.queue

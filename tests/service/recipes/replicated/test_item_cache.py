@@ -508,7 +508,10 @@ def test_an_attribute_that_would_be_lost_is_rejected(record: Any, name: str) -> 
 
 
 def test_an_extra_value_of_a_model_is_rejected() -> None:
-    process = holding(task=(OpenTask, OpenTask))
+    class Extensible(pydantic.BaseModel, extra="allow"):
+        pass
+
+    process = holding(task=(Extensible, Extensible))
     with pytest.raises(InvalidType, match="rank"):
         process.call(lambda it: it.task.model_extra.update(rank=1))
 

@@ -35,11 +35,14 @@ from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank
 from support.service.recipes.object_faults import (
     back_up,
+    balance,
     delayed,
+    deposit,
     losing_writes,
     raising,
     restore,
     store_snapshot,
+    with_directory,
     without_watch,
 )
 from support.service.recipes.objects import Site, copy_of, on_site
@@ -695,3 +698,28 @@ async def test_calls_stay_pending_while_they_would_lose_an_unknown_field(site: S
     await check_calls_wait_for_an_upgrade(
         site, survey_release(old, old), survey_release(new, lambda: new("dog"))
     )
+
+
+@on_site
+async def test_the_tentative_state_is_rebuilt_only_after_a_commit(site: Site) -> None:
+    async with with_directory(site, site.client) as bank:
+        await deposit(bank)
+        with spy(Document, "clone") as clone:
+            for _ in range(2):
+                assert await bank.read_tentative(balance) == await bank.read(balance) == 1
+        assert clone.call_count == 1
+
+
+@on_site
+async def test_no_tentative_call_is_accepted_on_a_state_that_cannot_be_migrated(site: Site) -> None:
+    def drop_motto(data: dict[str, Any]) -> None:
+        del data["motto"]
+
+    async with with_directory(site, site.client, migrated(Bank, drop_motto)) as bank:
+        assert await bank.read_tentative(balance) == 0
+        await deposit(await site.open())
+        await asyncio.sleep(0.1)
+        for _ in range(2):
+            with pytest.raises(KeyError, match="motto"):
+                await bank.call_tentative(Bank.deposit, "a", 1)
+        assert await bank.tentative_calls() == []

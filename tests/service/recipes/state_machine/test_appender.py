@@ -210,3 +210,16 @@ async def test_a_command_above_the_size_of_an_entry_is_sent_alone(site: Site) ->
     site.patch(log, "VALUE_BYTES", 2)
     assert await asyncio.gather(add(counter, 100), add(counter, 200)) == [b"100", b"300"]
     assert await site.count("log/entries/") == 2
+
+
+@on_site
+async def test_a_call_that_has_moved_to_a_new_entry_is_no_longer_in_doubt(site: Site) -> None:
+    async def lose_request(_append: Any) -> None:
+        await deposit_and_snapshot(site, 10)
+        site.intercept_once(MachineLog, "append", raising(quorate.PermissionDenied("denied")))
+        raise OutcomeUnknown("no response")
+
+    bank = await site.open()
+    site.intercept_once(MachineLog, "append", lose_request)
+    with pytest.raises(quorate.PermissionDenied):
+        await deposit(bank)

@@ -679,3 +679,26 @@ async def test_old_and_new_copies_know_the_size_of_the_state_at_the_snapshot(sit
     await bank.call(Bank.deposit, "b", 1)
     for handle in (bank, await site.open()):
         assert copy_of(handle).follower.size_at_snapshot == size
+
+
+@on_site
+async def test_a_read_waits_for_the_entries_of_a_store_with_lower_revisions(site: Site) -> None:
+    bank = await site.open()
+    async with without_watch(site, bank):
+        await deposit(await site.open())
+        await change_store_id(site)
+        copy_of(bank).follower.revision += 1 << 60
+        site.intercept_once(MachineFollower, "_apply", delayed(1))
+    assert await bank.read(balance) == 1
+
+
+@on_site
+async def test_a_copy_that_loads_a_snapshot_forgets_its_checkpoint_and_segment(site: Site) -> None:
+    follower = copy_of(bank := await site.open()).follower
+    site.intercept_once(MachineLog, "write_snapshot", raising(quorate.Unavailable("no leader")))
+    with pytest.raises(quorate.Unavailable):
+        await store_snapshot(bank, ends_segment=False)
+    assert None not in (follower.checkpoint, follower.segment_began_at)
+    async with without_watch(site, bank):
+        await deposit_and_snapshot(site, 1)
+    assert (follower.checkpoint, follower.segment_began_at) == (None, None)

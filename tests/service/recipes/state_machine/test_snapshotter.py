@@ -487,3 +487,20 @@ async def test_a_trim_that_is_due_during_an_outage_waits_for_its_end(site: Site)
         site.patch(type(site.log.core), "is_connected", is_connected)
         await asyncio.sleep(2)
         assert await site.count("log/entries/") == entries
+
+
+@on_site
+async def test_a_due_snapshot_begins_only_after_a_delay(site: Site) -> None:
+    allow_entries(site, 1)
+    site.patch(snapshotter, "START_DELAY_S", 1)
+    await deposit(await site.open())
+    for delay_s, covered in ((0.4, 0), (1, 2)):
+        await asyncio.sleep(delay_s)
+        assert await covered_entries(site) == covered
+
+
+@on_site
+async def test_an_outdated_size_causes_no_snapshot_of_an_empty_log(site: Site) -> None:
+    copy = copy_of(await site.open())
+    copy.follower.size_at_snapshot = 1000
+    assert not await copy.compact()
