@@ -475,7 +475,7 @@ async def test_a_call_that_was_rejected_or_sent_only_in_part_had_no_effect(site:
 @on_site
 async def test_a_large_call_removes_a_dead_writer_from_the_queue(site: Site) -> None:
     script = await site.open(Script)
-    await append_request(script, Request(1, None, {"items": None}, 100))
+    await append_request(script, Request(1, None, {"items": None}, 100, sent_at=time.time()))
     site.patch(log, "VALUE_BYTES", 300)
     await asyncio.wait_for(start(script, fill), 1)
     assert not copy_of(script).document.queue
