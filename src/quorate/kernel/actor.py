@@ -172,10 +172,10 @@ class Context(msgspec.Struct, eq=False, gc=False):
     def require(self, condition: bool, invariant: str) -> None:
         """Check an invariant of this actor's own state, and stop the actor if it is violated.
 
-        The checker and the simulator report a violation of "no step fails", with the steps that
-        lead to it. A real node discards the effects of the step and stops, so that the damage
-        reaches neither its disk nor its peers. Unlike `assert`, the check also runs under
-        `python -O`.
+        If the condition is false, the checker and the simulator report that the built-in property
+        "no step fails" is violated, and show the steps that led to the failure. A real node
+        discards the effects of the step and stops, so that the damage reaches neither its disk nor
+        its peers. Unlike `assert`, the check also runs under `python -O`.
 
         Never use it to validate a message from a node that may be Byzantine, which could then stop
         a correct node at will. Drop such a message with `ignore`.

@@ -1,8 +1,8 @@
-"""Infinite runs with growing ballots: states that are equal except for the height of their rounds.
+"""Helps to find infinite runs in which the same states repeat with ever higher round numbers.
 
 Protocols compare and increment rounds, but never depend on their absolute values. So states that
 differ only by a constant added to every round behave alike, and a run from one to the other can be
-repeated infinitely. A round of 0 means none, and stays 0.
+repeated infinitely. A round of 0 means that there is no round yet, so it is never changed.
 """
 
 from __future__ import annotations

@@ -85,7 +85,7 @@ class Node:
     fails, the node stops permanently, and the host keeps running.
 
     Args:
-        initial: The actor as configured. Its durable fields are replaced by those on disk.
+        initial: The actor in its initial state. Its durable fields are replaced by those on disk.
         directory: Where the write-ahead log is kept. None if the actor has no durable fields.
         cluster: The name of the cluster, and its secret or keys.
         peers: The address of each node, or None for one that only dials. May include this node.
@@ -103,7 +103,7 @@ class Node:
         verify_values: Whether the node decodes all that it stores and sends, and stops with a
             `UsageError` if a value would come back changed. `submit` then rejects such a value.
         host_messages: The types of the messages that hosts send each other by `tell`.
-        on_message: Called with the peer and each message from that peer's host.
+        on_message: Called as `on_message(peer, message)` for each message that a peer's host sends.
         on_sync: Called after each sync of the log, with its duration in seconds.
         clock_ms: The clock that `Timed` actors read, in milliseconds.
 

@@ -102,7 +102,7 @@ class Wal:
     Args:
         directory: The data directory. It is created if necessary, and locked until `close`.
         cluster: The name of the cluster that the node belongs to.
-        initial: The actor as configured.
+        initial: The actor in its initial state, before anything is recovered from the log.
         disk: The file operations. Tests pass ones that fail.
 
     Attributes:

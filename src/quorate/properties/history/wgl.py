@@ -35,7 +35,7 @@ class Counterexample(msgspec.Struct, frozen=True):
         key: The part of the history that is not linearizable.
         order: The longest sequential order that was found.
         state: The state of the model after that order, as text.
-        next: The operations of which one would have to come next, although none can.
+        next: The candidates for the next operation after `order`. None of them is valid there.
         left: How many of the operations that returned are not in `order`.
         total: The number of operations in this part that returned.
         alone: Whether the evidence is limited to a few operations that are wrong whatever the

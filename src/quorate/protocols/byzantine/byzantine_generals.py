@@ -102,7 +102,10 @@ class Subordinate(Actor):
         )
 
     def beyond(self, path: Path) -> frozenset[NodeId]:
-        """Return the other lieutenants that have not yet relayed the order on a path."""
+        """Return the lieutenants, other than this one, that are not in `path`.
+
+        The path lists the generals through which an order has already passed.
+        """
         return self.lieutenants.difference(path, (self.me,))
 
 

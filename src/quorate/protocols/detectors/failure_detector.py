@@ -67,7 +67,7 @@ class Outdated(Message, frozen=True):
 
 
 class Patience(enum.StrEnum):
-    """How the timeout changes, which determines the class of the detector."""
+    """The policy for a detector's timeout. Each policy gives the detector different guarantees."""
 
     GROWS = "grows"  # doubles after each mistake: eventually accurate (class ◇P)
     FIXED = "fixed"  # complete, and accurate only if the timeout exceeds all delays

@@ -101,8 +101,8 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
 
         Raises:
             UsageError: If the method is not a command, or has left a value that cannot be stored.
-            RequestFailed: If the call has no effect, now or later: for example `Unavailable`,
-                `StoreFull`, `IncompatibleVersion` or `WritesLost`.
+            RequestFailed: If the call has not taken effect and never will. Examples are
+                `Unavailable`, `StoreFull`, `IncompatibleVersion` and `WritesLost`.
             OutcomeUnknown: If the changes were sent, but the response did not arrive in time.
 
         Example:

@@ -93,17 +93,17 @@ class _Keys:
 
     @property
     def version(self) -> Field:
-        """The version, to compare with an int. It is 0 for a missing key."""
+        """The version of the key, or 0 for a missing key. Compare it with an int."""
         return Field(self._start, self._end, Target.VERSION)
 
     @property
     def create_revision(self) -> Field:
-        """The revision of creation, to compare with an int. It is 0 for a missing key."""
+        """The revision that created the key, or 0 for a missing key. Compare it with an int."""
         return Field(self._start, self._end, Target.CREATE_REVISION)
 
     @property
     def mod_revision(self) -> Field:
-        """The revision of the last change, to compare with an int. It is 0 for a missing key."""
+        """The revision of the last change, or 0 for a missing key. Compare it with an int."""
         return Field(self._start, self._end, Target.MOD_REVISION)
 
     @property

@@ -120,8 +120,8 @@ class HealthProblem(msgspec.Struct, frozen=True):
     Attributes:
         subject: The affected work, such as `job 'mailer'` or `mirror 'config/'`.
         reason: The kind of problem.
-        cause: What went wrong, for people.
-        remedy: What to do about it, for people.
+        cause: A human-readable description of what went wrong.
+        remedy: Human-readable advice on how to solve the problem.
         since: When this process first noticed the problem, in UTC.
     """
 

@@ -53,9 +53,9 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         slow_nodes: How many nodes handle every event late.
         lag_us: How late a slow node handles each event.
         disk_us: How long an fsync takes.
-        disk_full_rate: Full disks. An fsync on one fails, which crashes the node.
+        disk_full_rate: How often a disk fills up. An fsync then fails, which crashes the node.
         full_ms: How long a disk is full.
-        disk_error_rate: Disk errors. The next fsync fails, which crashes the node.
+        disk_error_rate: How often a disk fails. The next fsync fails, which crashes the node.
         torn: The probability that a write cut short by a crash leaves part of its record.
         bit_rot: The probability that one bit of the log is wrong after a crash.
         misdirected: The probability that a record is in the wrong place after a crash.

@@ -74,8 +74,11 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     @property
     def queue_ms(self) -> int:
-        """How long a request may wait behind others that are as old. This needs a limit too,
-        because a faulty primary can fill the queue with requests of its own."""
+        """How long a request may wait in the queue, even if no newer request overtakes it.
+
+        Without this limit, a faulty primary could delay a request by filling the queue with
+        requests of its own.
+        """
         return QUEUE_FACTOR * self.wait_limit_ms
 
     def extension_ms(self, delay_ms: int) -> int:

@@ -113,7 +113,7 @@ class Replica(Actor):
         self.now = log.outcome
 
     def append(self, write: Write) -> None:
-        """Add a write to the end of the log, which needs no rollback."""
+        """Add a write to the end of the log and apply it. No earlier write is rolled back."""
         self.log = self.log.accept(write)
         self.now = self.log.replay(self.now, (write,))
         self.writes = self.writes.put(self.now.count, write)

@@ -63,8 +63,8 @@ class ReplicatedMachine(AssignmentGuard, Generic[S]):
         Raises:
             InvalidType: If the command is not `bytes`.
             InvalidValue: If the command is too long.
-            RequestFailed: If the command has no effect, now or later: for example `Unavailable`,
-                `StoreFull`, `Diverged` or `WritesLost`.
+            RequestFailed: If the command has not taken effect and never will. Examples are
+                `Unavailable`, `StoreFull`, `Diverged` and `WritesLost`.
             OutcomeUnknown: If the command was sent, but its result did not arrive in time, or if
                 `apply` has raised an exception in the meantime.
 

@@ -122,7 +122,10 @@ class ObjectCopy(LocalCopy):
         return outcome.unwrap()
 
     async def catch_up(self) -> None:
-        """Wait for all calls that have returned anywhere, and for this copy's tentative ones."""
+        """Wait until this copy includes every call that has already returned in any process.
+
+        If this copy has pending tentative calls, wait for those calls first.
+        """
         if self._tentative is not None:
             await self._tentative.drain()
         await self.follower.catch_up()

@@ -22,7 +22,11 @@ _DETAILS = Codec(tuple[tuple[Any, ...], dict[str, Any]], "an exception")
 
 
 class StoredOutcome(msgspec.Struct, array_like=True, gc=False):
-    """An encoded result; or the details of an exception, and the module and name of its class."""
+    """The result or the exception of a call, in the form in which it is stored.
+
+    If the call returned, `encoded` holds the result. If it raised an exception, `encoded` holds the
+    exception's arguments and attributes, and `error_class` names its module and class.
+    """
 
     encoded: bytes
     error_class: tuple[str, str] | None = None

@@ -39,7 +39,11 @@ class ArgumentCodec:
         return Description(self._command, {self._name: self._codec})
 
     def encode(self, value: object) -> tuple[bytes, Schema | None]:
-        """Return the JSON of a value, and its schema unless it is plain. Raises UsageError."""
+        """Encode a value, and return its JSON and its schema.
+
+        The schema is None if the JSON alone is enough to restore the value. Raises UsageError if
+        the value cannot be encoded.
+        """
         json = self._codec.encode(value)
         if first_difference(decode_json(json, Any), value) is None:
             return json, None

@@ -501,7 +501,10 @@ class MachineFollower:
         return results
 
     def _stall_report(self) -> contextlib.AbstractContextManager[object]:
-        """Return a context manager that reports a problem if the user's `apply` hangs in it."""
+        """Return a context manager to wrap around calls of the user's `apply` method.
+
+        If `apply` hangs, a health problem is reported.
+        """
         if self.machine.kind is ObjectKind.OBJECT:  # its machine runs no code of the user
             return contextlib.nullcontext()
         self._progress.expect_progress(

@@ -86,7 +86,10 @@ class Ticker:
         return bool(self._machine.leases) and self._late_ms() >= 0
 
     def _late_ms(self) -> int:
-        """Return how long the next lease has been due. The result is negative until it is due."""
+        """Return the time since the earliest lease was due to expire, allowing for the margin.
+
+        The result is negative if no lease is due to expire yet.
+        """
         return time_of_day_ms() - self._machine.leases.next_expiry_ms - self._clock.margin_ms
 
     def _on_timer(self) -> None:
