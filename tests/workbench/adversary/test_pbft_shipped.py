@@ -69,7 +69,8 @@ def test_no_adversary_does_harm_in_any_cluster_configuration(
     adversaries: str, seeds: Callable[[int], int]
 ) -> None:
     configurations = list(itertools.product((False, True), repeat=2))
-    for seed in range(seeds(8)):
+    # With all nightly seeds, the cases of this test alone would take most of an hour of CPU time.
+    for seed in range(seeds(32) // 4):
         signed, reads = configurations[seed % len(configurations)]
         assert failures(attack(adversaries, signed=signed, reads=reads), [seed]) == []
 
