@@ -35,7 +35,7 @@ from quorate.kernel.values import Map, Message, NodeId, Output, Timer, refuse_mu
 
 
 class _EndedEffects(list[Effect]):
-    """Replaces the effects of a context after its step, so that any later use raises an error."""
+    """Replaces a context's list of effects after its step, so that adding an effect fails."""
 
     def append(self, _: Effect) -> None:
         raise UsageError("ctx must not be used after its handler has returned: do not store it")
@@ -47,8 +47,8 @@ _ENDED = _EndedEffects()
 class Context(msgspec.Struct, eq=False, gc=False):
     """What a handler can do: send messages, set timers, and emit outputs.
 
-    Each handler gets one as `ctx`. It only records these effects, which happen after the step, and
-    cannot be used later.
+    Each handler receives a context as `ctx`. The context only records these effects, and they are
+    carried out after the step. A context cannot be used after its handler has returned.
 
     Attributes:
         me: The name of the actor.
@@ -95,10 +95,11 @@ class Context(msgspec.Struct, eq=False, gc=False):
 
         Args:
             timer: The name that `on_timer` will get: a str, or a tuple such as `("silence", node)`.
-            after_ms: Milliseconds until it expires, or a range from which they are drawn.
+            after_ms: The delay in milliseconds until the timer expires, or a range from which the
+                delay is drawn at random.
 
         Raises:
-            UsageError: If the name or the time is not of such a type, or the range is empty.
+            UsageError: If `timer` or `after_ms` has the wrong type, or if the range is empty.
         """
         span: Any = (after_ms, after_ms) if type(after_ms) is int else after_ms
         is_range = type(span) is tuple and len(span) == 2 and type(span[0]) is type(span[1]) is int
@@ -122,15 +123,15 @@ class Context(msgspec.Struct, eq=False, gc=False):
     def choose(self, key: str, options: Collection[int | str]) -> None:
         """Ask for a random choice. The answer comes in a later step, to `on_choice`.
 
-        The checker tries every option, and the other executors draw one.
+        The checker tries every option. The simulator and real nodes pick an option at random.
 
         Args:
             key: Names the choice for `on_choice`.
             options: The values to choose from. A set is sorted first.
 
         Raises:
-            UsageError: If there are no options, one is not an int or str, or the key is used twice
-                in one step.
+            UsageError: If there are no options, if an option is neither an int nor a str, or if the
+                key is used twice in one step.
         """
         if not options or not all(isinstance(option, int | str) for option in options):
             raise UsageError(
@@ -151,7 +152,7 @@ class Context(msgspec.Struct, eq=False, gc=False):
             output: The output.
 
         Raises:
-            UsageError: If it is a class and not an instance.
+            UsageError: If `output` is a class and not an instance.
         """
         if isinstance(output, type):
             raise UsageError(
@@ -165,7 +166,7 @@ class Context(msgspec.Struct, eq=False, gc=False):
         """Record in the trace that the event was dropped. This has no other effect.
 
         Args:
-            reason: Why, such as "an earlier ballot".
+            reason: Why the event was dropped, such as "an earlier ballot".
         """
         self._effects.append(Ignore(reason))
 
@@ -208,7 +209,9 @@ class Context(msgspec.Struct, eq=False, gc=False):
         return Signed(self.me, content)
 
     def authenticate(self, content: C, receivers: tuple[NodeId, ...]) -> Authenticated[C]:
-        """Add a MAC for each receiver to a message. Unlike a signature, it convinces only them.
+        """Attach one message authentication code (MAC) for each receiver to a message.
+
+        Only these receivers can verify who sent the message, whereas anyone can verify a signature.
 
         Args:
             content: What this actor says.
@@ -291,10 +294,10 @@ class Actor(msgspec.Struct, gc=False):
         Args:
             ctx: Records the effects of this step.
             role: The name of the instance.
-            output: Its output, which the outside world does not see.
+            output: The output of the instance, which the outside world does not see.
 
         Raises:
-            UsageError: Unless a subclass overrides it.
+            UsageError: If the actor's class does not override this method.
         """
         raise UsageError(
             f"{self.me!r} must override on_instance_output to receive the outputs of its instance "
@@ -318,7 +321,7 @@ class Actor(msgspec.Struct, gc=False):
 
         Returns:
             The actor after the event, and its effects in order. If durable fields have changed, the
-            first is a `Persist`.
+            first effect is a `Persist`.
         """
         done: tuple[Self, tuple[Effect, ...]] = plan_of(type(self)).step(self, event)
         return done
@@ -343,8 +346,10 @@ class Actor(msgspec.Struct, gc=False):
         """Simulate a crash.
 
         Args:
-            initial: The actor as configured, which provides the fields that are not durable.
-            lazy: An earlier result of `lazy`, if the crash loses the latest writes.
+            initial: The actor in its initial state, which provides the values of the fields that
+                are not durable.
+            lazy: The values of the `Lazy` fields after the crash. Pass an earlier result of the
+                method `lazy` to simulate the loss of the latest writes.
 
         Returns:
             The actor as recovery finds it, before `on_start`.
@@ -359,9 +364,11 @@ class Actor(msgspec.Struct, gc=False):
 
 
 class Timed(Actor, gc=False):
-    """An actor that may read its node's clock: every event reaches it inside `At`.
+    """An actor that may read its node's clock.
 
-    Use it for leases and synchronous rounds only.
+    Every event for such an actor is wrapped in an `At`, which carries the time.
+
+    Use this class for leases and synchronous rounds only.
     """
 
 

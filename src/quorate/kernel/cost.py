@@ -13,7 +13,8 @@ A protocol defines a function `cost`, whose parameters are settings of its main 
             write_delays=3,
         )
 
-Its docstring says when the run ends, and the formulas shown to people are taken from its source.
+The function's docstring says when the run ends. The formulas that are shown to users are taken from
+the function's source code.
 """
 
 from __future__ import annotations
@@ -43,15 +44,16 @@ class Cost(msgspec.Struct, frozen=True, kw_only=True):
         messages: The number of messages between nodes. Everything that a role sends to one node in
             one step counts as one message.
         delays: The length of the longest chain of messages in which each causes the next.
-        forced_writes: The number of forced writes for which a counted message waits.
+        forced_writes: The number of writes that must be synced to disk before a counted message can
+            be sent.
         write_delays: The length of the longest chain of forced writes. If several roles of a node
             write in one step, these are separate writes, but only one delay.
         counted: The message types that count. If it is empty, all types count. Protocols use it to
             leave out heartbeats, elections, and acknowledgements that nobody waits for.
         spontaneous_write_delays: The write delays with the setting `spontaneous`, if the protocol
             has that setting.
-        exceptions: The amount to add to a quantity, for sizes so small that its formula does not
-            hold.
+        exceptions: Corrections for systems so small that a formula does not hold. Each entry maps
+            the name of a quantity to the amount that is added to its formula.
     """
 
     messages: int

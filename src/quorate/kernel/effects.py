@@ -1,4 +1,4 @@
-"""Effects: everything that an actor does leaves its step as one of these."""
+"""Effects: the values that a step returns to describe everything that the actor does."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class SetTimer(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False)
 
     Attributes:
         timer: The name of the timer.
-        after_ms: The inclusive range of milliseconds from which its time is drawn.
+        after_ms: The inclusive range of milliseconds from which the timer's delay is drawn.
     """
 
     timer: Timer

@@ -1,4 +1,7 @@
-"""Events: everything that can differ between two runs enters an actor as one of these."""
+"""Events: the inputs of an actor.
+
+Anything that can differ between two runs reaches an actor as an event.
+"""
 
 from __future__ import annotations
 
@@ -77,11 +80,13 @@ class For(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
 class Crash(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
     """The node lost its volatile state. Executors and traces see this; actors never do.
 
-    - `during`: the step in which the node crashed, if any. Its writes reached the disk, but only
-      its first `sent` sends left the node, with the outputs that preceded the next send.
+    - `during`: the step in which the node crashed, if any. The writes of that step reached the
+      disk, but only its first `sent` messages left the node. The outputs that came before the first
+      unsent message also left the node.
     - `forgets`: how many unforced writes were lost.
     - `undone`: how many forced writes were lost because they had not reached the disk yet.
-    - `unheard`: how many of the latest steps had no send or output leave the node before the crash.
+    - `unheard`: the number of steps, counted back from the crash, whose messages and outputs never
+      left the node.
     """
 
     during: Event | None = None

@@ -1,4 +1,4 @@
-"""Values in reports and pictures, as a person would write them."""
+"""Formats values for reports and diagrams, in the way that a person would write them."""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
-"""The kinds of things that have happened to actors in this Python process.
+"""Records which kinds of messages, timers and outputs have occurred in this Python process.
 
-From this, executors can report what never happened in many runs: a handler that was never called, a
-message that reached nobody. Each kind is noted only once, so the cost is too small to measure.
+After many runs, this record shows what never happened. For example, a handler may never have been
+called, or a message may have reached nobody. Each kind is noted only once, so the cost is too small
+to measure.
 """
 
 from __future__ import annotations

@@ -81,7 +81,7 @@ class Map(Generic[K, V]):
 
         Args:
             keys: The keys.
-            value: The value of each.
+            value: The value that every key gets.
 
         Returns:
             The new map.
@@ -259,7 +259,7 @@ class Map(Generic[K, V]):
         return "{" + ", ".join(f"{key!r}: {value!r}" for key, value in self.sorted()) + "}"
 
     def _unordered_entries(self) -> dict[K, V]:
-        """Return the entries to `first_difference`, which then ignores their order."""
+        """Return the entries unsorted, so that `first_difference` compares them in any order."""
         return self._entries
 
     def _lookup(self, key: K) -> Any:

@@ -30,7 +30,8 @@ class NodeState:
     """The state of a node between two steps, including what is needed to simulate a crash.
 
     Attributes:
-        initial: The actor as it was configured. A crash resets volatile fields to its values.
+        initial: The actor in its initial state. A crash resets the volatile fields to the values
+            that they have in this state.
         actor: The actor after its latest step.
         timers: The running timers, by role and name.
         choices: The options of each open choice, by role and key.
@@ -61,7 +62,10 @@ class NodeState:
         return effects
 
     def write(self, before: Actor, effects: tuple[Effect, ...]) -> bool:
-        """Record a step's writes. Returns whether they are forced, so that sends must wait."""
+        """Record the writes of a step, and return whether they are forced.
+
+        Forced writes must reach the disk before the step's messages may be sent.
+        """
         if not effects or type(unwrapped(effects[0])) is not Persist:
             return False  # like most steps
         forced = forces(effects)
@@ -73,7 +77,10 @@ class NodeState:
         return forced
 
     def perform(self, role: NodeId, effect: Effect) -> None:
-        """Carry out an effect on the node itself. A Send gets here only if it has no receiver."""
+        """Carry out an effect that stays within the node, such as setting a timer.
+
+        A `Send` is passed to this method only if its receiver does not exist.
+        """
         if type(effect) is SetTimer:
             self.timers[role, effect.timer] = effect.after_ms
         elif type(effect) is CancelTimer:
@@ -84,7 +91,7 @@ class NodeState:
             noted.add(("lost", role, effect.to, type(effect.msg).__name__))
 
     def use(self, role: NodeId, event: object) -> bool:
-        """Remove the timer that `event` expires, or the choice that it answers.
+        """Remove the timer of a `Timeout` event, or the open choice that a `Choice` event answers.
 
         Return False if the node has no such timer or choice. For any other kind of event, return
         True.

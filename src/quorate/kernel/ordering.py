@@ -1,4 +1,4 @@
-"""A total order on the values that states consist of, which is the same in every process."""
+"""A total order on the values in actors' states. The order is the same in every process."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def in_order(values: Collection[Any]) -> list[Any]:
 def sort_key(value: Any) -> tuple[Any, ...]:
     """Return a key by which any two values can be compared.
 
-    It agrees with `<` where that is defined.
+    If two values can be compared with `<`, their keys have the same order as the values.
     """
     if isinstance(value, int | float):
         return ("0 number", value)

@@ -20,7 +20,7 @@ WORDS = {"yes": "true", "on": "true", "no": "false", "off": "false", "none": "nu
 def typed(name: str, value: object, hint: Any) -> Any:
     """Convert a setting to the type `hint`; the brackets of a list are optional.
 
-    Raises UsageError, which says what the setting takes, for a value that does not fit.
+    Raises UsageError if the value cannot be converted. The error says which values are accepted.
     """
     for reading in _readings(value):
         try:
@@ -32,7 +32,7 @@ def typed(name: str, value: object, hint: Any) -> Any:
 
 
 def require_at_least(least: int, **settings: int) -> None:
-    """Raise UsageError, which names the setting, if one is below `least`."""
+    """Raise UsageError if any of the `settings` is below `least`. The error names that setting."""
     for name, value in settings.items():
         if value < least:
             raise UsageError(f"{name} must be at least {least}, got {value}")

@@ -22,8 +22,9 @@ class Process(Actor, gc=False):
     Messages between these roles arrive within the same step, in order. All writes of the step
     are durable before anything leaves the node.
 
-    A role named `instance(role, …)` is run by `role`, which gets its outputs in place of the
-    outside world. This is how one protocol uses another.
+    One protocol can use another by running an instance of it. An actor whose name is
+    `instance(role, …)` is such an instance, and is run by `role`. The outputs of the instance go to
+    `role`, and not to the outside world.
 
     Attributes:
         actors: The roles on the node.
@@ -100,7 +101,7 @@ class Process(Actor, gc=False):
 
 
 def instance(role: NodeId, name: str) -> NodeId:
-    """Name the actor that plays a role's part in an instance of another protocol.
+    """Return the name for an actor that `role` runs as an instance of another protocol.
 
     Args:
         role: The actor that runs the instance, in the same `Process`.
@@ -136,7 +137,7 @@ def placed(roles: Iterable[Actor], node_of: Callable[[NodeId], NodeId]) -> tuple
 
 
 def roles_of(actor: Actor) -> tuple[Actor, ...]:
-    """Return the roles of a `Process`. Any other actor is its own only role."""
+    """Return the roles of a `Process`. For any other actor, return a tuple of just that actor."""
     return actor.actors if isinstance(actor, Process) else (actor,)
 
 

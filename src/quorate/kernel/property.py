@@ -1,6 +1,6 @@
 """Properties: named predicates over outputs and states, which every executor can check.
 
-Observers are for properties of the order in which different nodes emit their outputs.
+A property that depends on the order of outputs across different nodes needs an `Observer`.
 
 Source: Alpern and Schneider, Defining Liveness, Information Processing Letters 21(4) 1985.
 """
@@ -46,7 +46,7 @@ class Observer(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False)
         """Take note of an output. Subclasses define this, without side effects.
 
         Args:
-            node: The role that emitted it.
+            node: The role that emitted the output.
             output: The output, which the role may have emitted before.
 
         Returns:
@@ -58,12 +58,14 @@ class Observer(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False)
 class GlobalState(msgspec.Struct, frozen=True, gc=False):
     """The state of a run as a property sees it.
 
-    A node that is down appears as it was before, because others cannot tell it from a slow one. The
-    roles of a node that has stopped for good are left out.
+    A node that is temporarily down appears in the state that it had before, because other nodes
+    cannot distinguish it from a slow node. The roles of a node that has stopped permanently are
+    left out.
 
     Attributes:
         actors: The roles and observers, by name.
-        emitted: All outputs so far, with their roles. They are in order for each node.
+        emitted: All outputs so far, each paired with the role that emitted it. The outputs of each
+            node are in the order in which they were emitted.
     """
 
     actors: Mapping[NodeId, Actor | Observer]
@@ -120,7 +122,7 @@ class Property(msgspec.Struct, frozen=True):
             state: The state of a run.
 
         Returns:
-            Whether it is true for all groups.
+            Whether the predicate is true for all groups.
 
         Raises:
             UsageError: If the predicate returns something that is always true, such as a generator.
@@ -130,7 +132,7 @@ class Property(msgspec.Struct, frozen=True):
 
 
 def grouped(per: Callable[[Output], Hashable], state: GlobalState) -> list[GlobalState]:
-    """Split a state into one state for each key that `per` gives to its outputs.
+    """Group the outputs of `state` by the key that `per` returns, and return a state per group.
 
     Outputs whose key is None are left out. Each of the states has all actors.
     """
@@ -174,10 +176,11 @@ def always(
     Args:
         name: The name of the property in verdicts, unique in its world.
         holds: The predicate, which gets a `GlobalState`.
-        per: Gives each output a key, or None to leave it out. Outputs with the same key are judged
-            together, so that agreement on each slot costs no more as a log grows.
-        reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
-            the checker from finding out and starting again.
+        per: Gives each output a key, or None to leave it out. The predicate is evaluated separately
+            for the outputs of each key. For example, if the key is a slot of a log, checking
+            agreement on one slot does not get slower as the log grows.
+        reads_actors: Whether `holds` reads the state of actors or observers. Setting this only
+            saves time: otherwise the checker detects such a read itself, and restarts its search.
         nodes: False if it does not matter which node emitted an output.
 
     Returns:
@@ -202,13 +205,14 @@ def sometimes(
 ) -> Property:
     """Declare that some state of some run satisfies a predicate.
 
-    This shows that the world does anything at all: invariants also hold if nothing happens.
+    Use such a property to show that the system can make progress. Invariants cannot show this,
+    because they also hold in a system that does nothing.
 
     Args:
         name: The name of the property in verdicts, unique in its world.
         holds: The predicate, which gets a `GlobalState`.
-        reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
-            the checker from finding out and starting again.
+        reads_actors: Whether `holds` reads the state of actors or observers. Setting this only
+            saves time: otherwise the checker detects such a read itself, and restarts its search.
 
     Returns:
         A property for `World.properties`.
@@ -224,8 +228,8 @@ def at_rest(
     Args:
         name: The name of the property in verdicts, unique in its world.
         holds: The predicate, which gets a `GlobalState`.
-        reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
-            the checker from finding out and starting again.
+        reads_actors: Whether `holds` reads the state of actors or observers. Setting this only
+            saves time: otherwise the checker detects such a read itself, and restarts its search.
 
     Returns:
         A property for `World.properties`.
@@ -238,13 +242,14 @@ def eventually(
 ) -> Property:
     """Declare that a predicate holds from some point on in every fair run.
 
-    Simulated runs end, so there it must hold for a good while after the last fault.
+    A simulated run is finite, so the simulator instead requires the predicate to hold for a
+    sustained period after the last fault.
 
     Args:
         name: The name of the property in verdicts, unique in its world.
         holds: The predicate, which gets a `GlobalState`.
-        reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
-            the checker from finding out and starting again.
+        reads_actors: Whether `holds` reads the state of actors or observers. Setting this only
+            saves time: otherwise the checker detects such a read itself, and restarts its search.
 
     Returns:
         A property for `World.properties`.

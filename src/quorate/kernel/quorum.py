@@ -1,4 +1,4 @@
-"""Quorum systems as values: which sets of votes decide, and how a vote stands.
+"""Quorum systems: values that define which sets of nodes are enough to win a vote.
 
 Sources: Gifford, Weighted Voting for Replicated Data, SOSP 1979; Cheung, Ammar and Ahamad, The Grid
 Protocol, 1992; Howard, Malkhi and Spiegelman, Flexible Paxos, OPODIS 2016; Castro and Liskov 2002.
@@ -34,13 +34,17 @@ class QuorumSystem(msgspec.Struct, frozen=True, tag=True, cache_hash=True):
     nodes: tuple[NodeId, ...]
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
-        """Define the quorums. Protocols call `won`, which ignores the votes of non-members.
+        """Return whether `voters` contains a quorum.
+
+        Subclasses override this method. Protocols call `won` instead, which ignores the votes of
+        non-members.
 
         Args:
             voters: Some of the members.
 
         Returns:
-            Whether they contain a quorum. If so, every superset must, too.
+            Whether the voters contain a quorum. If the result is true for a set of voters, it must
+            also be true for every superset.
         """
         raise NotImplementedError
 
@@ -52,8 +56,8 @@ class QuorumSystem(msgspec.Struct, frozen=True, tag=True, cache_hash=True):
             no: The nodes that voted against it.
 
         Returns:
-            `WON` if `yes` contains a quorum, `LOST` if even the missing votes cannot give it one,
-            and otherwise `PENDING`.
+            `WON` if `yes` contains a quorum, `LOST` if the members outside `no` do not contain a
+            quorum, and otherwise `PENDING`.
         """
         members = frozenset(self.nodes)
         if self.holds(yes & members):
@@ -61,7 +65,7 @@ class QuorumSystem(msgspec.Struct, frozen=True, tag=True, cache_hash=True):
         return VoteStatus.PENDING if self.holds(members - no) else VoteStatus.LOST
 
     def won(self, yes: frozenset[NodeId]) -> bool:
-        """Count votes.
+        """Return whether the nodes in `yes` are enough to win a vote.
 
         Args:
             yes: The nodes that voted for something. Those that are not members do not count.

@@ -1,7 +1,8 @@
 """The fields of records, which are Structs, dataclasses and named tuples.
 
 Code that visits the parts of a value uses these functions, so that it overlooks no kind of record.
-An overlooked signature would not be verified, and symmetry would not rename an overlooked node.
+If a record were overlooked, a signature inside it would not be verified, and the checker's symmetry
+reduction would not rename the nodes that it mentions.
 """
 
 from __future__ import annotations

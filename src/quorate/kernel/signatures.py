@@ -1,12 +1,15 @@
 """Authenticated and signed messages, kept apart because they guarantee different things.
 
-`Authenticated` carries a MAC. It convinces its receivers but proves nothing to others, because each
-receiver holds the same key. `Signed` is a proof that anyone may check and relay.
+`Authenticated` carries a MAC. A receiver can verify the sender, but cannot prove to others who sent
+the message, because the receiver holds the same key as the sender. `Signed` is a proof that anyone
+may check and relay.
 
-Inside actors both are symbols that only the kernel creates. A runtime adds the real tags when a
-message leaves the node. On arrival it drops whatever does not verify before an actor sees it: for a
-signature the whole message, for a MAC the receiver's entry. So no actor ever sees a forgery.
-Two symbols are equal if content, author and receivers are; the bytes of the proof do not matter.
+Inside actors, both types are symbolic values that only the kernel creates. The runtime adds the
+real signature or MACs when a message leaves the node, and verifies them when the message arrives.
+If a signature is invalid, the runtime drops the whole message. If a MAC is invalid, the runtime
+drops only the receiver's entry in the `Authenticated` value. So no actor ever sees a forgery. Two
+such values are equal if they have the same content, author and receivers. The bytes of the
+signature or MACs are not compared.
 
 Source: Castro and Liskov, Practical Byzantine Fault Tolerance, TOCS 20(4) 2002, section 3.2.
 """
@@ -45,7 +48,7 @@ class Signed(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_hash=True,
 
     @property
     def author(self) -> NodeId:
-        """The node whose key this is made with."""
+        """The node whose key was used to sign or authenticate the content."""
         return self.signer
 
     def convinces(self, node: NodeId) -> bool:
@@ -61,7 +64,9 @@ class Signed(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_hash=True,
 
 
 class Authenticated(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_hash=True, gc=False):
-    """A message with a MAC for each receiver, convincing no others. Made by `ctx.authenticate`.
+    """A message with a MAC for each receiver. Made by `ctx.authenticate`.
+
+    Only the receivers can verify who sent the message.
 
     Attributes:
         sender: The node that made the MACs.
@@ -87,7 +92,7 @@ class Authenticated(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_has
 
     @property
     def author(self) -> NodeId:
-        """The node whose key this is made with."""
+        """The node whose key was used to sign or authenticate the content."""
         return self.sender
 
     def convinces(self, node: NodeId) -> bool:

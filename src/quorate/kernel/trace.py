@@ -1,7 +1,7 @@
 """The trace format that the simulator, the checker and the runtime share; any run can be replayed.
 
-A file consists of lines of JSON: a header, then one record per step. Events are complete, so that
-`step` can repeat the run. Effects are kept as a digest and as a readable line.
+A file consists of lines of JSON: a header, then one record per step. Events are stored in full, so
+that `step` can repeat the run. Effects are kept as a digest and as a readable line.
 """
 
 from __future__ import annotations
@@ -26,8 +26,8 @@ class Header(msgspec.Struct, frozen=True, kw_only=True):
     """The origin of a trace, from which its world can be built again.
 
     If the run can repeat forever, `loop` is the index of the record at which the repetition starts.
-    `lies` lists the receivers and messages that each traitor may use, and replaces the world's own
-    list. These messages are stored as plain data.
+    `lies` lists the (receiver, message) pairs that each Byzantine node may send, and replaces the
+    world's own list of such pairs. These messages are stored as plain data.
     """
 
     format: int = FORMAT
@@ -93,7 +93,7 @@ class Trace(msgspec.Struct, frozen=True):
     notes: tuple[Note, ...] = ()
 
     def hash(self) -> str:
-        """Digest everything that happened.
+        """Compute a hash of all steps of the run.
 
         Returns:
             32 hex digits, which are the same for equal runs, in any process.

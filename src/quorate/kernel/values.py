@@ -26,9 +26,11 @@ Timer = str | tuple[str, ...]
 T = TypeVar("T")
 
 Stable = Annotated[T, msgspec.Meta(extra={"durable": "stable"})]
-"""Survives a crash; synced to disk before the sends and outputs of the step that changed it."""
+"""Marks a field that survives a crash. When a step changes the field, the new value is synced to
+disk before the step's messages and outputs leave the node."""
 Lazy = Annotated[T, msgspec.Meta(extra={"durable": "lazy"})]
-"""Written without an fsync: a crash may lose the latest writes, but never an earlier one alone."""
+"""Marks a field that is written to disk without an fsync. A crash may lose the latest writes, but
+if a write survives, all earlier writes survive too."""
 
 
 class Message(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):

@@ -20,10 +20,11 @@ PPM = 1_000_000
 class Network(enum.Enum):
     """What the checker's network may do to messages.
 
-    The simulator draws its own faults, but FIFO links keep their order; see `Faults.fifo`.
+    The simulator chooses its own network faults at random, but it keeps the order of messages on
+    FIFO links; see `Faults.fifo`.
 
-    It may do the same to messages that a node sends to itself. Simulated and real nodes that stay
-    up get those exactly once.
+    In the checker, these faults also affect the messages that a node sends to itself. A simulated
+    or real node receives its own messages exactly once, unless it crashes.
     """
 
     SET = "set"  # messages stay forever: loss, duplication and reordering
@@ -38,9 +39,10 @@ class Clocks(msgspec.Struct, frozen=True, kw_only=True):
     Attributes:
         tick_ms: The length of a tick, in milliseconds.
         ticks: The most ticks in a run.
-        drift_ppm: Each clock is always too fast, or always too slow, by so many parts per million.
-        assumed_ppm: The drift for which the actors are configured, if they have such a setting.
-            It has no effect on a run; a counterexample names it next to the actual drift.
+        drift_ppm: Each clock is always too fast, or always too slow, by this many parts per
+            million.
+        assumed_ppm: The drift for which the actors are configured, if they have such a setting. It
+            has no effect on a run; a counterexample shows this value next to the actual drift.
     """
 
     tick_ms: int
@@ -62,7 +64,7 @@ class Clocks(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def paces_ms(self) -> tuple[int, ...]:
-        """How far a clock may advance in each tick: the least and the most."""
+        """The smallest and largest number of milliseconds by which a clock advances per tick."""
         off_ms = self.tick_ms * self.drift_ppm // PPM
         return tuple(sorted({self.tick_ms - off_ms, self.tick_ms + off_ms}))
 
@@ -77,24 +79,27 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
         network: What the checker's network may do to messages.
         crashes: The most crashes in a run of the checker.
         crashable: The nodes that may crash. None means all.
-        bounds: What the actors' own limits cut off, in words, for the verdict to mention.
-        synchronous: Whether the properties assume synchrony: no message is lost or takes
-            more than 100 ms, forced writes included. Campaigns then draw no other faults.
+        bounds: Descriptions of the limits that the actors themselves put on a run. The verdict
+            mentions these limits.
+        synchronous: Whether the properties assume synchrony: no message is lost or takes more than
+            100 ms, forced writes included. Simulation campaigns then inject only faults that
+            respect this assumption.
         returning: Whether crashed nodes restart in a synchronous world. Otherwise they stay down.
         symmetry: Groups of interchangeable blocks. A block holds nodes or values that belong
             together: `((("a1",), ("a2",)), (("p1", "v1"), ("p2", "v2")))`.
         byzantine: For each Byzantine node, the (receiver, message) pairs that it may send at
             any time, in place of what its process would send.
         bounded: Says whether, in a given state, one of the `bounds` keeps a role from going on.
-        within: Says whether the checker explores a state; a state constraint in TLC's terms. Use it
-            to keep a search finite, as in `lambda state: state.actors["n1"].term <= 2`.
-            A state just beyond the bound is counted and judged, but its successors are not, and
-            the verdicts say so. The simulator ignores the bound.
-        rounds: The integer fields, besides those of ballots, that hold round numbers. Give them if
-            nothing depends on how high rounds are; a run can then repeat while its ballots grow.
+        within: Says whether the checker explores a state. TLC calls this a state constraint. Use it
+            to keep a search finite, as in `lambda state: state.actors["n1"].term <= 2`. A state
+            just beyond the bound is counted and judged, but its successors are not, and the
+            verdicts say so. The simulator ignores the bound.
+        rounds: The integer fields, besides those of ballots, that hold round numbers. Name these
+            fields if the protocol never depends on the absolute value of a round. The checker can
+            then find runs that repeat with ever higher ballots.
         clocks: How time passes in the checker. Needed for `Timed` actors.
         delivers: Whether `eventually` may assume that every message arrives in the end. Otherwise a
-            message that is sent once may be lost for good, if `network` loses messages.
+            message that is sent once may be lost permanently, if `network` loses messages.
 
     Raises:
         UsageError: If two roles or properties share a name, or a field names an unknown node.
@@ -172,7 +177,10 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def _check_names(world: World) -> None:
-    """Raise UsageError if a name is used twice, or an instance is not on its runner's node."""
+    """Raise UsageError if a name is used twice, or if a protocol instance is on the wrong node.
+
+    An instance must be on the same node as the role that runs it.
+    """
     hosts = world.hosts()
     names = [role.me for process in world.processes for role in roles_of(process)]
     # A node may have the name of one of its own roles, but not that of a role elsewhere.

@@ -20,26 +20,33 @@ class LeaseRevoked(NamedTuple):
 
 
 class LockKeyRemoved(NamedTuple):
-    """The key of a lock's holder or waiter was deleted, or taken from its lease."""
+    """The key of a lock's holder or waiter was deleted, or detached from its lease."""
 
     key: bytes
     owner: str
 
 
 class ObjectDeletion(NamedTuple):
-    """The head of an object or a state machine was deleted. `key` is that of the head."""
+    """A replicated object or a state machine was deleted.
+
+    `key` is the head key of its log. Deleting that key is what deletes the object.
+    """
 
     key: bytes
 
 
 class ObjectImport(NamedTuple):
-    """An object or a state machine was imported. `key` is the marker that the import deletes."""
+    """A replicated object or a state machine was imported.
+
+    `key` is a marker key that never exists. An import sends a delete of this key only so that the
+    store reports the import.
+    """
 
     key: bytes
 
 
 class Retirement(NamedTuple):
-    """The key that retires the store was written."""
+    """RETIRED_KEY was written, so the store now rejects reads and writes of keys and leases."""
 
 
 AuditedChange = (

@@ -10,8 +10,9 @@ from typing import NamedTuple
 PROCESS_BYTES = 128 << 20
 """The memory for the interpreter, the buffers of connections, and the reserve for locks."""
 CAPACITY_PERCENT = 40
-"""The share of the remaining memory that the store and its history may use. A replica that catches
-up holds its former state beside the fetched one, and every replica holds the end of its log."""
+"""The share of the remaining memory that the store and its history may use. The rest is needed
+because every replica also holds the latest entries of its log, and a replica that catches up holds
+both its old state and the state that it has fetched."""
 CAPACITY_BYTES_MIN = 4 << 20
 HISTORY_SHARE = 4
 """The history may use a quarter of the capacity."""
@@ -28,7 +29,8 @@ class Capacity(NamedTuple):
 def capacity_of(memory_bytes: int, history_bytes: int) -> Capacity:
     """Return the largest quota and history for a replica with `memory_bytes` (0: no limit).
 
-    `history_bytes` is the configured limit of the history. A low one leaves more for the quota.
+    `history_bytes` is the configured limit of the history. A lower limit leaves more memory for the
+    quota.
     """
     if not memory_bytes:
         return Capacity()

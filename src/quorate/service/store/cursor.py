@@ -13,13 +13,15 @@ CHUNK_BYTES = 256 << 10
 CHUNK_ITEMS = 500
 
 StoredItem = tuple[bytes, int, int, int, int]
-"""Value, create revision, mod revision, version and lease. A plain tuple takes the least memory."""
+"""What the store keeps for a key: its value, create revision, mod revision, version and lease. This
+is a plain tuple, because a tuple takes the least memory."""
 VALUE: Final = 0
 CREATE_REVISION: Final = 1
 MOD_REVISION: Final = 2
 VERSION: Final = 3
 LEASE: Final = 4
-"""The positions of these fields. They equal `messages.Target`, whose members are slower to use."""
+"""The indexes of the fields of a `StoredItem`. The members of `messages.Target` have the same
+values, but are slower to use than plain integers."""
 Chunk = list[tuple[bytes, StoredItem]]
 """Keys with their items, in key order."""
 T = TypeVar("T")
@@ -58,7 +60,10 @@ class Cursor:
         self._preserved: Any = SortedDict()  # old items; None if the key did not exist
 
     def preserve(self, key: bytes, item: StoredItem | None) -> None:
-        """Save the current `item` of a key that is about to change, if it is still to be read."""
+        """Save the current `item` of a key that is about to change.
+
+        The item is saved only if the cursor has yet to read that key.
+        """
         if key < self._start or (self._end and key >= self._end):
             return
         if (self._position is None or key > self._position) and key not in self._preserved:

@@ -1,8 +1,9 @@
 """Executes the commands with which etcd clients join, update and leave the queue of a lock.
 
-A native contender has a lease of its own, and leaves by revoking it. An etcd client uses one lease
-for many keys and locks, so it needs commands that change only its own key in one queue. Each is
-checked here, and then runs as an ordinary transaction.
+Quorate's own client uses a separate lease for each place in a queue, and leaves the queue by
+revoking that lease. An etcd client uses one lease for many keys and locks, so it needs commands
+that change only its own key in one queue. Each command is checked here, and then runs as an
+ordinary transaction.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ Transact = Callable[[Put | Delete | Txn], Result]
 
 
 def enqueue(machine: Machine, command: Enqueue, transact: Transact) -> Result:
-    """Add an etcd client's key to the queue of a lock, unless its lease already has one there."""
+    """Add an etcd client's key to a lock's queue, unless the queue has a key with that lease."""
     queue = command.queue
     lease = command.lease
     if lease not in machine.leases:
@@ -77,7 +78,11 @@ def proclaim(machine: Machine, command: Proclaim, transact: Transact) -> Result:
 
 
 def dequeue(machine: Machine, command: Dequeue, transact: Transact) -> Result:
-    """Delete the user's own key from a queue. With `if_waiting`, the first key is not deleted."""
+    """Delete the user's own key from a queue.
+
+    If `command.if_waiting` is set and the key is first in the queue, the key holds the lock, and is
+    not deleted.
+    """
     if (rejection := _check_owner(machine, command.key)) is not None:
         return rejection
     place = QueueKey.parse(command.key)

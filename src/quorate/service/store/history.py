@@ -1,7 +1,8 @@
 """The undo log: the latest changes to keys, each with the item that it replaced.
 
-It serves watches and reads of the past. It is replicated state, like the keys: a transaction may
-read the past, so replicas that disagreed on the oldest revision would diverge.
+The history serves watches, and reads at earlier revisions. Like the keys, it is part of the
+replicated state. A transaction may read at an earlier revision, so replicas would diverge if they
+disagreed on the oldest revision that can be read.
 """
 
 from __future__ import annotations
@@ -32,16 +33,19 @@ _revision_of = itemgetter(2)
 
 
 class History:
-    """A bounded list of changes, which consists of whole revisions.
+    """A bounded list of changes. The changes of one revision are kept or discarded together.
 
     Attributes:
         compacted: The oldest revision that can be read.
-        known_since: All changes after this revision are known: `compacted`, or the one before.
+        known_since: The history has all changes after this revision. It equals either `compacted`
+            or `compacted - 1`.
         changes_max: The maximum number of changes that are kept.
         bytes_max: The maximum memory that the changes may use.
-        capacity_bytes: The memory that the replicas have for the changes, which may be less.
-        size_bytes: The size of the keys and old values. New values belong to the keyspace, or to
-            the later change that has replaced them.
+        capacity_bytes: The memory that the replicas have for the changes, which may be less than
+            `bytes_max`.
+        size_bytes: The size of the keys and old values. A new value is not counted with its change.
+            It is counted in the keyspace, or as the old value of the later change that has replaced
+            it.
     """
 
     def __init__(self, changes: Iterable[Change] = (), compacted: int = 0) -> None:
@@ -65,10 +69,11 @@ class History:
             self._recorded.append(change)
 
     def start_recording(self) -> None:
-        """Also keep new changes for `take_recorded`.
+        """Start to collect new changes in a separate list, which `take_recorded` returns.
 
-        Watchers cannot read them from the history itself: a single log entry may make more changes
-        than the history holds, or compact it, and an up-to-date watch must still miss nothing.
+        A watch that is up to date must not miss any change, so it cannot rely on the history
+        itself. A single log entry may make more changes than the history holds, or may compact the
+        history.
         """
         self._recorded = []
 
@@ -107,7 +112,10 @@ class History:
                 return
 
     def compact(self, revision: int, *, keep_changes: bool = False) -> None:
-        """Discard the changes before a revision, and its own changes unless `keep_changes`."""
+        """Discard the changes that were made before `revision`.
+
+        The changes made at `revision` are discarded too, unless `keep_changes` is true.
+        """
         last = revision - 1 if keep_changes else revision
         cut = bisect_right(self._changes, last, key=_revision_of)
         self.size_bytes -= sum(map(change_size, self._changes[:cut]))
@@ -118,7 +126,8 @@ class History:
     def check_invariants(self, revision: int, get: Callable[[bytes], StoredItem | None]) -> None:
         """Raise ProtocolBug unless the history is consistent. Call this between commands.
 
-        The history must lead up to the store's `revision`, and to the items that `get` returns.
+        No change may be newer than the store's `revision`, and the latest change to each key must
+        have written the item that `get` returns for that key.
         """
         require(
             self.compacted - 1 <= self.known_since <= self.compacted <= revision,

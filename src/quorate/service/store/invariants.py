@@ -3,8 +3,8 @@
 A replica whose store is inconsistent must stop. If it went on, it would serve wrong results, and
 pass them on to other replicas in its snapshots. There are two kinds of checks:
 
-- Those that take constant time are always made, at the place where the invariant could break. They
-  are written as `if ...: raise violation(...)`, which costs a write no function call.
+- Checks that take constant time are always made, at the place where the invariant could break. They
+  are written as `if ...: raise violation(...)`, so that they add no function call to a write.
 - `StateMachine.check_invariants` recomputes every counter and index, which takes time in proportion
   to the size of the store. Simulations run it through `replication/invariant_checker.py`.
 """

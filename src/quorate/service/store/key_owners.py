@@ -28,7 +28,11 @@ class KeyOwners:
             self.memory_bytes[owner] += memory_of(key)
 
     def transfer(self, key: bytes, old_bytes: int, owner: str, new_bytes: int) -> None:
-        """Refund a key's old item to its owner, and charge the new item to `owner` ("": nobody)."""
+        """Make `owner` the owner of a key, and update the memory that each user is charged for.
+
+        The previous owner is refunded `old_bytes`, and `owner` is charged `new_bytes`. If `owner`
+        is "", the key is left without an owner.
+        """
         former = self.by_key.get(key, "")
         if owner:
             self.memory_bytes[owner] += new_bytes
@@ -46,6 +50,6 @@ class KeyOwners:
             self._changed.add(key)
 
     def track_changes(self) -> set[bytes]:
-        """Return a set to which each key is added whose owner changes. The caller clears it."""
+        """Return a set that collects the keys whose owner changes. The caller clears the set."""
         self._changed = set()
         return self._changed

@@ -32,7 +32,11 @@ ITEM_BYTES = 300
 
 
 class _ChangedKeys(set[bytes]):
-    """A set of changed keys. It poses as a cursor, so tracking costs nothing when it is unused."""
+    """A set of changed keys.
+
+    The keyspace notifies this set of changes in the same way as it notifies cursors. Writes
+    therefore need no extra check for whether changes are being tracked.
+    """
 
     def preserve(self, key: bytes, item: StoredItem | None) -> None:
         self.add(key)
@@ -251,9 +255,9 @@ class Keyspace:
         return heapq.merge(unchanged, former, reverse=query.reverse)
 
     def _undone(self, query: Range) -> dict[bytes, StoredItem | None]:
-        """Return the old items of the keys in a range that have changed since a query's revision.
+        """Return the keys in the query's range that have changed since the query's revision.
 
-        The item is None for a key that did not exist at that revision.
+        Each key maps to the item that it had at that revision, or to None if it did not exist then.
         """
         if query.revision is None:
             return {}

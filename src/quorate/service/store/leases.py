@@ -56,7 +56,7 @@ class StoredLease(
 
 
 def _is_native(key: bytes) -> bool:
-    """Return whether a key is reserved for a recipe of a native client, such as a lock.
+    """Return whether a key is reserved for a feature of Quorate's own client, such as a lock.
 
     The key with which an etcd client queues for a lock has the same prefix, but does not count.
     """
@@ -87,8 +87,9 @@ class Leases:
             reused, so a late renewal cannot extend someone else's lease, in this store or another.
         memory_bytes: The approximate memory that the leases use.
         counts: The number of leases of each owner.
-        extension_ms: Under PBFT, how much longer the leases last that the current batch grants or
-            renews. None under the other protocols. It is not part of the replicated state.
+        extension_ms: Under PBFT, the extra time that is added to each lease that the current batch
+            grants or renews. None under the other protocols. This value is not part of the
+            replicated state.
     """
 
     def __init__(
@@ -150,7 +151,7 @@ class Leases:
         return sorted(self._keys.get(id, ()))
 
     def is_reserved(self, id: int) -> bool:
-        """Return whether a native client's reserved key, such as that of a lock, has this lease."""
+        """Return whether a lease has a key reserved for Quorate's own client, such as a lock's."""
         return id in self._reserved_keys
 
     def ids(self) -> list[int]:
@@ -236,7 +237,8 @@ class Leases:
     def end_emptied(self) -> None:
         """Revoke the leases with `ends_with_keys` that have lost their last key.
 
-        Call this at the end of a command, whose later operations may still attach keys to them.
+        Call this only at the end of a command, because a later operation of the same command may
+        attach a new key to such a lease.
         """
         while self._emptied:
             id = self._emptied.pop()
@@ -256,7 +258,10 @@ class Leases:
         return keys
 
     def revoke_unused(self, owner: str) -> None:
-        """Revoke a user's leases that have no keys, faster than `revoke` would one by one."""
+        """Revoke all of a user's leases that have no keys.
+
+        This is faster than calling `revoke` for each lease.
+        """
         for lease in self.snapshot():
             if lease.owner == owner and lease.id not in self._keys:
                 self._leases.pop(lease.id)

@@ -31,9 +31,10 @@ class EntryKind(enum.IntEnum):
     PURGE_SESSIONS = 2
     """Drops the sessions that their clients have closed."""
     DROP_HISTORY = 3
-    """Discards the history, whose old values would keep a full disk full."""
+    """Discards the history, to free the space that its old values take on a full disk."""
     RESTORED = 4
-    """Gives the store a new id in the same lineage, because it was restored from a copy."""
+    """Gives the store a new id, because the store was restored from a copy. The new id keeps the
+    random bits of the old id, which are called its lineage; see `api.store_ids`."""
     MEMORY_LIMITS = 5
     """Records the memory limits of replicas, which may lower the quota."""
 
@@ -65,7 +66,8 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
         kind: What the entry does.
         stamp: How `now_ms` was measured.
         callers: The user who sent each batch. Empty if authentication is disabled.
-        memory_limits: The new limit of some replicas, in bytes; 0 for one that has been removed.
+        memory_limits: The new memory limits in bytes, by the name of the replica. The value is 0
+            for a replica that has been removed.
     """
 
     origin: int

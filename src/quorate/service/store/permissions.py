@@ -65,7 +65,7 @@ class Permissions:
         _RULES.get(type(request), Permissions._nobody)(self, request)
 
     def personalize(self, request: RequestT) -> RequestT:
-        """Return the request with this user in each WhoAmI."""
+        """Return the request, with this user's name filled in for each `WhoAmI` read in it."""
         if not isinstance(request, messages.Query):
             return request
         if messages.WhoAmI not in map(type, request.reads):
@@ -186,7 +186,7 @@ class Permissions:
 
 
 def _is_own_batch(put: messages.Put) -> bool:
-    """Return whether a put sends to a group as the member whose lease it uses."""
+    """Return whether a put writes a group member's messages, and uses that member's lease."""
     # The key names the lease, and the store checks that the lease is the user's own. If Bob could
     # write Alice's key with his own lease, the group would take his messages for hers.
     return messages.is_batch_key(put.key) and put.key.endswith(messages.batch_suffix(put.lease))

@@ -1,9 +1,9 @@
-"""The quotas of users: how much memory each may make a replica keep.
+"""The quotas of users, which limit how much of a replica's memory each user may occupy.
 
-A user is charged for the keys that it wrote last, for its leases, and for its sessions with their
-results. All of that is replicated state, so every replica rejects the same commands. Watches and
-queued requests exist on one replica only; `replication/client_memory.py` charges those to the same
-quota. ADR 69 has the reasons.
+A user is charged for each key whose latest write came from that user, for its leases, and for its
+sessions with their results. All of that is replicated state, so every replica rejects the same
+commands. Watches and queued requests exist on one replica only; `replication/client_memory.py`
+charges those to the same quota. ADR 69 has the reasons.
 """
 
 from __future__ import annotations
@@ -17,11 +17,13 @@ from quorate.service.store.users import UserTable
 DEFAULT_BYTES_MAX = 128 << 20
 DEFAULT_BYTES_MIN = 1 << 20
 DEFAULT_SHARE = 4
-"""The default quota of a user is a quarter of the store's, within these bounds."""
+"""The default quota of a user is a quarter of the store's quota, but at least DEFAULT_BYTES_MIN and
+at most DEFAULT_BYTES_MAX."""
 QUOTA_SHARE_MAX = 0.8
 """Operators are warned once a user or the store has used this share of its quota."""
 LOCK_RESERVE_BYTES = 1 << 20
-"""The room of a user's locks and leases, beyond its quota and its reserve for compaction."""
+"""The extra memory that a user's locks and leases may use after the user has exhausted both the
+quota and the reserve for compaction."""
 COMPACTION_RESERVE_BYTES_MIN = 1 << 20
 COMPACTION_RESERVE_BYTES_MAX = 64 << 20
 
@@ -57,14 +59,15 @@ def limit_of(tier: Tier, quota_bytes: int, lock_reserve_bytes: int) -> int:
 
 
 def default_quota(store_quota_bytes: int) -> int:
-    """Return the quota of a user none of whose roles has one."""
+    """Return the quota that applies to a user if none of the user's roles has a quota."""
     return min(max(store_quota_bytes // DEFAULT_SHARE, DEFAULT_BYTES_MIN), DEFAULT_BYTES_MAX)
 
 
 def quota_of(name: str, users: UserTable, store_quota_bytes: int) -> int | None:
     """Return the largest quota of a user's roles, or the default if none of them has one.
 
-    Returns None if only the store's quota applies: to administrators, and without authentication.
+    Returns None if only the store's quota applies. This is the case for administrators, and when
+    authentication is disabled.
     """
     user = users.users.get(name)
     if user is None or ADMIN_ROLE in user.roles:

@@ -37,24 +37,26 @@ CLOSED_MS = 60_000
 RESULTS_MAX = 1 << 14
 """A session with this many unacknowledged results accepts no further commands."""
 DETAILS_BYTES_MAX = 8 << 20
-"""The total size, over all sessions, of the remembered results that contain items or nested
-results. Beyond it, the oldest are truncated: they still say whether and when the command was
-applied."""
+"""The limit on the total size of the remembered results that contain items or nested results, over
+all sessions. If the limit is exceeded, the oldest of these results are truncated. A truncated
+result still says whether and when the command was applied."""
 SESSION_BYTES = 1 << 10
 RESULT_BYTES = 200
 """The memory that is charged for a session, and for each result or item that it remembers."""
 SESSION_RESERVE_BYTES = 2 << 20
-"""The memory for sessions that no quota is charged for. Deleting a key needs a session, so without
-this reserve, a user who has reached its quota could never get below it again."""
+"""The amount of memory that sessions may use before they count towards a quota. Deleting a key
+needs a session, so without this reserve, a user who has reached its quota could never get below it
+again."""
 GUARANTEED_COMMANDS = 4
-"""How many commands, counted from its floor, a session executes even if its user has no room for
-results. Its client can therefore always continue, although with fewer commands in flight."""
+"""The number of commands that a session executes even if its user has no quota left for their
+results. They are counted from the oldest command whose result the client still needs. The client
+can therefore always continue, although with fewer commands in flight."""
 EVICTIONS_MAX = 10_000
 """The maximum number of idle sessions that one batch evicts."""
 REMOVED_OWNER = "-"
 """The owner of the sessions of removed users. It is not a valid name."""
 REMOVED_SESSION_BYTES = 256
-"""The memory that is charged for such a session, which never has results."""
+"""The memory that is charged for a session of a removed user. Such a session never has results."""
 
 Details = tuple[int, int, WriteResult]
 """A session id, the number of a command, and the command's complete result."""
@@ -146,8 +148,9 @@ class Sessions:
     ) -> list[Result]:
         """Execute the commands of a batch that have not been executed yet, and return all results.
 
-        A result is never dropped to make room, or its command could be executed twice. Instead, a
-        command for whose result the `quota` has no room is not executed, and gets Code.OVERLOADED.
+        A result is never dropped to make room, because its command could then be executed twice. If
+        `quota` has no room for another result, the command is not executed, and gets
+        Code.OVERLOADED.
 
         Raises:
             RequestFailed: If the session is unknown, belongs to another user, cannot be opened, or
@@ -279,7 +282,7 @@ class Sessions:
         self._remove(oldest)
 
     def evict_idle(self, now_ms: int) -> None:
-        """Evict the sessions that have been unused for IDLE_MS, which no client uses any more."""
+        """Evict the sessions that have been unused for IDLE_MS, and so count as abandoned."""
         idle = takewhile(lambda item: item[1].used_ms + IDLE_MS <= now_ms, self._sessions.items())
         for id, _ in list(islice(idle, EVICTIONS_MAX)):
             self._remove(id)

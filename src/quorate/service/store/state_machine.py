@@ -57,7 +57,8 @@ from quorate.service.store.users import Caller, UserTable
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, WorkLimit
 
 RESERVE_BYTES = 8 << 20
-"""The room of locks and leases in a full store, beyond the reserve for compaction."""
+"""The extra memory that locks and leases may use after the store has exhausted both its quota and
+the reserve for compaction."""
 _UNDO_CHUNK_CHANGES = 2_000
 _SUCCEEDED = WriteResult(succeeded=True)
 _SESSION_COMMANDS = messages.OpenSession, messages.CloseSession, messages.NoOp
@@ -69,7 +70,10 @@ _Description = StoreInfo | Identity | Directory | list[int] | list[Usage] | list
 
 
 class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
-    """The first part of a snapshot: the counters and limits. All that can grow is in chunks."""
+    """The first part of a snapshot, which holds the store's counters and limits.
+
+    All data that can grow, such as keys and leases, follows in `SnapshotChunk` records.
+    """
 
     slot: int
     revision: int
@@ -91,14 +95,14 @@ class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
 
 
 class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
-    """A later part of a snapshot.
+    """One of the parts of a snapshot that follow its header.
 
     Attributes:
-        items: Items. A store is restored fastest if they are in key order.
-        leases: Leases.
+        items: Keys with their stored items. A store is restored fastest if they are in key order.
+        leases: Some of the store's leases, without their keys.
         undo: Changes, oldest first, as key, revision and old item. Their new items can be derived
             from the later changes and the current items, so no value is stored twice.
-        owners: The owner of each of the `items`; empty if none has one.
+        owners: The owner of each of the `items`; empty if no item has an owner.
         sessions: Sessions with their ids, the least recently used first.
         details: The complete results that sessions remember, oldest first.
         users: Parts of the table of users; see `UserTable.parts`.
@@ -188,7 +192,9 @@ class StateMachine:
         return min(self.quota_bytes, self._capacity_bytes)
 
     def set_memory_limits(self, changes: dict[str, int], faults_max: int = 0) -> None:
-        """Record the memory limits of some replicas (0: none), and fit the store into the smallest.
+        """Record the memory limits of some replicas, and fit the store into the smallest limit.
+
+        A value of 0 in `changes` removes the limit of that replica.
 
         The `faults_max` smallest limits are ignored. Otherwise one faulty replica could announce a
         tiny limit, and have all writes rejected.
@@ -222,11 +228,11 @@ class StateMachine:
         return self.keyspace.is_retired
 
     def has_room(self, tier: Tier) -> bool:
-        """Check whether the writes of a tier may make the store grow."""
+        """Return whether the store's memory usage is within the limit for writes of this tier."""
         return self.used_bytes <= quotas.limit_of(tier, self.active_quota_bytes, RESERVE_BYTES)
 
     def check_room(self, tier: Tier) -> Code | None:
-        """Return why the user may not make the store grow, or None if that is allowed."""
+        """Return an error code if the store or the user has no room for this tier, or else None."""
         if not self.has_room(tier):
             return Code.STORE_FULL
         if self._user_quota is None:
@@ -248,7 +254,8 @@ class StateMachine:
     ) -> list[list[Result] | RequestFailed]:
         """Apply a log entry. Returns, for each batch, its results or the error that rejected it.
 
-        `on_change` is an `OnChange` that first gets the index of the batch.
+        `on_change` is called as `on_change(index, user, change)` for each change that belongs in
+        the audit log. `index` is the position of the batch in the entry.
         """
         self.store_id = self.store_id or entry.origin
         # An entry's time counts only if its leader had applied all earlier entries. Suppose that n1
@@ -353,7 +360,8 @@ class StateMachine:
             owner: The client to which the session must belong.
             budget: The work limit, shared by all batches that are applied in one go.
             caller: The authenticated user who sent the batch, if any. Overrides `owner`.
-            on_change: Is told of the changes that belong in the audit log.
+            on_change: Called with the user and the change, for each change that belongs in the
+                audit log.
 
         Raises:
             RequestFailed: If the session is unknown, belongs to someone else, or cannot be opened;
@@ -387,12 +395,14 @@ class StateMachine:
         return results
 
     def is_certain_release(self, batch: messages.Write) -> bool:
-        """Return whether a batch without a user has only releases that are certain to apply.
+        """Return whether a batch contains only `Release` commands that are certain to be applied.
 
-        Certain means that they will be neither rejected nor deferred.
+        A command is certain to be applied if it will be neither rejected nor deferred. This method
+        is for batches that have no authenticated user.
 
-        Only such a batch may get ReleaseOrdered before it is applied. The client resends a rejected
-        release, but until then, others would find the lock taken.
+        Only such a batch may be acknowledged with `ReleaseOrdered` before it is applied. If an
+        acknowledged release were rejected, other clients would find the lock still held until the
+        client had resent the release.
         """
         return all(
             # The work limit may defer the revocation of a lease with more keys.
@@ -437,7 +447,7 @@ class StateMachine:
         return bool(user) and self.leases[lease].owner != user and not self.users.is_admin(user)
 
     def check_lease(self, lease: int, *, protects_reserved: bool = False) -> Code | None:
-        """Return why the user may not use a live lease, or None if that is allowed."""
+        """Return an error code if the current user may not use this live lease, or else None."""
         if self.is_foreign(lease):
             return Code.PERMISSION_DENIED
         # etcd's tools can list all leases. Revoking the lease of a native lock with one of them
@@ -530,7 +540,7 @@ class StateMachine:
             self._on_change(self.user, change)
 
     def note_detached(self, key: bytes, old: StoredItem) -> None:
-        """Report that a command takes a key from its lease, if that breaks a lock."""
+        """Report to the audit log if detaching this key from its lease breaks a lock."""
         # A holder releases a lock by revoking its lease or, as an etcd client, with Dequeue.
         owner = self.leases[old[LEASE]].owner
         if key.startswith(LOCKS_PREFIX):
@@ -900,7 +910,7 @@ class Restorer:
             self._leases.pop(id, None)
 
     def add_owners(self, owners: Iterable[tuple[bytes, str]]) -> None:
-        """Add keys with their owners. `take_over` does not keep the former ones."""
+        """Record the owners of keys. `take_over` does not copy the owners from the former store."""
         self._owners.update((key, sys.intern(owner)) for key, owner in owners)
 
     def add(self, chunk: SnapshotChunk) -> None:

@@ -67,16 +67,16 @@ class Machine(Protocol):
     user: str
 
     def check_lease(self, lease: int, *, protects_reserved: bool) -> Code | None:
-        """Return why the user may not use a live lease, or None if that is allowed."""
+        """Return an error code if the current user may not use this live lease, or else None."""
 
     def note_detached(self, key: bytes, old: StoredItem) -> None:
-        """Note that a key is taken from its lease."""
+        """Report to the audit log if detaching this key from its lease breaks a lock."""
 
     def report(self, change: AuditedChange) -> None:
         """Report a change that belongs in the audit log."""
 
     def check_room(self, tier: Tier) -> Code | None:
-        """Return why the user may not make the store grow, or None if that is allowed."""
+        """Return an error code if the store or the user has no room for this tier, or else None."""
 
     def check_revision(self, revision: int) -> Code | None:
         """Return why a revision cannot be read, or None if it can."""
@@ -86,7 +86,11 @@ class Machine(Protocol):
 
 
 def queue_key_of(item: Item) -> bytes | None:
-    """Return the queue key of an item, if the item may be an etcd client's plain key."""
+    """Return the key in a lock's queue that would correspond to this item.
+
+    For a lock, etcd's Go client uses a plain key such as `deploy/7b`, which has a corresponding key
+    in the lock's queue. Return None if the item cannot be such a plain key.
+    """
     if (name := name_in_plain_key(item.key, item.lease)) is None:
         return None
     return QueueKey(queue_of(name), item.create_revision, item.lease).key
@@ -272,7 +276,7 @@ class TxnExecution:
         return self._result(bool(keys), deleted=len(keys), previous=previous)
 
     def _leave_queue(self, deleted: Item) -> None:
-        """Delete the queue key of a deleted key, if that was the plain key of an etcd client."""
+        """Remove an etcd client from a lock's queue, if `deleted` was its key for that lock."""
         if (key := queue_key_of(deleted)) is None:
             return
         if self._keyspace.get(key) is not None and (lease := self._keyspace.delete(key)[LEASE]):

@@ -1,4 +1,4 @@
-"""The pages in which administrators list the users' usage and the leases."""
+"""Builds paginated lists for administrators: the memory usage of each user, and the leases."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ class MeteredStore(Protocol):
 def all_usage(machine: MeteredStore) -> list[Usage]:
     """Return the usage of each user, sorted by name.
 
-    Removed users are included while they still own something. The first entry is the rest of the
-    store, which belongs to no user.
+    Removed users are included while they still own something. The first entry reports the memory
+    that belongs to no user.
     """
     key_bytes = machine.keyspace.owners.memory_bytes
     names = {*machine.users.users, *key_bytes, *machine.leases.counts} - {""}
@@ -75,7 +75,7 @@ def users_at_quota(machine: MeteredStore) -> list[str]:
 
 
 def users_near_quota(machine: MeteredStore) -> list[str]:
-    """Return the sorted users that have used most of their quotas, but can still put."""
+    """Return the users who are close to their quotas but have not exceeded them, sorted by name."""
     return [
         name
         for name in sorted(machine.users.users)

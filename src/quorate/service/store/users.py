@@ -1,4 +1,7 @@
-"""The users, roles and tokens of a store. They are replicated like keys, but no range reaches them.
+"""The users, roles and tokens of a store.
+
+They are replicated like keys, but are stored separately, so no request for a range of keys can read
+or change them.
 
 Permissions are not checked here. Under Paxos, the leader checks them before it proposes a write
 (`server/auth.py`). Under PBFT, each replica checks them just before it applies a write
@@ -38,14 +41,15 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
 
     Attributes:
         users: The users by name.
-        roles: The roles by name, without the built-in one.
+        roles: The roles by name, without the built-in admin role.
         role_quotas: The quota of each role that has one, in bytes.
         tokens: The tokens by their hashes.
         root_hashes: The hashes of the root tokens that were adopted from configuration files,
             oldest first. Each is adopted only once, so that a revoked token stays revoked although
             it is still in the file.
         version: The number of changes so far.
-        user_versions: For each user, the latest change that may have removed a permission or token.
+        user_versions: For each user, the `version` of the latest change that may have removed one
+            of the user's permissions or tokens.
         digest: A checksum of all changes so far.
     """
 
@@ -70,7 +74,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return parts
 
     def add_part(self, part: UserTable) -> None:
-        """Add the next of another table's `parts`."""
+        """Merge one part of another table into this table. Add parts in the order of `parts()`."""
         self.version = part.version
         self.digest = part.digest
         self.root_hashes += part.root_hashes
@@ -93,7 +97,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     def user_of(self, token_hash: str, now_s: float) -> str:
         """Return the user whom a token identifies at `now_s` (Unix time).
 
-        Raises Unauthenticated.
+        Raises Unauthenticated if the token is unknown or has expired.
         """
         token = self.tokens.get(token_hash)
         if token is None:

@@ -15,12 +15,15 @@ CHANGES_PER_UNIT = 16
 BYTES_PER_UNIT = 16 << 10
 """How many bytes of values can be compared in one unit of work."""
 RESULT_BYTES_PER_UNIT = 100
-"""How many bytes of items in a result count as one unit. This also keeps the results of a batch
-within one frame."""
+"""How many bytes of items in a result count as one unit. Counting these bytes as work also keeps
+the results of a batch small enough for one network frame."""
 
 
 class WorkLimit:
-    """The remaining work. A command that starts before the limit is reached runs to completion."""
+    """Counts how much more work may be done for one log entry.
+
+    A command that starts before the limit is reached runs to completion.
+    """
 
     def __init__(self) -> None:
         self._left = ENTRY_WORK
