@@ -1,7 +1,7 @@
 """The audit log: who changed users, limits, members, credentials or objects, and failed logins.
 
-Each event is one JSON object in the logger `quorate.audit`. Its fields are named one by one, and a
-command is never logged whole, so that no token, hash or secret can get into the log.
+Each event is one JSON object in the logger `quorate.audit`. Only selected fields of a command are
+logged, never the whole command, so that no token, hash or secret can get into the log.
 """
 
 from __future__ import annotations
@@ -31,14 +31,17 @@ from quorate.service.store.audited_changes import (
 log = logging.getLogger("quorate.audit")
 
 WINDOW_S = 10.0
-"""Repeats of an event that anybody can cause are counted for this long, and written as one line."""
+"""The length of the window that limits the rate of failed logins and relayed connections.
+
+Anybody can cause these events, so repeats within a window are counted and written as one line.
+"""
 SOURCES_MAX = 20
-"""How many different sources of such events get lines of their own in one window."""
+"""How many different sources of rate-limited events get lines of their own in one window."""
 TEXT_MAX = 200
 
 
 class AuditEvent(enum.StrEnum):
-    """What has happened."""
+    """The kind of an event in the audit log."""
 
     LOGIN_REJECTED = "login.rejected"
     CONNECTION_RELAYED = "connection.relayed"
@@ -78,7 +81,7 @@ class LoginPort(enum.StrEnum):
 
 
 class Origin(NamedTuple):
-    """Who has caused an event. Whatever is unknown is "".
+    """The client that has caused an event. A field is "" if its value is unknown.
 
     Attributes:
         user: The authenticated user.
@@ -119,7 +122,10 @@ class AuditLog:
         self._window_end: asyncio.TimerHandle | None = None
 
     def record(self, event: AuditEvent, origin: Origin = NO_CLIENT, **details: object) -> None:
-        """Write an event. This is not rate-limited, so it must require a permission."""
+        """Write an event to the audit log.
+
+        This method has no rate limit, so use it only for actions that require a permission.
+        """
         user, token, address = (value or None for value in origin)
         who = {"user": user, "token": token, "address": address}
         log.info("%s", audit_line(event, cluster=self._cluster, node=self._node, **who | details))
@@ -134,7 +140,10 @@ class AuditLog:
         self._record_limited(_Source(AuditEvent.LOGIN_REJECTED, port, origin, reason[:TEXT_MAX]))
 
     def connection_relayed(self, address: str) -> None:
-        """Write the address of a client that the leader will see under this replica's address."""
+        """Log the address of a client whose connection this replica relays to the leader.
+
+        The leader sees this replica's address in place of the client's.
+        """
         origin = Origin(address=address)
         self._record_limited(_Source(AuditEvent.CONNECTION_RELAYED, LoginPort.CLIENT, origin, ""))
 

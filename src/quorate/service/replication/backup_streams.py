@@ -56,6 +56,6 @@ class BackupStreams:
         return is_new
 
     def forget(self, requester: Requester) -> None:
-        """Drop a client's snapshot, for which the store has been keeping replaced items."""
+        """Close a client's snapshot, so that the store stops keeping old items for that client."""
         if (stream := self._streams.pop(requester, None)) is not None:
             stream.close()

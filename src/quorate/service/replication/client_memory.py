@@ -12,8 +12,10 @@ from quorate.service.replication.requester import Requester
 from quorate.service.store.state_machine import StateMachine
 
 RESERVE_BYTES = 8 << 20
-"""The memory that a user can have here even if its quota is used up, so that it can still read,
-delete keys and wait for locks."""
+"""The memory that a user's watches and queued requests may take even if the quota is used up.
+
+This reserve lets the user still read, delete keys and wait for locks.
+"""
 WATCH_BYTES = 1_500
 """The approximate memory that a watch uses, not counting the bounds of its range."""
 QUERY_BYTES = 1_000
@@ -42,7 +44,7 @@ class ClientMemory:
         self._machine = machine
 
     def has_room(self, requester: Requester) -> bool:
-        """Return whether the user of a client may make this replica keep more."""
+        """Return whether the client's user has memory left for more watches or queued requests."""
         user = self.users.get(requester, "")
         held_bytes = self.by_user.get(user, 0)
         if held_bytes <= RESERVE_BYTES:
@@ -63,7 +65,7 @@ class ClientMemory:
 
 
 class Charges:
-    """What one part of a replica has charged for each client, so that it can refund all of it."""
+    """Records the memory that one component has charged for each client, to refund it later."""
 
     def __init__(self, memory: ClientMemory) -> None:
         self._memory = memory

@@ -13,7 +13,7 @@ from quorate.service.store.state_machine import StateMachine
 ENTRY_BYTES_MAX = 1 << 20
 RESERVED_BYTES = 256 << 10
 RESERVED_BYTES_PER_KEY = 100
-"""Space reserved in the log for deletions on a full disk: a fixed part, and one for each key."""
+"""The log space reserved for deletions on a full disk: a fixed amount, plus an amount per key."""
 RECHECK_BYTES = 16 << 20
 """How much the store and log may grow before the free space is measured again, because other
 programs also use the disk."""

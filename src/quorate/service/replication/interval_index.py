@@ -15,8 +15,11 @@ from quorate.service.api.messages import KEY_BYTES_MAX
 T = TypeVar("T")
 
 _AFTER_ALL_KEYS = b"\xff" * (KEY_BYTES_MAX + 2)
-"""The end of a range that has none. It is longer than any end that a client can send, because two
-nodes with the same bounds would have no order, and `remove` could leave one in the tree forever."""
+"""The key that stands in for the end of an unbounded range.
+
+This key is longer than any end that a client can send. Otherwise two nodes could have the same
+bounds. They would have no order, and `remove` could leave one of them in the tree forever.
+"""
 
 
 class IndexedRange(Generic[T]):
@@ -48,7 +51,11 @@ class IndexedRange(Generic[T]):
 
 
 class RangeIndex(Generic[T]):
-    """Values by range. A range goes from `start` up to, but not including, `end` (b"": no end)."""
+    """Stores values under ranges of keys, and finds the ranges that contain a given key.
+
+    A range goes from `start` up to, but not including, `end`. If `end` is b"", the range has no
+    upper bound.
+    """
 
     def __init__(self) -> None:
         self._root: IndexedRange[T] | None = None

@@ -11,8 +11,9 @@ OBJECTS_PER_ENTRY = 100
 class InvariantChecker:
     """Checks a store as log entries are applied, at a bounded average cost per entry.
 
-    A store of up to OBJECTS_PER_ENTRY objects is checked after every entry, and a larger one
-    proportionally less often. The history has its own count, because it grows with every write.
+    A store of up to OBJECTS_PER_ENTRY objects is checked after every entry, and a larger store
+    proportionally less often. The history of changes grows with every write, so its own size
+    determines how often a check includes the history.
     """
 
     def __init__(self, machine: StateMachine) -> None:

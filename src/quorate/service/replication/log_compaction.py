@@ -1,12 +1,13 @@
 """Decides when to write a snapshot and truncate the log.
 
 A replica writes a snapshot when its log has grown by half the size of the store. For a large store
-the threshold is an eighth, because the log is also held in memory. If the log grows by a quarter of
-the threshold in the meantime, the snapshot is written faster. Replicas use staggered thresholds, so
-that a majority is not busy with snapshots at once and can acknowledge writes without delay.
+the threshold is an eighth of that size, because the log is also held in memory. If the log grows by
+a quarter of the threshold while a snapshot is being written, the replica speeds up the writing.
+Replicas use staggered thresholds, so that they write their snapshots at different times. A majority
+is then free to acknowledge writes without delay.
 
-A replica with little memory writes snapshots more often. If its log still grows faster than it can
-write them, the leader rejects large writes until its snapshot is complete.
+A replica with little memory writes snapshots more often. If the leader's log still grows too fast
+for the snapshots to keep up, the leader rejects large writes until its snapshot is complete.
 """
 
 from __future__ import annotations
@@ -27,17 +28,23 @@ from quorate.service.store.state_machine import StateMachine
 LOG_BYTES_MIN = 4 << 20
 """The minimum growth of the log between two snapshots, however small the store is."""
 LARGE_LOG_BYTES = 64 << 20
-"""From this size on, saving memory matters more than writing few snapshots."""
+"""The size of the log above which saving memory matters more than writing few snapshots."""
 FULL_DISK_LOG_BYTES_MIN = 4 << 10
-"""The minimum growth on a full disk, where a snapshot may free space."""
+"""The minimum growth of the log between snapshots on a full disk, where they may free space."""
 SLOT_BYTES = 200
-"""The memory that a log slot uses besides its value. It dominates for entries such as renewals."""
+"""The memory that a log slot uses besides its value.
+
+For small entries, such as lease renewals, this overhead is larger than the value.
+"""
 FETCH_FACTOR = 4
 """How many times longer the log may grow while another replica fetches a snapshot. That replica
 also needs the entries after the snapshot, or it would have to start over."""
 MEMORY_SHARE = 32
-"""The log may grow by this fraction of the replica's memory before a snapshot, and as much again
-while that is written. A rewrite of the log holds several copies of the latter part."""
+"""A snapshot is due when the log has grown by the replica's memory divided by this number.
+
+The log may grow by as much again while the snapshot is written. When the log is then rewritten,
+several copies of these later entries are in memory.
+"""
 SMALL_WRITE_BYTES = 4 << 10
 """Writes up to this size, such as those of locks, are never held back for a snapshot."""
 

@@ -1,8 +1,9 @@
 """Decides when a replica announces its memory limit, which then lowers the store's quota.
 
-All replicas hold the same data, so the kernel would kill a majority of them at the same write. No
-replica can prevent that by itself: if it rejected a write that the others apply, their stores would
-diverge. So the limits go through the log, and every replica rejects the same writes.
+All replicas hold the same data, so a majority of them would run out of memory at the same write,
+and be killed by the kernel. No replica can prevent that by itself: if it rejected a write that the
+others apply, their stores would diverge. So the limits are recorded in the log, and every replica
+rejects the same writes.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from quorate.service.store.state_machine import StateMachine
 RESEND_S = 0.1
 """The minimum time between two announcements."""
 SCARCE_BYTES = 2 << 30
-"""With no more memory than this, saving it matters more than the speed of large writes."""
+"""A replica with at most this much memory saves memory at the cost of slower large writes."""
 
 
 class MemoryAnnouncement(Message, frozen=True):
@@ -56,10 +57,11 @@ class MemoryLimit:
     def should_announce(self) -> bool:
         """Return whether to announce the limit now.
 
-        A limit that has room for a full store is announced only to replace an earlier one.
+        If the replica has enough memory for a full store, it announces its limit only to replace a
+        limit that it announced earlier.
 
-        Call this after each entry. That repeats a lost announcement before the store has grown by
-        much, and costs an idle cluster nothing.
+        Call this after each log entry. A lost announcement is then repeated before the store has
+        grown by much, and an idle cluster does no extra work.
         """
         machine = self._machine
         recorded = machine.memory_limits.get(self._me, 0)

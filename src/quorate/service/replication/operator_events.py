@@ -17,7 +17,7 @@ log = logging.getLogger(__name__)
 BURST = 10
 """How many events of one kind are logged in quick succession, and kept for the status."""
 INTERVAL_S = 10.0
-"""After those, one is logged in each such interval, and the others are only counted."""
+"""After a burst, one event of that kind is logged per interval. The others are only counted."""
 TEXT_MAX = 300
 
 

@@ -22,8 +22,11 @@ RETRY_S = 0.005
 FRAME_BYTES = 1 << 20
 """The size at which a response is continued in another frame."""
 UNSENT_BYTES_MAX = 1 << 20
-"""The maximum unsent data for one client, which can request more than fits in memory. The rest is
-sent as the client reads. Its other requests, such as lease renewals, are handled in between."""
+"""The amount of unsent data for one client above which its responses are paused.
+
+A client can request more data than fits in memory, so the rest is sent as the client reads. The
+client's other requests, such as lease renewals, are handled in between.
+"""
 
 
 class TimeSlice:

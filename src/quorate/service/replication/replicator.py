@@ -128,8 +128,9 @@ class Replicator(abc.ABC):
         limits: The limits of the configuration, lowered to suit the replica's memory.
         events: The recent events that are shown to operators.
         audit: The audit log.
-        origins: The token and address of each client. A client that has disconnected stays for as
-            long as one of its writes is pending, so that it cannot evade the audit log.
+        origins: The token id and address of each client. The entry of a disconnected client is kept
+            while any of its writes is pending, so that a client cannot evade the audit log by
+            disconnecting.
         statistics: Counters and latencies for status reports and metrics.
         on_users_changed: Called when users, roles or tokens have changed, before any later change
             to the store is sent to a client.
@@ -258,7 +259,7 @@ class Replicator(abc.ABC):
 
     @property
     def term(self) -> int:
-        """The `term` of `status`, which is in the header of every response of etcd's API."""
+        """The value of `status().term`. etcd's API includes it in every response header."""
         return self.status().term
 
     @property

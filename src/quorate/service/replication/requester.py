@@ -1,4 +1,7 @@
-"""The client to which a response is sent. A process that imports this module loads no protocol."""
+"""The interface through which a replica sends responses to a client.
+
+Importing this module does not load any consensus protocol.
+"""
 
 from __future__ import annotations
 

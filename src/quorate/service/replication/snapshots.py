@@ -49,17 +49,26 @@ ITEM_BYTES = 32
 KEEP_FETCHED_S = 60.0
 """How long an outdated snapshot is kept after another replica last fetched a part of it."""
 CATCH_UP_S = 10.0
-"""How long the log after a snapshot is kept after another replica last fetched a part of it."""
+"""How long a replica counts as still catching up after it last fetched a part of a snapshot.
+
+During this time, the log entries that follow the snapshot are kept for that replica.
+"""
 URGENT_CHUNKS = 16
 """How many chunks of an urgent snapshot are written per iteration of the event loop. This must be
 more than the log can grow in one iteration, or the log would outgrow the store in the meantime."""
 URGENT_BYTES = 4 << 20
-"""Fewer chunks are written at once if they have large values, because they are copied twice."""
+"""The size at which no more chunks are added to one write of an urgent snapshot.
+
+The chunks are copied twice in memory, so fewer are written at once if they have large values.
+"""
 PAUSE_FACTOR = 7
 """The delay after writing a chunk, as a multiple of the time that the chunk took. It keeps
 snapshots from slowing down requests."""
 PAUSE_S_MAX = 1.0
-"""The maximum of that delay. If the process was suspended, a chunk may seem to have taken hours."""
+"""The maximum delay after writing a chunk.
+
+The delay needs a limit because a chunk may seem to have taken hours if the process was suspended.
+"""
 
 _DATA_LOST = "this replica has lost data"
 
@@ -75,7 +84,7 @@ class Record(Message, frozen=True):
     """Replica → replica: the requested record, the offset of the next one, and the file's size.
 
     If the requested snapshot no longer exists, this is the first record of the latest snapshot.
-    `slot` is 0 if there is none.
+    `slot` is 0 if the sender has no snapshot.
     """
 
     slot: int
@@ -123,7 +132,10 @@ class SnapshotWriter:
         self._fd = disk.create(self._path)
 
     def add(self, body: bytes) -> None:
-        """Add a record to the buffer. May run in another thread, as may `flush` and `finish`."""
+        """Add a record to the buffer.
+
+        This method, `flush` and `finish` may be called from another thread.
+        """
         record = bytearray(wal_segment.BODY_AT) + body
         wal_segment.seal(self._salt, self._end + len(self._buffer), record)
         self._buffer += record
@@ -207,7 +219,10 @@ class SnapshotReader:
         raise StorageError(f"{self.path} is damaged: {_DATA_LOST}")
 
     def record_at(self, offset: int) -> Record:
-        """Return the record at an offset, for another replica. Its slot is 0 if it is damaged."""
+        """Return the record at an offset, to be sent to another replica.
+
+        If the file is damaged at that offset, return an empty record whose `slot` is 0.
+        """
         try:
             body, end = next(self.records(offset))
         except StorageError as error:

@@ -25,7 +25,10 @@ CONSECUTIVE_PAGES_MAX = 4
 PROGRESS_S = 1.0
 """The maximum time from a change until all watching clients are told the new revision."""
 BACKLOG_BYTES = 1 << 20
-"""The memory that is charged for a backlog that has been sent in part: its page, and its index."""
+"""The memory that is charged for a lagging watch whose missed changes are only partly sent.
+
+The charge covers the current page of changes, and the index of the changes.
+"""
 
 _Pages = Generator[messages.Changes, None, None]
 OnQueueChecked = Callable[[Any, messages.QueueWatch, bytes | None], None]
@@ -50,7 +53,8 @@ class _Watch(msgspec.Struct, eq=False):
         revision: For a lagging watch, the revision that it will have reached once `pages` are sent.
         needs_snapshot: Whether the items at `revision` have yet to be sent.
         start: The first key whose changes concern the watch. For a QueueWatch, this is the key that
-            is `permits` places ahead, because one from there on must be deleted before it can end.
+            is `permits` places ahead of the waiter's key. The waiter's turn cannot come until that
+            key or a later one is deleted.
         pages: The pages that are being sent to a lagging watch.
     """
 
@@ -85,16 +89,18 @@ class _ChangesByKey:
 class Watchers:
     """The watches of this replica's clients.
 
-    A watch is either in sync, and gets each change as it happens, or it lags, because it is new or
-    its client has stopped reading. A lagging watch catches up from the store's history when its
-    client reads again, so no changes are buffered for it in the meantime.
+    A watch is either in sync or lagging. A watch that is in sync gets each change as it happens. A
+    watch lags if it is new, or if its client has stopped reading. A lagging watch catches up from
+    the store's history when its client reads again, so no changes are buffered for it in the
+    meantime.
 
     A watch that is in sync costs nothing while other keys change. It is found through an index, and
     one Progress message covers all such watches of a client.
 
     Attributes:
-        on_queue_checked: Called whenever a QueueWatch has been checked, with the first of the keys
-            for whose deletion it now waits, or with None if it has ended.
+        on_queue_checked: Called whenever a QueueWatch has been checked. If the watch still waits
+            for a deletion, the last argument is the first key of the range that it now watches. If
+            the watch has ended, that argument is None.
     """
 
     def __init__(self, machine: StateMachine, memory: ClientMemory | None = None) -> None:
@@ -186,7 +192,10 @@ class Watchers:
         self.remove(watch.requester, watch.request.id)
 
     def _end_all_as_retired(self) -> None:
-        """Cancel all watches, which would otherwise wait forever for changes made elsewhere."""
+        """Cancel all watches because the store has been retired.
+
+        A retired store no longer changes, so the watches would otherwise wait forever.
+        """
         for watch in [watch for watches in self._watches.values() for watch in watches.values()]:
             error = error_for(Code.STORE_RETIRED)
             watch.requester.send(messages.ErrorResponse.of(watch.request, error))
@@ -348,7 +357,11 @@ class Watchers:
         return self._paginate(watch.request, changes, self._notified)
 
     def _check_queue(self, watch: _Watch, request: messages.QueueWatch) -> None:
-        """End a lagging QueueWatch, or let it wait for a change to the keys directly ahead."""
+        """Check the position of a lagging QueueWatch's key in its queue.
+
+        End the watch if its key is gone, or if fewer than `permits` keys are ahead. Otherwise let
+        the watch wait for a change to the keys directly ahead.
+        """
         keyspace = self._machine.keyspace
         key = request.key
         # The client's permission was checked only for the range, which may be empty.

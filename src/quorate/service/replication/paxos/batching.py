@@ -58,16 +58,23 @@ class Batcher:
         self._expected = max(self._expected, requests)
 
     def delay_s(self, now: float, waiting: int) -> float:
-        """Return how long to wait for more requests than `waiting`; 0 to begin the round."""
+        """Return how long to wait for more requests, given that `waiting` have already arrived.
+
+        A result of 0 means that the round should begin now.
+        """
         return 0.0 if waiting >= self._expected else max(self._wait_until - now, 0.0)
 
     def check(self, now: float) -> None:
-        """Update `stalled`."""
+        """Set `stalled` to whether the current round is taking much longer than usual."""
         longest_s = max(STALLED_S_MIN, STALLED_FACTOR * self._usual_s)
         self.stalled = self._began is not None and now - self._began > longest_s
 
     def report_stuck(self, now: float, disk_s: float = 0.0) -> bool:
-        """Return True once for every STUCK_S that the round has lasted beyond `disk_s`."""
+        """Return whether the current round should now be reported as stuck.
+
+        The round is first allowed `disk_s` seconds for slow disks. After that, this method returns
+        True once for every STUCK_S seconds that pass.
+        """
         if self._began is None or now - max(self._began + disk_s, self._reported_stuck) < STUCK_S:
             return False
         self._reported_stuck = now

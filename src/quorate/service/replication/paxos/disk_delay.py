@@ -1,9 +1,10 @@
-"""Lets a replica whose own disk is slow allow for that before it suspects the others.
+"""Extends the timeouts of a replica whose own disk is slow, so that it waits longer for peers.
 
-Heartbeats and their responses wait for the fsyncs of their senders. If all disks become slow at
-once, as on shared storage, each new leader would be deposed before its first heartbeat was
-acknowledged, until the protocol's backoff had grown enough. With fsyncs of a second, no lease would
-be renewed for half a minute. Replicas with fast disks add nothing, and still replace a slow leader.
+Heartbeats and their responses wait for the fsyncs of their senders. All disks may become slow at
+once, as on shared storage. Without longer timeouts, each new leader would then be deposed before
+its first heartbeat was acknowledged, until the protocol's backoff had grown enough. With fsyncs of
+a second, no lease would be renewed for half a minute. Replicas with fast disks do not extend their
+timeouts, so they still replace a slow leader.
 """
 
 from __future__ import annotations
@@ -13,18 +14,24 @@ import time
 from collections.abc import Callable
 
 SLOW_SYNC_S = 0.1
-"""The default timeouts allow for faster fsyncs than this."""
+"""The duration at which an fsync counts as slow. The default timeouts cover faster fsyncs."""
 SYNCS_PER_ROUND = 4
-"""A request and its response may each wait for the fsync in progress, and for the next."""
+"""The number of fsyncs that can delay one round of the protocol.
+
+A request and its response may each wait for the fsync in progress, and for the next fsync.
+"""
 SYNC_MAX_S = 2.0
-"""The longest fsync that is allowed for, so that a leader whose disk hangs still steps down."""
+"""The maximum time that the timeouts allow for one fsync.
+
+This limit ensures that a leader whose disk hangs still steps down.
+"""
 DECAY = 0.8
 MEMORY_S = 10.0
-"""For how long a slow fsync counts, unless fast ones follow."""
+"""How long a slow fsync keeps the timeouts extended, unless fast fsyncs follow."""
 
 
 class DiskDelay:
-    """Estimates by how much fsyncs like this replica's delay a round of the protocol.
+    """Estimates how long fsyncs delay a protocol round, if all disks are like the local disk.
 
     Args:
         running_s: Returns for how long the present fsync has been running.

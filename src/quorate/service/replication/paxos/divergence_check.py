@@ -12,7 +12,7 @@ log = logging.getLogger(__name__)
 COMPARE_EVERY = 256
 """The number of slots between two comparisons."""
 COMPARISONS_KEPT = 8
-"""How many comparisons are kept open, because replicas reach a slot at different times."""
+"""The number of slots whose digests are kept, because replicas reach a slot at different times."""
 
 
 class Digest(Message, frozen=True):

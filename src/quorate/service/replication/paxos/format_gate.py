@@ -13,15 +13,18 @@ from quorate.service.api.store_format import check_members
 from quorate.service.replication.paxos.member_probe import HealthCheck
 
 VALID_S = 1.0
-"""How long the members' responses count. A member may go back to an older release at any time."""
+"""How long the formats that the members have reported remain valid.
+
+The reports expire because a member may go back to an older release at any time.
+"""
 
 
 class FormatGate:
-    """Asks the members for their formats when a client wants to raise the store's.
+    """Checks that all members support a format before a client may raise the store to it.
 
     Args:
-        health_check: Asks the members.
-        members: Returns their names.
+        health_check: Asks each member for the newest format that it can apply.
+        members: Returns the names of the members.
     """
 
     def __init__(
@@ -62,5 +65,5 @@ class FormatGate:
         self._is_asking = False
 
     async def stop(self) -> None:
-        """Stop asking."""
+        """Stop asking the members for their formats."""
         await self._tasks.cancel()

@@ -44,14 +44,19 @@ TICK_INTERVAL_MS = 1_000
 """While there are leases, the leader writes the time into the log at least this often. A replica
 that has to restart its count, as after a reboot, loses at most this much of the counted time."""
 TIMER_MARGIN_S = 0.001
-"""Added to the timer, so that the time, rounded down to milliseconds, has reached the expiry."""
+"""An extra delay for the expiry timer.
+
+The store's time is rounded down to milliseconds. This delay ensures that the rounded time has
+reached the expiry when the timer fires.
+"""
 
 
 class LeaseClock:
     """Extrapolates the store's time from the latest entry.
 
-    Followers count as well as the leader, so that an election loses little time. If each new leader
-    started from zero, frequent elections would keep the lock of a dead holder alive forever.
+    Followers measure the elapsed time just as the leader does, so that an election hardly delays
+    the expiry of leases. If each new leader started to measure from zero, frequent elections would
+    keep the lock of a dead holder alive forever.
 
     Args:
         me: The name of this replica.
@@ -79,7 +84,10 @@ class LeaseClock:
         self._timer_at = math.inf
 
     def synchronize(self) -> None:
-        """Restart the count from the store's time. Call this after each entry and snapshot."""
+        """Reset this clock from the time recorded in the store.
+
+        Call this after applying each entry, and after installing a snapshot.
+        """
         stamp = self._machine.stamp
         if stamp.clock == self._id:
             # The latest time in the log was read from this same boot clock, so we know exactly how

@@ -86,7 +86,9 @@ class Membership:
         return {member.name: _role_of(member) for member in self._members.all}
 
     async def change(self, request: Reconfigure, leader: Callable[[], NodeId]) -> None:
-        """Make a change as the leader, and wait until it is decided.
+        """Change the membership or the leader, and wait until the change is decided.
+
+        This replica must be the leader.
 
         Args:
             request: The change.

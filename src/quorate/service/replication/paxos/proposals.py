@@ -45,7 +45,10 @@ counts towards the size of an entry, because replicas cannot respond while they 
 PURGE_INTERVAL_S = 1.0
 """The minimum time between two proposals to drop closed sessions, or to drop the history."""
 QUEUE_SHARE = 8
-"""One user may fill an eighth of the queue. Other users' renewals wait behind all of that."""
+"""One user's share of the write queue is the queue's capacity divided by this number.
+
+The share is limited because other users' lease renewals wait behind that user's queued writes.
+"""
 
 
 class _Pending(msgspec.Struct, frozen=True):
@@ -149,7 +152,11 @@ class Proposals:
         *,
         is_ordered: bool = False,
     ) -> None:
-        """Queue a write. `is_ordered` promises the client that later requests will follow it."""
+        """Queue a write.
+
+        If `is_ordered` is true, send ReleaseOrdered to the client at once. That message promises
+        that later requests will be handled after this write.
+        """
         weight = len(encoded) + COMMAND_BYTES * len(write.commands)
         self._queue.append(_Pending(requester, write, encoded, weight, caller, is_ordered))
         self._queued_bytes += weight
@@ -170,7 +177,10 @@ class Proposals:
         return 0.0 if self._queued_ordered else self.batcher.delay_s(now, len(self._queue))
 
     def propose_writes(self, entry_bytes_max: int) -> None:
-        """Propose an entry with the oldest writes. Only the last may exceed the size limit."""
+        """Propose an entry with the oldest queued writes.
+
+        Only the last write that is added may take the entry's size beyond `entry_bytes_max`.
+        """
         taken = []
         size = 0
         now_ms = clock_ms()

@@ -30,7 +30,10 @@ matters when thousands disconnect at once."""
 
 
 def read_key(read: Read) -> tuple[type, int]:
-    """Return the key of a read among those of its client. All kinds of watches share their ids."""
+    """Return the key that identifies a read among the reads of the same client.
+
+    The ids of all kinds of watches belong to one namespace, and the ids of queries to another.
+    """
     return Query if type(read) is Query else Watch, read.id
 
 

@@ -58,9 +58,15 @@ TAKEOVER_S = 0.5
 TAKEOVER_RETRY_S = 60.0
 """How long a leader whose disk is full waits before it tries to transfer leadership again."""
 RELEASE_DELAY_S = 0.01
-"""How long a release for which nobody waits stays queued, to share the fsync of the next write."""
+"""How long the release of a lock stays queued if no client is waiting for the lock.
+
+The delay lets the release share the fsync of the next write.
+"""
 HISTORY_WORTH_DROPPING_BYTES = 64 << 10
-"""A larger history is discarded before a write is rejected for lack of disk space."""
+"""The size above which the history of changes is discarded when the disk is full.
+
+The leader tries this before it rejects a write for lack of disk space.
+"""
 
 
 class PaxosReplicator(Replicator, RequestServer):
@@ -277,10 +283,10 @@ class PaxosReplicator(Replicator, RequestServer):
             )
 
     def _may_order(self, write: messages.Write) -> bool:
-        """Return whether a release may return while it is only queued.
+        """Return whether a lock's release may be confirmed with ReleaseOrdered while queued.
 
-        Nothing but the promise is early: the release is applied, and the next waiter gets the lock,
-        only once the entry is durable. So a crash takes back nothing that anyone has seen.
+        Only this notice is sent early. The release is applied, and the next waiter gets the lock,
+        only once the entry is durable. A crash therefore undoes no change that anyone has seen.
         """
         return (
             self.machine.is_certain_release(write)

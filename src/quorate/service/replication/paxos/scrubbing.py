@@ -116,7 +116,7 @@ class Scrubber:
 
 
 async def _intact_bytes(path: Path, end: int) -> int:
-    """Return how far a file is intact, looking no further than `end`."""
+    """Return the offset up to which a file is intact. The check stops once it reaches `end`."""
     with open(path, "rb", opener=open_file) as file:
         if hasattr(os, "posix_fadvise"):  # read the disk, not the page cache
             await asyncio.to_thread(os.posix_fadvise, file.fileno(), 0, end, os.POSIX_FADV_DONTNEED)

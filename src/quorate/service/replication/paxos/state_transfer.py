@@ -24,8 +24,11 @@ RETRY_S = 2.0
 """How long to wait for a record before resending the request."""
 SILENCE_S_MIN = 6.0
 SILENCE_S_MAX = KEEP_FETCHED_S
-"""The bounds of the timeout after which a silent source is abandoned. Between them, the timeout is
-the duration of the transfer so far, because another source would have to start from scratch."""
+"""The bounds of the timeout after which a replica stops fetching from a silent source.
+
+Within these bounds, the timeout equals the duration of the transfer so far. A long transfer is
+worth a longer wait, because a transfer from another source would have to start from scratch.
+"""
 
 
 class StateTransfer:

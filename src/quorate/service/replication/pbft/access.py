@@ -1,8 +1,9 @@
 """Authenticates the clients of a Byzantine cluster, and checks their permissions.
 
-A client's name includes its ticket (see `client_name`), so the check of an operation depends only
-on that operation, on the store, and on the hash of root's token in the stamp of its batch. Every
-correct replica reaches the same result, even when it replays its log under other settings.
+A client's name includes a ticket, which proves that the client acts for a token (see
+`client_name`). The check of an operation therefore depends only on that operation, on the store,
+and on the hash of root's token that is recorded in the operation's batch. Every correct replica
+reaches the same result, even when it replays its log under other settings.
 """
 
 from __future__ import annotations
@@ -48,7 +49,7 @@ class AccessControl:
         return AccessControl(self._cluster, root_hash, self._machine)
 
     def verify_ticket(self, client: NodeId) -> str:
-        """Return the hash of the token for which a client acts, or ""."""
+        """Return the hash of the token for which a client acts, or "" if it has no valid ticket."""
         return token_hash_in(client, self._cluster)
 
     def is_new_root(self, client: NodeId) -> bool:
@@ -81,7 +82,10 @@ class AccessControl:
     def authorize(
         self, client: NodeId, request: RequestT, now_s: float
     ) -> tuple[RequestT, Caller | None]:
-        """Return a valid request as it is to be executed, and its caller if there are users.
+        """Check the permissions for a validated request.
+
+        Return the request in the form in which it is to be executed, together with its caller. The
+        caller is None if authentication is disabled.
 
         Args:
             client: The name of the client, which the protocol has authenticated.

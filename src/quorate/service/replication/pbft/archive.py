@@ -1,8 +1,9 @@
 """The checkpoints of a replica on disk: a snapshot, and what each later checkpoint has changed.
 
-The changes of a checkpoint are a file `<number>.changes` in the format of a snapshot. Its first
-record is the digest of the tree that they apply to. When these files have grown to half the size of
-the store, a new snapshot is written in the background, and replaces them.
+The changes of each checkpoint are stored in a file `<number>.changes`, in the format of a snapshot.
+The file's first record is the digest of the Merkle tree to which the changes apply. When these
+files have grown to half the size of the store, a new snapshot is written in the background, and
+replaces them.
 
 A corrupt file does not make loading fail. Every digest is computed from the data, so corrupt files
 merely yield other trees. If the checkpoint that the protocol asks for is not among those that were
@@ -46,14 +47,14 @@ from quorate.service.store.state_machine import SnapshotChunk, encode
 SUFFIX = ".changes"
 WRITING_FILE = "new changes"
 FILE_BYTES_MIN = 64 << 10
-"""Added to the size of each file of changes, so that many small ones also cause a snapshot."""
+"""An overhead counted for each `.changes` file, so that many small files also cause a snapshot."""
 KEPT_MAX = WINDOW // CHECKPOINT_INTERVAL + 2
 """How many checkpoints are kept: the stable one, those in the window, and one that was fetched."""
 RETRY_S = 1.0
 
 
 class _Changes(msgspec.Struct, array_like=True):
-    """A record of a file of changes: the pieces of new records, and the keys of removed ones."""
+    """One record in a `.changes` file: encoded new tree leaves, and the keys of removed leaves."""
 
     pieces: list[bytes] = []
     removed: list[tuple[Table, bytes]] = []
@@ -63,7 +64,7 @@ _decode_changes = msgspec.msgpack.Decoder(prepared(_Changes)).decode
 
 
 class _Kept(NamedTuple):
-    """A checkpoint, which needs the files of changes up to this number."""
+    """A checkpoint's tree, and the number of the last `.changes` file needed to rebuild it."""
 
     tree: InnerNode
     number: int
@@ -155,7 +156,9 @@ class Archive:
     # Writing.
 
     async def add(self, tree: InnerNode) -> tuple[int, int]:
-        """Return once a checkpoint is durable. Retries for as long as the disk is full or failing.
+        """Write a checkpoint to disk, and return once it is durable.
+
+        The write is retried for as long as the disk is full or failing.
 
         Returns:
             The number and the size of the records that differ from the checkpoint before.

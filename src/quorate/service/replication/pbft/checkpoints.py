@@ -1,7 +1,8 @@
 """Takes, serves and restores the checkpoints of the store, as the protocol requests.
 
-The protocol knows a checkpoint of the store only by its digest. A checkpoint is durable here before
-the protocol learns of it, and the protocol's log has the batches after it.
+The protocol knows a checkpoint of the store only by its digest. This module makes each checkpoint
+durable before the protocol learns that digest. The protocol's log holds the batches that follow the
+checkpoint.
 """
 
 from __future__ import annotations
@@ -166,8 +167,8 @@ class Checkpoints:
     async def _transfer(self) -> None:
         """Fetch the requested checkpoint from other replicas, and install it.
 
-        If a later one has been requested in the meantime, fetch the difference, which takes less
-        time with each round.
+        If a later checkpoint has been requested in the meantime, also fetch the difference between
+        the two checkpoints. Each such round takes less time than the round before.
         """
         self._events.record(EventKind.SNAPSHOT, "fetching a checkpoint to catch up")
         began = time.monotonic()

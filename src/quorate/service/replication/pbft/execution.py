@@ -45,8 +45,10 @@ from quorate.service.store.users import Caller
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, ENTRY_WORK, WorkLimit
 
 RESPONSE_BYTES_MAX = 1 << 20
-"""The maximum total size of the responses to one operation, apart from the items that writes
-return. The work limit of the operation bounds those."""
+"""The maximum total size of the responses to one operation.
+
+Items that writes return may exceed this size. They are bounded by the operation's work limit.
+"""
 PAGE_BYTES = RESPONSE_BYTES_MAX // 4
 """The target size of a page. A page can exceed it by one item, and by a few bytes for each item."""
 RESULT_BYTES_MAX = 32
@@ -66,7 +68,8 @@ class Executor:
     names the replicas, whose operations announce their formats and memory limits.
 
     Attributes:
-        on_audited: Called with a client, its user, and each change or backup that it has made.
+        on_audited: Called for each audited change and each backup. The arguments are the client,
+            the client's user, and the change or the backup request.
     """
 
     def __init__(
@@ -88,7 +91,7 @@ class Executor:
         )
 
     def execute_batch(self, batch: Ordered) -> tuple[bytes, ...]:
-        """Execute operations at the time that was agreed for them, and return their results."""
+        """Advance the store to the batch's agreed time, run the batch, and return its results."""
         if batch.stamp is not None:
             self.machine.store_id = self.machine.store_id or _first_store_id(batch, batch.stamp)
             self._agreed_access = self.access.under(batch.stamp.settings)

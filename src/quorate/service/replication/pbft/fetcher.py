@@ -3,9 +3,9 @@
 The fetcher descends from the root, and only into nodes that it does not have. Each piece is checked
 against the digest in its parent, so no source needs to be trusted.
 
-Each request goes to the source that has cost the least time so far, and an invalid or missing
-response counts as a long time. This spreads the load, and a source that is slow on purpose cannot
-take up more of the time than any other.
+Each request goes to the source on which the fetcher has spent the least time so far. An invalid or
+missing response counts as a very slow response. This spreads the load, and a source that is slow on
+purpose cannot take up more of the fetcher's time than any other source.
 """
 
 from __future__ import annotations
@@ -93,7 +93,7 @@ class Fetcher:
     async def fetch(
         self, root: bytes, present: InnerNode, is_obsolete: Callable[[], bool]
     ) -> InnerNode:
-        """Return the tree with the digest `root`, which shares what it can with `present`.
+        """Fetch the tree with the digest `root`, reusing the nodes of the local tree `present`.
 
         Raises:
             Abandoned: If a correct source has failed to supply it, and `is_obsolete()` is true.
@@ -110,7 +110,10 @@ class Fetcher:
         return tree
 
     async def _complete(self, wanted: list[_Wanted]) -> None:
-        """Fetch these nodes and all below them, depth first, so that little is ever incomplete."""
+        """Fetch the wanted nodes and all their descendants.
+
+        The order is depth first, so that few nodes are waiting for their children at any time.
+        """
         known = self._known
         self._done_bytes += sum(
             known[reference.digest].size_bytes for reference in wanted if reference.digest in known
@@ -148,7 +151,7 @@ class Fetcher:
         ]
 
     async def _request(self, wanted: list[_Wanted]) -> tuple[bytes, ...]:
-        """Fetch and verify the pieces of one or more of these nodes, from the first on."""
+        """Fetch and verify the pieces of the first nodes in `wanted`. Return at least one piece."""
         while True:
             source = self.choose_source()
             began = time.monotonic()
@@ -171,7 +174,10 @@ class Fetcher:
         return min(self._cost_s, key=self._cost_s.__getitem__)
 
     def are_valid(self, pieces: tuple[bytes, ...], digests: list[bytes]) -> bool:
-        """Return whether each piece has the digest at its index. There may be fewer pieces."""
+        """Return whether each piece hashes to the digest at the same index of `digests`.
+
+        There may be fewer pieces than digests.
+        """
         # The root's digest is confirmed by f + 1 replicas, and each verified piece supplies the
         # digests of its children. Without this check, one faulty source could plant any key or
         # user in a replica that catches up, or in a backup.

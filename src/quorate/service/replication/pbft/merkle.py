@@ -1,10 +1,11 @@
 """An immutable Merkle tree of records, placed by the hashes of their keys.
 
-An inner node, or *branch*, with up to BUCKET_RECORDS records is a *bucket*, whose children are
-these records. A larger one is a *fork*, which divides them among 16 branches by the next four bits
-of the hash. So the shape depends on the keys alone: replicas with the same records have the same
-digest, whatever the order of their updates. An update copies the paths to the changed records and
-shares the rest, so keeping an old tree costs only what has changed since.
+An inner node is also called a *branch*. A branch with up to BUCKET_RECORDS records below it is a
+*bucket*, whose children are these records. A branch with more records is a *fork*, which divides
+the records among 16 branches by the next four bits of each key's hash. So the shape depends on the
+keys alone: replicas with the same records have the same digest, whatever the order of their
+updates. An update copies the paths to the changed records and shares the rest, so keeping an old
+tree costs only what has changed since.
 
 The *piece* of a node is its encoding, which is sent in a state transfer. The node's digest is the
 SHA-256 of its piece, and the piece of a branch contains the digests of its children.
@@ -62,7 +63,11 @@ class Leaf(msgspec.Struct, frozen=True, eq=False, gc=False):
 
 
 class InnerNode(msgspec.Struct, frozen=True, eq=False, gc=False):
-    """An inner node. It has `count` records below it, and pieces of `size_bytes` in all."""
+    """An inner node of the tree.
+
+    `count` is the number of records below the node. `size_bytes` is the total encoded size of the
+    node and all its descendants.
+    """
 
     children: tuple[Any, ...]
     digest: bytes
@@ -83,7 +88,7 @@ class InnerNode(msgspec.Struct, frozen=True, eq=False, gc=False):
 
 Node = Leaf | InnerNode
 Edits = Mapping[bytes, Leaf | None]
-"""The new record for each key; None removes it."""
+"""Maps each changed key to its new record, or to None if the key is to be removed."""
 _Edit = tuple[int, bytes, Leaf | None]
 
 
@@ -104,7 +109,7 @@ _NO_CHILDREN = (EMPTY,) * (1 << FORK_BITS)
 
 
 def updated(tree: InnerNode, edits: Edits) -> InnerNode:
-    """Return the tree after some edits. The time that this takes hardly depends on its size."""
+    """Return the tree with the edits applied. The time taken hardly depends on the tree's size."""
     return _updated(tree, _placed(edits), 0) if edits else tree
 
 
@@ -176,7 +181,10 @@ def difference(old: InnerNode, new: InnerNode) -> Iterator[tuple[bytes, Leaf | N
 
 
 def node_at(tree: InnerNode, path: bytes) -> Node | None:
-    """Return the node that is reached by taking the child with each of these numbers in turn."""
+    """Return the node at `path`, or None if there is no such node.
+
+    Starting at the root, each byte of `path` is the index of the child to descend into.
+    """
     node: Node = tree
     try:
         for index in path:

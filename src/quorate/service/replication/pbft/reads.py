@@ -30,7 +30,7 @@ class FastReads:
     """The read-only path of one replica.
 
     Args:
-        executor: Has the store, and reads it as for an ordered query.
+        executor: Holds the store, and executes reads in the same way as ordered queries.
         has_due_lease: Whether a lease has expired by this host's clock, but is still in the store.
     """
 

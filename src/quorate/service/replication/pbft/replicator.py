@@ -169,7 +169,7 @@ class PbftReplicator(Replicator):
             self.checkpoints.restore(output)
 
     def _announce(self) -> None:
-        """Put this replica's format and memory limit into the log, unless they are there."""
+        """Announce this replica's format and memory limit, unless the store already has them."""
         if self.executor.format_of(self.config.node) != FORMAT:
             self.submit(Tick(FORMAT.to_bytes(FORMAT_BYTES)))
         elif self.memory_limit.should_announce():

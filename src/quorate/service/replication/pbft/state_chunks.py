@@ -2,9 +2,9 @@
 
 Each response is a chunk of *pieces*, the encoded nodes of a Merkle tree (see `merkle`).
 
-Each peer has one request at a time, a delay after each response, and a budget of bytes. The budget
-suffices to copy the store twice, and to follow its changes. Beyond that it refills only slowly, so
-a faulty replica cannot have the store sent again and again.
+The server handles one request of each peer at a time, and waits after each response. Each peer also
+has a budget of bytes, which suffices to copy the store twice and to follow its changes. Beyond that
+the budget refills only slowly, so a faulty replica cannot have the store sent again and again.
 """
 
 from __future__ import annotations
@@ -19,14 +19,17 @@ from quorate.service.replication.pbft.archive import Archive
 from quorate.service.replication.pbft.merkle import InnerNode, node_at
 
 RESPONSE_BYTES = 256 << 10
-"""A response ends with the piece that takes it beyond this size."""
+"""The size of a response beyond which no further piece is added."""
 BYTES_PER_S = 64 << 20
 DELAY_FACTOR = 3
 DELAY_S_MAX = 0.25
-"""The delay after a response is its size divided by BYTES_PER_S, plus DELAY_FACTOR times as long as
-it took to build, up to DELAY_S_MAX."""
+"""The maximum delay after a response.
+
+The delay is the sum of two terms: the size of the response divided by BYTES_PER_S, and DELAY_FACTOR
+times the time that it took to build the response.
+"""
 REQUEST_BYTES = 4 << 10
-"""The charge for a request, in addition to the size of its response."""
+"""The bytes that each request takes from a peer's budget, besides the size of the response."""
 BUDGET_STORES = 2
 BUDGET_BYTES_MIN = 16 << 20
 """A full budget is BUDGET_STORES times the size of the store, plus BUDGET_BYTES_MIN."""
@@ -89,7 +92,10 @@ class PieceServer:
             del self._clients[next(iter(self._clients))]
 
     def note_checkpoint(self, records: int, size_bytes: int) -> None:
-        """Add the changes of a new checkpoint to each budget, and drop trees that nobody reads."""
+        """Refill each replica's budget by enough to fetch the changes of a new checkpoint.
+
+        Also drop the trees that were kept for peers which have stopped sending requests.
+        """
         expired_s = time.monotonic() - PINNED_S
         for reader in self._replicas.values():
             reader.spent_bytes = max(reader.spent_bytes - size_bytes - records * PATH_BYTES, 0)
@@ -137,7 +143,7 @@ class PieceServer:
         reader.delay = loop.call_later(min(delay_s, DELAY_S_MAX), self._respond, peer, reader)
 
     def may_send(self, spent_bytes: float, budget_bytes: int) -> bool:
-        """Return whether a peer that has spent so much gets more pieces."""
+        """Return whether a peer has some of its budget left, and so may be sent more pieces."""
         return spent_bytes < budget_bytes
 
     def read(self, tree: InnerNode, paths: tuple[bytes, ...]) -> tuple[bytes, ...]:

@@ -31,7 +31,10 @@ from quorate.service.store.state_machine import (
 from quorate.service.store.users import UserTable
 
 BLOCK_REVISIONS = 32
-"""How many revisions of the history share a record, unless they are larger than a chunk."""
+"""How many revisions of the history form a block.
+
+A block is stored as one record, or as several if it is larger than a chunk of a snapshot.
+"""
 
 Undo = tuple[bytes, int, StoredItem | None]
 _Values = dict[bytes, Any]
@@ -47,12 +50,15 @@ class Table(enum.IntEnum):
     LEASES = 2
     HISTORY = 3
     SESSIONS = 4
-    """Their order decides which is evicted next, so it is part of the state. Each record names its
-    predecessor, so moving one session changes only three records."""
+    """The sessions of clients.
+
+    The order of the sessions decides which is evicted next, so the order is part of the state. Each
+    record names its predecessor, so moving one session changes only three records.
+    """
     DETAILS = 5
-    """The long results of sessions, linked in the same way."""
+    """The long results that sessions keep. As in SESSIONS, each record names its predecessor."""
     USERS = 6
-    """The parts of the table of users, by their positions."""
+    """The table of users, split into parts. The key of each record is the index of its part."""
     OWNERS = 7
     """The owner of each key that has one."""
 
@@ -106,7 +112,10 @@ class _Chain:
         self._last = next((key for key in values if key not in self._next), b"")
 
     def move_to_end(self, entries: Mapping[Any, Any]) -> _Values:
-        """Put entries last, by their ids, and remove those that are None. Returns the changes."""
+        """Move entries to the end of the list, and return the records that have changed.
+
+        `entries` maps ids to entries. An id that maps to None is removed from the list.
+        """
         changes: _Values = {}
         for key in map(encode, entries):
             if key in self._values:
@@ -146,7 +155,7 @@ class StateTree:
     """
 
     def __init__(self, machine: StateMachine) -> None:
-        """Begin with a store that is empty."""
+        """Start tracking the changes of `machine`, which must be empty."""
         self.tree = EMPTY
         self._machine = machine
         self._track()
@@ -210,7 +219,10 @@ class StateTree:
         return _changes(present, values)
 
     def install(self, tree: InnerNode) -> None:
-        """Replace the store's state with a tree's, in one step. Equal keys and leases stay."""
+        """Replace the state of the store with the state in `tree`, in one step.
+
+        Keys and leases that are the same in both states are kept, and not rebuilt.
+        """
         present = self.refresh()
         items = dict(merkle.difference(present.children[Table.ITEMS], tree.children[Table.ITEMS]))
         leases = dict(

@@ -1,8 +1,9 @@
 """Requests a tick when a lease is due, because the agreed time advances only with requests.
 
-The primary requests it first. A backup does so only if the lease is still there a while later, and
-then runs its view timer as for any request. That way, a faulty primary cannot keep a dead holder's
-lock alive by ordering nothing. While no lease is due, nothing is sent or written.
+A tick is an empty operation. The primary is the first to request a tick. A backup does so only if
+the lease is still there a while later, and then runs its view timer as for any request. That way, a
+faulty primary cannot keep a dead holder's lock alive by ordering nothing. While no lease is due,
+nothing is sent or written.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ def time_of_day_ms() -> int:
 
 
 class Ticker:
-    """Watches the next expiry of a lease on this host's clock.
+    """Requests a tick when this host's clock shows that a lease is due to expire.
 
     Args:
         clock: What the replicas assume about time.
@@ -53,7 +54,7 @@ class Ticker:
         self._ticked_for_ms = 0  # the expiry that the latest tick was for
 
     def schedule(self) -> None:
-        """Set the timer, after the store has changed."""
+        """Set the timer for the next expiry of a lease. Call this after the store has changed."""
         if not self._machine.leases:
             return
         loop = asyncio.get_running_loop()
@@ -74,7 +75,7 @@ class Ticker:
         self._timer_at = math.inf
 
     def grace_ms(self) -> int:
-        """Return how long after a lease is due this replica requests a tick.
+        """Return the delay between a lease becoming due and this replica requesting a tick.
 
         A backup waits until any timestamp that a correct replica would accept for the tick is late
         enough to expire the lease.

@@ -30,8 +30,11 @@ from quorate.service.store.state_machine import StateMachine
 WATCHES_MAX = 100_000
 """The maximum number of watches of one client."""
 EARLY_WATCHES_MAX = 1_000
-"""The maximum number of watches of one client that start at a revision which this replica has not
-reached. The limit is lower because they are all examined again after each batch."""
+"""The maximum number of early watches of one client.
+
+A watch is early if it starts at a revision that this replica has not reached. This limit is lower
+than WATCHES_MAX because all early watches are examined again after each batch.
+"""
 SWEEP_S = 5.0
 """The interval at which disconnected clients' feeds are dropped, and expired tokens noticed."""
 
@@ -46,7 +49,7 @@ class Feed:
         acknowledged: How many of them the client has received.
         reported: The revision and store of the latest Progress that came with a reply.
         watches: The watches that were admitted, by id.
-        early: The requests for those that begin at a revision that this replica has yet to reach.
+        early: The requests for watches that begin at a revision that this replica has yet to reach.
     """
 
     def __init__(self, node: Node, client: NodeId, id: int) -> None:
@@ -89,7 +92,7 @@ class Feed:
 
 
 class Feeds:
-    """The feeds of this replica's clients, one for each.
+    """Manages one feed, a stream of watched changes, for each client of this replica.
 
     Args:
         node: The node, to which clients are linked.
@@ -122,7 +125,10 @@ class Feeds:
         self._sweep_timer: asyncio.TimerHandle | None = None
 
     def on_message(self, client: NodeId, message: Subscribe | Received) -> None:
-        """Handle a message from a client. If an earlier one is missing, its feed is lost."""
+        """Handle a message from a client.
+
+        If an earlier request of the client has not arrived, respond with FeedLost.
+        """
         number = message.number if isinstance(message, Subscribe) else message.requests
         if isinstance(message, Subscribe) and number == 0:
             self._open(client, message.feed)
@@ -138,7 +144,10 @@ class Feeds:
                 self._node.tell(client, Push(feed.id, feed.sent, b""))
 
     def notify(self, clients: Iterable[NodeId]) -> None:
-        """Send the changes of a batch that has just been executed for these clients."""
+        """Send the changes of the batch that has just been executed to the watches.
+
+        `clients` are the clients with operations in the batch. They also get a progress report.
+        """
         if not self._feeds:
             return
         # Check permissions before sending. One batch may revoke a user's token and then write a
@@ -156,7 +165,10 @@ class Feeds:
             self.report_progress(client)
 
     def report_progress(self, client: NodeId) -> None:
-        """Report the progress of a client's watches immediately, because its reads wait for it."""
+        """Tell a client at once which revision its watches have reached.
+
+        The client's reads wait for this report.
+        """
         feed = self._feeds.get(client)
         position = self._machine.revision, self._machine.store_id
         if feed is not None and feed.watches and feed.reported != position:
