@@ -88,7 +88,8 @@ class AsyncLock(BaseLock):
         does not raise `LockLost` if the lock was lost earlier: call `check` for that.
 
         Raises:
-            UsageError: If neither this task nor a task that has finished acquired the lock.
+            UsageError: If this task has not acquired the lock. As an exception, any task may
+                release a lock whose acquiring task has finished.
         """
         await self._holds.take_for_release(self._caller()).contender.release()
 

@@ -64,7 +64,10 @@ class Watchdog:
         self.lease.on_end = None
 
     def uncancel(self) -> bool:
-        """Undo the watchdog's cancellation. Returns False if an external one is pending, too."""
+        """Undo the watchdog's cancellation of the task.
+
+        Returns False if other code has also cancelled the task.
+        """
         return self._task.uncancel() <= self._earlier_cancellations
 
 
@@ -105,9 +108,12 @@ class Holds:
         return holds[0] if holds and caller not in self._contenders else None
 
     def take_for_release(self, caller: Owner) -> Hold:
-        """Return the acquisition that `release` ends, and forget it unless it is a block's.
+        """Return the acquisition that `release` ends.
 
-        Raises UsageError if the caller has none.
+        The acquisition is also removed from this object, unless a `with` block has made it and
+        still needs it on exit.
+
+        Raises UsageError if the caller has no acquisition to release.
         """
         holds = [hold for hold in self._holds.copy() if hold.contender.token]
         own = [hold for hold in holds if hold.owner is caller]
@@ -162,7 +168,7 @@ class _Claims:
         self._buckets = buckets
 
     def named(self, name: str) -> list[_Claim]:
-        """Return the claims of a lock whose leases have not ended."""
+        """Return the claims on the lock with this name, except those whose leases have ended."""
         claims = self._buckets[hash(name) % self.BUCKETS].get(name, ())
         return [claim for claim in claims if _is_live(claim.lease())]
 
@@ -205,7 +211,11 @@ def claim(contender: Contender) -> None:
 
 
 def own_leases(name: str, *, blocks_thread: bool) -> list[LeasedKey]:
-    """Return the leases of locks with this name that cannot be released while the caller waits."""
+    """Return the leases on locks with this name that the caller would wait for in vain.
+
+    Their holders cannot release them while the caller waits, for example because the caller is the
+    holder.
+    """
     task = current_task()
     claims = [
         claim

@@ -51,8 +51,8 @@ class Holder(msgspec.Struct, frozen=True):
     Attributes:
         host: The host name of the process; for an etcd client, its IP address.
         pid: The process id; 0 for an etcd client.
-        since: When the process joined the queue, as a Unix timestamp from its own clock; for an
-            etcd client, from that of a replica.
+        since: When the process joined the queue, as a Unix timestamp from its own clock. For an
+            etcd client, the timestamp comes from a replica's clock.
         permits: The number of concurrent holders that the process allows; 1 for a lock.
     """
 
@@ -86,7 +86,7 @@ class GracePeriod(Unavailable):
     """The store has failed over, and cannot tell yet whether a lock is free.
 
     Attributes:
-        remaining_s: Seconds until it can.
+        remaining_s: Seconds until the store can tell whether the lock is free.
     """
 
     remaining_s = 0.0
@@ -176,7 +176,8 @@ class Contender:
         Raises:
             TimeoutError: If the lock is not free in time, or a limited wait would deadlock.
             UsageError: If an unlimited wait would deadlock, because `own` takes all permits.
-            Unavailable: If the store did not respond, or its grace period outlasts the call.
+            Unavailable: If the store did not respond, or if it has failed over and cannot tell in
+                time whether the lock is free.
         """
         core = self.spec.core
         wait_s = self._wait_s = self.spec.wait_s if wait_s is None else wait_s
@@ -207,7 +208,7 @@ class Contender:
     async def _attempt(
         self, deadline: float | None, own: Sequence[LeasedKey], limit: asyncio.Timeout
     ) -> bool:
-        """Queue once. Returns False if the contender has to queue again."""
+        """Join the queue once, and wait for the lock. Returns False if a retry is needed."""
         try:
             return await self._queue(deadline, own)
         except GracePeriod as grace:
@@ -371,7 +372,11 @@ def _require_own_key(items: Sequence[Item], lease: LeasedKey) -> None:
 
 
 def holder_in(value: bytes) -> Holder:
-    """Decode the value of a queue key. A malformed entry must remain listable and evictable."""
+    """Decode the value of a queue key.
+
+    A malformed value gives an unknown holder instead of an error, so that its entry can still be
+    listed and evicted.
+    """
     try:
         holder: Holder = decode_json(value, Holder)
     except BadMessage:

@@ -1,4 +1,4 @@
-"""Finds the entries of an old sequence again in a new one, in which most have kept their places."""
+"""Matches the entries of an old sequence with a new sequence in which few of them have moved."""
 
 from __future__ import annotations
 

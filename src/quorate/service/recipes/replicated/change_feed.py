@@ -101,7 +101,10 @@ class ChangeFeed:
         return _StoredChange(fields, deleted, items, size, resolution)
 
     async def next(self) -> ObjectChange[Any] | None:
-        """Wait for the next change. Returns None after `close`. Cancelling this loses nothing."""
+        """Wait for the next change, and return it. Returns None after `close`.
+
+        No change is lost if this call is cancelled.
+        """
         await self.copy.follower.waiters.wait(
             lambda: (
                 self._is_closed or self._buffer or self._needs_state or self._has_missed_changes()

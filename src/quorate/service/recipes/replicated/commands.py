@@ -15,7 +15,9 @@ MARK = "__quorate_command__"
 
 
 def command(method: Method, /) -> Method:
-    """Mark a method that changes a replicated object. Only such methods can be called on it.
+    """Mark a method as a command, which may change a replicated object.
+
+    Only marked methods can be passed to the object's `call`.
 
     The method runs in the caller's process, and what it has changed is stored. It may use the
     clock, random numbers and any helper. **It runs again after a conflict with another call, so it

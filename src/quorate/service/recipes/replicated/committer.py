@@ -34,12 +34,16 @@ from quorate.service.recipes.state_machine.machine import CommandOutcome
 
 BATCH_CALLS_MAX = 1000
 UNTIMED_RUNS = 4
-"""The time for running a call and for sending its parts is added to its timeout this many times.
-A slow call needs a second run in its own turn, and two more if it uses other items each time."""
+"""For this many runs of a call, the time for running it and for sending the parts of its
+transaction does not count towards its timeout. After a conflict, a slow call needs a second run
+when its turn in the queue of writers comes. It needs two more if it uses different items each
+time."""
 GRACE_S = 0.1
-"""A call whose deadline is this close to that of its entry waits for the entry's exact outcome."""
+"""A call that has been sent does not time out on its own if its log entry will time out within this
+many seconds after the call. The call waits for the outcome of the entry instead."""
 NEXT_CALL_S = 0.005
-"""A caller that calls again within this time, or within its latency, counts as busy."""
+"""A caller counts as busy if its next call arrives within this many seconds after the previous one
+has finished. If the writer's recent latency is longer, that latency is the limit instead."""
 CONFLICT_WINDOW = 200
 """If most of this many consecutive transactions have had to wait or retry, a warning is logged."""
 
@@ -60,7 +64,8 @@ class _Call:
         deadline: When the call times out, on the clock of the copy's `Waiters`.
         outcome: The future for which the caller waits.
         stage: How far the call has got.
-        runs_alone: Whether the call ends its batch, because a full store has rejected a larger one.
+        runs_alone: Whether the call ends its batch, because a full store has rejected a batch in
+            which this call was combined with others.
         runs: How often `work` has run.
     """
 
@@ -80,7 +85,7 @@ class _Call:
 
 @dataclass(slots=True)
 class _CallBatch:
-    """One run of some calls.
+    """The result of running a batch of calls once.
 
     Attributes:
         outcomes: What each call has returned or raised in this run.
@@ -103,7 +108,7 @@ class Committer:
     Args:
         copy: The copy whose machine is `document`.
         document: The committed state.
-        on_contention: Is told the name of a field on which most transactions conflict.
+        on_contention: Called with the name of a field on which most transactions conflict.
     """
 
     def __init__(
@@ -142,7 +147,7 @@ class Committer:
                 background work passes False, and the program's next call still gets that error.
 
         Returns:
-            What `work` has returned or raised in the attempt that counts, or an error of the store.
+            What `work` has returned or raised in its final attempt, or an error of the store.
         """
         now = self._waiters.clock()
         outcome = self._loop.create_future()
@@ -220,7 +225,7 @@ class Committer:
                 self._fail_all(error)
 
     async def _wait_for_calls(self) -> None:
-        """Wait for a call. Leave the queue of writers unless one arrives soon."""
+        """Wait for a call. If no call arrives soon, leave the queue of writers in the meantime."""
         self._has_calls.clear()  # `submit` then measures how soon the next call follows
         if self._turns.has_place:
             with contextlib.suppress(TimeoutError):
@@ -236,7 +241,10 @@ class Committer:
             await self._send_empty_request()
 
     async def remove_abandoned_places(self) -> None:
-        """Remove the places of dead writers, unless a call is about to do so."""
+        """Remove dead writers from the queue of writers.
+
+        This does nothing while a call is waiting, because the call's request removes them too.
+        """
         if not self._queue and self._turns.abandoned_places():
             await self._send_empty_request()
 
@@ -288,7 +296,10 @@ class Committer:
         return _CallBatch(outcomes, transaction, growth < 0, began_at)
 
     def _run_calls(self, workspace: Workspace) -> dict[_Call, CommandOutcome]:
-        """Run calls from the start of the queue, until the event loop must renew leases."""
+        """Run calls from the start of the queue, and return their outcomes.
+
+        The batch ends after SLICE_S, so that the event loop can renew leases.
+        """
         outcomes: dict[_Call, CommandOutcome] = {}
         ends_at = self._loop.time() + SLICE_S
         for call in list(islice(self._queue, BATCH_CALLS_MAX)):
@@ -303,7 +314,7 @@ class Committer:
         return outcomes
 
     async def _confirm_reads(self, batch: _CallBatch) -> bool:
-        """Check whether a batch that has changed nothing has read the latest state."""
+        """Check whether the data that a read-only batch has seen is up to date."""
         # These calls may have seen an old state. For example, a booking would fail because the
         # seat is taken, although a cancellation has returned in another process. They need no
         # entry, but they count only if they read what the store has now.
@@ -343,7 +354,11 @@ class Committer:
                 call.finish(CommandOutcome(error=error))
 
     async def _commit(self, batch: _CallBatch) -> bool:
-        """Send a transaction, or take a place in the queue. Returns whether it has committed."""
+        """Send the batch's transaction, and return whether it has committed.
+
+        If an earlier writer has claimed data that the transaction would change, join the queue of
+        writers instead, and return False.
+        """
         turns, transaction = self._turns, batch.transaction
         assert transaction.writes, "a batch that only reads needs no entry"
         has_waited = turns.has_place
@@ -368,7 +383,7 @@ class Committer:
         await self._send(batch, msgpack.encode(request), may_commit=False)
 
     async def _send_transaction(self, batch: _CallBatch) -> bool:
-        """Send a transaction in one entry, if it fits. Returns whether it has committed."""
+        """Send a transaction, in parts if it is too large. Returns whether it has committed."""
         expects_more = self._is_caller_busy or len(self._queue) > len(batch.outcomes)
         queues_again = expects_more and self._turns.should_queue_again()
         request = self._turns.request(batch.transaction, batch.transaction.reads, queues_again)

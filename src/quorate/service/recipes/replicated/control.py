@@ -89,7 +89,7 @@ class ObjectContents(NamedTuple):
 
     @property
     def state(self) -> dict[str, Raw]:
-        """The fields of the user."""
+        """The JSON of the user's fields, without Quorate's internal fields."""
         return {
             name: json for name, json in self.fields.items() if not name.startswith(INTERNAL_PREFIX)
         }
@@ -105,7 +105,8 @@ def _checked(name: str, json: bytes) -> Raw:
 def contents_of(keys: MachineKeys, items: Sequence[Item]) -> ObjectContents:
     """Replay the log of an object.
 
-    Raises UsageError if the object does not exist, and IncompatibleVersion.
+    Raises UsageError if the object does not exist, and IncompatibleVersion if its keys cannot be
+    decoded.
     """
     try:
         contents = ObjectContents.from_items(keys, items)
@@ -131,7 +132,7 @@ async def list_objects(core: ClientCore, *, verifies: bool = False) -> list[Obje
 async def list_with_current_classes(core: ClientCore) -> list[ObjectSummary]:
     """Run `list_objects`, and replay the small objects to find the current names of their classes.
 
-    A manifest learns of a renamed class only with the next snapshot.
+    After a class is renamed, the manifest keeps the old name until the next snapshot.
     """
     summaries = await list_objects(core)
     for index, summary in enumerate(summaries):
@@ -177,7 +178,8 @@ async def summarize(log: MachineLog) -> ObjectSummary:
 async def current_state(log: MachineLog, budget: CpuBudget | None = None) -> dict[str, Raw]:
     """Return the JSON of each field of an object.
 
-    Raises UsageError if the object does not exist, and ExaminationAborted if there is a budget.
+    Raises UsageError if the object does not exist. With a budget, raises ExaminationAborted if the
+    replay exceeds that budget or fails unexpectedly.
     """
     items = await log.read_items(log.prefix)
     contents = await examine(lambda: contents_of(log, items), items, budget)

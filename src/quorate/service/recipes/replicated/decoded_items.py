@@ -20,7 +20,8 @@ class DecodedItem:
         key: The key, or the index at which the item was decoded, or NO_KEY.
         json: The stored value.
         value: The decoded value, which a function of the user may have changed since.
-        observations: What the parts of the key and the value referred to at first.
+        observations: What the parts of the key and the value contained right after decoding.
+            Changes are detected by comparing the parts with these observations.
         partial: The records in the value whose class lacks fields of other releases.
         is_evicted: Whether a cache has discarded the item.
     """
@@ -39,7 +40,7 @@ class DecodedItem:
 
 
 def changed_items(items: Iterable[DecodedItem]) -> set[DecodedItem]:
-    """Return the items in which any part differs from its observation."""
+    """Return the items in which any part has changed since the item was decoded."""
     changed = set()
     for item in items:
         for observation in item.observations:
@@ -60,7 +61,10 @@ class ItemDecoder:
         self._scalars: dict[Codec, DecodedItem] = {}
 
     def scalar(self, codec: Codec, json: bytes) -> Any:
-        """Return the value of a field that has no parts, which all functions can share."""
+        """Return the decoded value of a scalar field.
+
+        Such a value is immutable, so it is cached and shared between the user's functions.
+        """
         item = self._scalars.get(codec)
         if item is None or item.json != json:
             item = self._scalars[codec] = self.item(codec, json)
@@ -89,7 +93,7 @@ class ItemDecoder:
     def differs_from_stored(self, codec: Codec, item: DecodedItem) -> bool:
         """Check whether an item that a read has touched would now be stored as other JSON.
 
-        That is not so if the read has only replaced a part of the item by an equal one.
+        The result is False if the read has only replaced a part of the item by an equal value.
         """
         if codec.has_defaultdict:  # a read may look up a missing key, which adds that key
             return False

@@ -83,7 +83,10 @@ class FieldDefinition:
 
 
 class CommandDefinition:
-    """One command. Only tentative and idempotent calls need the encodings."""
+    """One command of the class, with the encodings of its arguments and its result.
+
+    Only tentative and idempotent calls need these encodings.
+    """
 
     def __init__(self, owner: str, name: str, method: Callable[..., Any]) -> None:
         self.name = name
@@ -122,7 +125,10 @@ class CommandDefinition:
         return saved_arguments.encode(self._argument_codecs, self.bind(args, kwargs).arguments)
 
     def decode_arguments(self, encoded: bytes) -> Arguments:
-        """Read arguments that any release has encoded. Raises InvalidType if they no longer fit."""
+        """Decode saved arguments, which another release of the program may have encoded.
+
+        Raises InvalidType if they no longer fit the command's parameters.
+        """
         bound = self._signature.bind_partial()
         try:
             bound.arguments.update(saved_arguments.decode(self._argument_codecs, encoded))
@@ -194,7 +200,7 @@ class ObjectDefinition:
         }
 
     def command_for(self, method: Any) -> CommandDefinition:
-        """Look up what a caller has passed. Raises UsageError unless it is a command."""
+        """Return the definition of a command. Raises UsageError if `method` is not a command."""
         if command := self._by_method.get(method):
             return command
         name = getattr(method, "__name__", "")
@@ -247,7 +253,7 @@ def _origin(annotation: Any) -> Any:
 
 
 def definition_of(cls: type) -> ObjectDefinition:
-    """Analyze a class, once. Raises UsageError if it cannot be replicated."""
+    """Return the cached definition of a class. Raises UsageError if it cannot be replicated."""
     origin = typing.get_origin(cls) or cls
     if not is_record(origin) or issubclass(origin, tuple):
         raise InvalidType(

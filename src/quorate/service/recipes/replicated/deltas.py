@@ -16,7 +16,8 @@ Delta = bytes | list[Piece]
 """A whole value, or its pieces in order."""
 
 SIZE_MIN = 256
-"""A shorter value, or a shorter stretch between two shared parts, is logged as it is."""
+"""A value below this size is logged whole. Likewise, a changed range below this size is not
+searched for bytes that it shares with the old value."""
 PROBE_BYTES = 64
 DEPTH_MAX = 5
 

@@ -46,9 +46,11 @@ from quorate.service.recipes.state_machine.log import (
 )
 
 FRAME_ITEMS = 1000
-"""How many items of a snapshot are encoded or decoded at once, while no other thread runs."""
+"""How many items of a snapshot are encoded or decoded in one step. No other thread runs during such
+a step."""
 ITEM_OVERHEAD_BYTES = 4
-"""Snapshots contain the sizes of the fields, so this is part of `OBJECT_FORMAT`."""
+"""The bytes that each item adds to the size of its field, besides its key and its JSON. Snapshots
+contain the sizes of the fields, so this number is part of `OBJECT_FORMAT`."""
 
 _FRAME_LENGTH = struct.Struct(">I")
 _NO_ITEMS: Table = {}
@@ -114,7 +116,7 @@ class Document:
         size: The approximate size of all fields and places, in bytes.
         sequence: A counter that is odd while `fields` is being changed. Another thread may use what
             it has read if the counter was even before, and is the same afterwards.
-        listeners: Are told of each commit, for as long as something else refers to them.
+        listeners: The readers that are notified of each commit. They are held by weak references.
         reloads: How often `restore` has changed the fields, without telling the listeners.
     """
 
@@ -198,7 +200,7 @@ class Document:
         return None
 
     def ahead_of(self, writer: int, written: Footprint) -> Iterator[int]:
-        """Yield the earlier writers in the queue that have claimed what this one would change."""
+        """Yield the writers ahead of `writer` in the queue whose claims overlap with `written`."""
         for other, place in self.queue.items():
             if other == writer:
                 return
@@ -248,7 +250,10 @@ class Document:
             self.size -= place.size
 
     def _add_part(self, request: Request, part: TransactionPart, size: int) -> list[bytes] | None:
-        """Keep a part in its writer's place. Returns all parts, or None if some are missing."""
+        """Store a part of a large transaction with its writer's place in the queue.
+
+        Returns all parts that have arrived so far, or None if an earlier part is missing.
+        """
         # A part that was in doubt can arrive after its writer has begun another transaction, and a
         # slow writer can lose its place halfway. Parts must then not be joined with others.
         place = self.queue.get(request.writer)
@@ -313,7 +318,10 @@ class Document:
         return copy
 
     def snapshot(self) -> Iterator[bytes]:
-        """Return the present state. It is encoded only as it is consumed, while calls go on."""
+        """Return a snapshot of the present state, in pieces.
+
+        The pieces are encoded lazily from a clone, so calls can commit in the meantime.
+        """
         return self.clone()._frames()
 
     def _frames(self) -> Iterator[bytes]:
@@ -329,7 +337,7 @@ class Document:
                 yield _frame(_Items(name, some))
 
     def restore(self, snapshot: bytes | None) -> None:
-        """Replace the state. Raises BadMessage, and then leaves the state as it was."""
+        """Replace the state. A malformed snapshot raises BadMessage, and changes nothing."""
         header = _Header(0, 0, {}, {}) if snapshot is None else _decode_snapshot(snapshot)
         if header.version != self.version:
             self.reloads += 1

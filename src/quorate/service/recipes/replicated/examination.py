@@ -1,4 +1,4 @@
-"""Limits what one object can cost a tool that examines the objects of many users.
+"""Limits the CPU time that a tool spends on each object when it examines many users' objects.
 
 Whoever may write an object can store any log and any schema. A megabyte of either can take hours to
 interpret, and the operator would then learn nothing about the other objects.

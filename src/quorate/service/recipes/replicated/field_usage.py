@@ -1,4 +1,4 @@
-"""Finds the fields that a read function can reach, so that it need not pay for the other ones.
+"""Finds the fields that a read function can reach, so that the others need not be loaded.
 
 This is an escape analysis. If a function uses its first parameter only as in `self.name`, it can
 reach only those attributes, and what the methods among them can reach. Any other use of the
@@ -46,7 +46,10 @@ def _attributes_of_argument(code: CodeType) -> set[str] | None:
 
 
 def _attributes_of(code: CodeType, variable: str) -> set[str] | None:
-    """Return the attributes that code reads of a variable, or None if it has any other use."""
+    """Return the names of the attributes that `code` reads from a variable.
+
+    Returns None if the code uses the variable in any other way.
+    """
     if not _FRAME_READERS.isdisjoint(code.co_names):
         return None
     is_cell = variable in code.co_cellvars + code.co_freevars

@@ -27,8 +27,9 @@ from quorate.service.recipes.replicated.workspace import Workspace
 INDEX_FIELD = "$keys"
 TABLE_PREFIX = "$keys/"
 PERIODS = 2
-"""A new table begins this many times within the retention. Each call reads its key in all tables,
-and a key outlives its retention by up to one period."""
+"""The number of periods into which the retention time is divided. Each period has its own table of
+keys. More periods give each call more tables to search, and fewer periods keep keys longer, because
+a key outlives its retention by up to one period."""
 KEY_CHARACTERS_MAX = 255
 
 
@@ -55,7 +56,10 @@ def call_once(
     args: tuple[Any, ...],
     kwargs: dict[str, Any],
 ) -> StoredOutcome:
-    """Run a command, unless a call with this key has committed. Returns the first result."""
+    """Run a command, unless a call with this key has already committed.
+
+    In either case, return the result of the first call with the key.
+    """
     # Every call reads the index. Two calls with the same key may choose different new tables,
     # because their clocks or retentions differ. Without a conflict on the index, both would commit.
     now = time.time()

@@ -26,13 +26,14 @@ from quorate.service.recipes.replicated.workspace import Workspace
 
 IMMUTABLE_TYPES = frozenset({type(None), bool, int, float, str, bytes})
 CACHED_FIELD_BYTES = 1 << 10
-"""A smaller field is decoded for each function, so that threads can read it without a lock."""
+"""The size from which a decoded field is cached. A smaller field is decoded again for each command
+or read, so that threads can read it without a lock."""
 
 _MISSING = object()
 
 
 class _NotLoaded:
-    """The value of a large field that a read function cannot reach. Only a debugger shows it."""
+    """A placeholder for a large field that a read does not use. Only a debugger shows it."""
 
     def __repr__(self) -> str:
         return "<not loaded, because the read function does not use this field>"
@@ -258,7 +259,7 @@ def copied(value: Any, subject: str) -> Any:
 
 
 def would_lose(class_name: str, field: str) -> IncompatibleVersion:
-    """Return the error for a call that replaces a record with a field of another release."""
+    """Return the error for a call that would lose a field that only another release knows."""
     return IncompatibleVersion(
         f"the call replaces a {class_name} by a new instance, and would lose the stored value of "
         f"{class_name}.{field}, which this process does not know",

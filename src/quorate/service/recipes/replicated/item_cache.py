@@ -18,7 +18,8 @@ from quorate.service.recipes.replicated.transactions import Table
 from quorate.service.recipes.replicated.workspace import Source
 
 SINGLE_CHECK_COST = 4
-"""About how much longer the check of an item takes on its own than as a part of a full check."""
+"""Roughly how many times longer it takes to check an item for changes individually than during a
+check of the whole cache."""
 
 
 class ItemCache:
@@ -29,7 +30,7 @@ class ItemCache:
         items: All items of the field in their order, as of the latest `update`.
         values: Their values.
         version: The version of the field that `items` has, or None if that is unknown.
-        view: The mapping of `items` that reads get, once one has needed it.
+        view: The mapping of `items` that read functions get; None until a read needs it.
         size: The bytes of JSON of all cached items.
         additions: How many items have been added so far.
     """
@@ -49,7 +50,7 @@ class ItemCache:
         self._owners: dict[int, DecodedItem] = {}
 
     def owner_of(self, part: object) -> DecodedItem | None:
-        """Return the item that contains a record or a container, or whose value it is."""
+        """Return the cached item whose value is or contains `part`, or None if there is none."""
         return self._owners.get(id(part))
 
     def add(self, item: DecodedItem) -> None:
@@ -89,8 +90,8 @@ class ItemCache:
 
         Args:
             suspects: The items that must be checked. By default, all are.
-            is_read: Whether frozen records may be skipped. A command can change one with
-                `object.__setattr__`, and that change must not be lost.
+            is_read: Whether frozen records may be skipped. A command can change a frozen record
+                with `object.__setattr__`, and that change must not be lost.
         """
         if suspects is not None and len(suspects) * SINGLE_CHECK_COST < len(self.by_text):
             changed = changed_items(suspects)

@@ -60,7 +60,7 @@ class CallJournal:
 
     Attributes:
         directory: The path.
-        id: The name of the directory in the object.
+        id: The random id under which the object records this directory's committed calls.
         object_id: The id of the object to which the directory belongs; "" until it has one.
         committed: The number of the latest call that is known to be committed, or 0.
         committed_attempt: The id of the attempt that has committed that call.
@@ -235,7 +235,10 @@ class CallJournal:
         return bool(self._queued)
 
     async def flush(self) -> None:
-        """Return when all changes so far are durable. After StorageError, each flush raises it."""
+        """Wait until all changes so far are durable.
+
+        Once a flush has raised StorageError, every later flush raises the same error.
+        """
         earlier = self._flushing
         if earlier is not None:
             try:

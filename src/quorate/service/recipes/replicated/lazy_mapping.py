@@ -22,7 +22,8 @@ from quorate.service.recipes.replicated.item_cache import ItemCache
 from quorate.service.recipes.replicated.transactions import Table
 
 FULL_SCAN_DIVISOR = 32
-"""A loop that has passed one in this many items will probably go through all of them."""
+"""A loop that has visited 1 / FULL_SCAN_DIVISOR of a mapping's items will probably visit them
+all."""
 
 _ABSENT: Any = object()
 
@@ -45,7 +46,7 @@ class StoredItems(Protocol):
         """Return the key for which a stored key stands, without decoding the item's value."""
 
     def load(self, text: str, json: bytes, key: Any = ...) -> DecodedItem:
-        """Return an item. Within one function, that is always the same object."""
+        """Return a decoded item. Within one command or read, a key always gives the same item."""
 
     def load_all(self) -> ItemCache | None:
         """Load all items at once, if this is a read and most are cached. Otherwise return None."""
@@ -106,7 +107,11 @@ class LazyMapping(MutableMapping[Any, Any]):
         self._field: StoredItems | None = field
 
     def close(self) -> None:
-        """Reject any later use, which would see another state and could change nothing."""
+        """Make any later use of the mapping raise UsageError.
+
+        After its function has returned, the mapping could show a different state, and changes to
+        the mapping would not be stored.
+        """
         self._field = None
 
     def _open_field(self) -> StoredItems:

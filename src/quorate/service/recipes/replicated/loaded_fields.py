@@ -34,7 +34,7 @@ _split_array = msgspec.json.Decoder(list[msgspec.Raw]).decode
 
 @dataclass(slots=True)
 class Loading:
-    """Where the fields for one function come from.
+    """Everything that is needed to load the fields for one command or read function.
 
     Attributes:
         source: The stored fields.
@@ -52,7 +52,7 @@ class Loading:
 
 
 class LoadedField(abc.ABC):
-    """One field, while one function runs.
+    """The decoded value of one field, for the duration of one command or read function.
 
     Attributes:
         value: What the function gets.
@@ -127,7 +127,7 @@ class LoadedField(abc.ABC):
 
 
 class SmallField(LoadedField):
-    """A field that is decoded for each function."""
+    """A field that is too small to be cached, and is decoded again for each command or read."""
 
     def __init__(
         self, field: FieldDefinition, loading: Loading, json: bytes, *, is_stored: bool
@@ -171,7 +171,10 @@ class _CachedField(LoadedField):
         return self._loading.source.json(self.field.name) or b""
 
     def _raise_misfit(self) -> None:
-        """Let the codec of the whole field explain why the stored items do not form a value."""
+        """Raise the error for stored items that do not form a valid value of the field.
+
+        The whole field is decoded for this purpose, so that its codec describes the problem.
+        """
         self._loading.decoder.item(self.field.codec, self._json())
 
     def _unchanged_ids(self) -> list[int | None]:
@@ -238,7 +241,10 @@ class ListField(_CachedField):
 
 
 class DictField(_CachedField):
-    """A large dict of any kind. A command gets a new dict of cached items, and a read a view."""
+    """A large dict of any kind.
+
+    A command gets a new dict of the cached items. A read gets the mapping of a `ReadView`.
+    """
 
     def __init__(self, field: FieldDefinition, loading: Loading) -> None:
         assert field.items is not None

@@ -22,11 +22,12 @@ from quorate.service.recipes.replicated.loaded_fields import (
 from quorate.service.recipes.replicated.transactions import Table
 
 UNCACHED_ITEMS_MAX = 32
-"""A function that loads more items than this searches the mapping, and its items are cached."""
+"""A function that loads more items than this is assumed to be searching the mapping, so the items
+that it loads are cached."""
 
 
 class MappingField(LoadedField, StoredItems):
-    """The stored items below a `LazyMapping`.
+    """Loads the stored items that a `LazyMapping` asks for, and encodes the mapping's changes.
 
     Attributes:
         keys: The encoding of the keys.

@@ -30,7 +30,7 @@ from quorate.service.recipes.state_machine.machine import CommandOutcome
 
 
 class ObjectCopy(LocalCopy):
-    """A copy whose machine is a `Document`, with the user's class on top.
+    """A copy that keeps its state in a `Document`, and runs the user's code on that state.
 
     Attributes:
         document: The committed state.

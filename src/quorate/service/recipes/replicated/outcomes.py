@@ -34,7 +34,7 @@ class StoredOutcome(msgspec.Struct, array_like=True, gc=False):
 
 
 def outcome_of_result(codec: Codec, encoded: bytes) -> StoredOutcome:
-    """Add the checksums of its types to a result that this release has encoded."""
+    """Return the outcome for a newly encoded result, with checksums of the result's types."""
     return StoredOutcome(encoded, types=checksums_of(codec.decode(encoded)))
 
 
@@ -48,7 +48,10 @@ def outcome_of_error(error: BaseException) -> StoredOutcome:
 
 
 def decode_result(codec: Codec, outcome: StoredOutcome) -> Any:
-    """Decode the result of a call that any release has made. Raises InvalidType."""
+    """Decode a stored result, which another release of the program may have encoded.
+
+    Raises InvalidType if the result no longer fits the command's annotation.
+    """
     try:
         result = codec.decode(outcome.encoded)
         if not has_same_types(result, outcome.types):

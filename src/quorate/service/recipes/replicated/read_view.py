@@ -1,4 +1,4 @@
-"""The value that a read gets for a large `dict`, which notes what the read could have changed.
+"""A view of a large `dict` that records which items a read function could have changed.
 
 The value is a real, filled subclass of `dict`, so that encoders and other C code accept it. Such
 code can bypass the subclass, as `dict.values(view)` does. That is tolerable only in a read: an item
@@ -15,7 +15,8 @@ from operator import is_not
 from typing import Any
 
 FULL_CHECK_INTERVAL_MIN = 64
-"""All items are checked after this many reads, plus one for each item, in case of a bypass."""
+"""The number of reads between two checks of all items is this number plus the number of items. Such
+a check finds the changes that have bypassed the view."""
 
 _ITERATING = "__iter__", "__reversed__", "__or__", "__ror__", "copy", "items", "keys", "values"
 _MUTATING = (
@@ -45,7 +46,8 @@ class ReadView:
     """A mapping that several reads use, one after another.
 
     Args:
-        original: The items, in a mapping of the field's class, which nothing else refers to.
+        original: The items, in a mapping of the field's class. Nothing else may refer to this
+            mapping.
 
     Attributes:
         mapping: What a read function gets.
@@ -93,7 +95,10 @@ class ReadView:
 
 @functools.cache
 def _view_class(base: Any) -> Any:
-    """Return the subclass of a kind of `dict` that notes its uses. Its copies are ordinary."""
+    """Return a subclass of the `dict` class `base` whose instances record how they are used.
+
+    Copying such an instance gives an ordinary instance of `base`.
+    """
 
     def lookup(method: Callable[..., Any]) -> Callable[..., Any]:
         def noting(self: Any, *args: Any) -> Any:

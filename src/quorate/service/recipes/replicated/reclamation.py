@@ -23,12 +23,13 @@ from quorate.service.recipes.state_machine.local_copy import LocalCopy
 from quorate.service.recipes.state_machine.log import MachineLog
 
 COLLECTION_INTERVAL_S = 30.0
-"""The longest time between two checks of a writer for garbage in its own object."""
+"""A writer checks its own object for garbage at least once in this many seconds."""
 SWEEP_S = 0.5
 """A call goes on freeing space for this long, so that the next calls find some room, too."""
 DELAY_MIN_S = 1.0
 DELAY_FACTOR = 4
-"""After a sweep that has freed nothing, calls fail at once for this many times its duration."""
+"""If a sweep through all objects has freed nothing, the next sweep is delayed by this many times
+the sweep's duration. Until then, calls that find the store full fail at once."""
 
 
 async def keep_collecting(copy: LocalCopy, document: Document, committer: Committer) -> None:
@@ -41,7 +42,7 @@ async def keep_collecting(copy: LocalCopy, document: Document, committer: Commit
 
 
 async def _collect_garbage(document: Document, committer: Committer) -> None:
-    """Remove expired keys, and the parts of killed calls, from the state."""
+    """Remove expired idempotency keys, and the partial transactions of dead writers."""
     await committer.remove_abandoned_places()
     if idempotency.has_expired_keys(document):
         await committer.submit(idempotency.delete_expired_keys, has_caller=False)

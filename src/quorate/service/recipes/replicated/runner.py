@@ -20,7 +20,8 @@ from quorate.service.recipes.replicated.workspace import Source, Workspace
 logger = logging.getLogger("quorate")
 
 LARGE_FIELD_BYTES = 256 << 10
-"""The size from which a field that every call checks causes a warning."""
+"""A field of at least this size causes a warning unless it is a `MutableMapping`, because every
+call must check the whole field for changes."""
 
 
 class WriteNeeded(Exception):
@@ -65,7 +66,10 @@ class Runner:
         return self._resolver.resolve(source.json(SCHEMA_FIELD))
 
     def migrate(self, workspace: Workspace) -> ResolvedSchema:
-        """Add the due migrations to the workspace, and return its schema. Raises as `resolve`."""
+        """Run the due migrations on the workspace, and return the workspace's schema.
+
+        Raises the same errors as `resolve`.
+        """
         schema = self.resolve(workspace)
         if schema is None:
             schema = self._resolver.resolve(None)
@@ -132,7 +136,8 @@ class Runner:
     ) -> Any:
         """Return the result of a read function. Another thread must pass its own `caches`.
 
-        Raises UsageError if the function changes the state, and WriteNeeded.
+        Raises UsageError if the function changes the state. Raises WriteNeeded if a migration or a
+        default value must be committed first.
         """
         schema = self.resolve(source)
         if schema is None:

@@ -1,7 +1,7 @@
 """Saves the arguments of a tentative call, so that no later release can change their meaning.
 
-The arguments are one JSON object. Most of them are *plain*: their JSON stands for itself, as that
-of a string or a list of numbers does. Any other argument is saved with its schema.
+The arguments are one JSON object. Most of them are *plain*: they can be restored from their JSON
+alone, like a string or a list of numbers. Any other argument is saved with its schema.
 """
 
 from __future__ import annotations
@@ -50,7 +50,10 @@ class ArgumentCodec:
         return json, self._description.schema
 
     def decode(self, json: bytes, schema: Schema | None) -> Any:
-        """Return the value that any release has encoded. Raises BadMessage if it would change."""
+        """Decode an argument, which another release of the program may have encoded.
+
+        Raises BadMessage if this release would give the argument a different meaning.
+        """
         if schema is None:
             return self._decode_plain(json)
         schema.check()

@@ -37,7 +37,8 @@ class SchemaResolver:
     Args:
         name: The name of the object.
         definition: The class.
-        warn: Is told of compatible changes that may be mistakes.
+        warn: Called with a warning for each change of the class that is compatible with the stored
+            schema, but may be a mistake.
     """
 
     def __init__(

@@ -10,7 +10,7 @@ from quorate.errors import BadMessage
 from quorate.service.api.codec.schema import Schema
 
 SCHEMA_FIELD = "$schema"
-"""Only an object that has no data yet lacks this field."""
+"""The name of the field that holds the schema. Every object that has any data has this field."""
 
 
 class StoredSchema(msgspec.Struct, forbid_unknown_fields=True):
@@ -27,7 +27,7 @@ class StoredSchema(msgspec.Struct, forbid_unknown_fields=True):
     types: Schema
 
     def encode(self) -> bytes:
-        """Return the value of the field."""
+        """Return the JSON that is stored in SCHEMA_FIELD."""
         # The document would split a JSON object into items, and join them again for each call.
         return msgspec.json.encode([self])
 
@@ -36,7 +36,7 @@ _decode = msgspec.json.Decoder(prepared(tuple[StoredSchema])).decode
 
 
 def decode_schema(json: bytes) -> StoredSchema:
-    """Decode and check the value of the field. Raises BadMessage."""
+    """Decode and check the JSON that is stored in SCHEMA_FIELD. Raises BadMessage."""
     try:
         (stored,) = _decode(json)
         stored.types.check()

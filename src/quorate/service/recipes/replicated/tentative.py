@@ -66,10 +66,11 @@ BATCH_CALLS = 200
 POLL_S = 0.5
 """How soon a caller that waits for a commit learns of an error."""
 SAVE_INTERVAL_S = 1.0
-"""How often the calls of others are saved if the program does not read them."""
+"""The interval at which the changes of other processes are saved to the directory, unless a read
+saves them sooner."""
 REBUILD_SHARE = 0.1
-"""The tentative state is rebuilt to show the calls of other processes, which may take up to this
-share of the time."""
+"""The tentative state is rebuilt to show the calls of other processes. These rebuilds may take up
+to this fraction of the elapsed time."""
 
 
 class DirectoryProgress(NamedTuple):
@@ -134,7 +135,7 @@ class TentativeLog:
             await self._journal.flush()
 
     async def note_committed_read(self) -> None:
-        """Make sure that no later read shows less than the committed state has now."""
+        """Make sure that no later read shows a state older than the present committed state."""
         self._rebuild_at = 0.0
         await self._journal.flush()
 
@@ -192,7 +193,7 @@ class TentativeLog:
             await waiters.wait(lambda: number <= journal.committed or self._has_news(), retry_at)
 
     def _has_news(self) -> bool:
-        """Check whether the log has committed an attempt that the directory has as pending."""
+        """Check whether an attempt has committed, but is still pending in the directory."""
         attempt = self._progress().attempt
         return self._waiters.is_readable() and attempt in self._journal.attempts
 

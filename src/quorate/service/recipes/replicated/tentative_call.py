@@ -11,7 +11,9 @@ R = TypeVar("R")
 
 @dataclass(frozen=True)
 class TentativeCall(Generic[R]):
-    """A call that was made without waiting for the store, as it stood when this was returned.
+    """A call that was made without waiting for the store.
+
+    This object is not updated if the call commits later.
 
     Created by `call_tentative`, `wait_committed` and `tentative_calls` of a replicated object.
 
@@ -32,6 +34,7 @@ class TentativeCall(Generic[R]):
         """Return what the command has returned, or raise what it has raised.
 
         Returns:
-            The final result if `is_committed`. Otherwise the one from when the call was made.
+            The final result if `is_committed`. Otherwise the tentative result, which was computed
+                when the call was made.
         """
         return self._result()

@@ -18,10 +18,12 @@ from quorate.service.recipes.state_machine.machine import CommandOutcome
 
 ATTEMPTS_MAX = 20
 DIRECT_ATTEMPTS_MAX = 2
-"""After commits have overlapped this many short reads in a row, the next one reads a clone."""
+"""How many times a read is tried on the document itself. If a commit overlaps with each of these
+attempts, the next attempt reads a clone of the document."""
 COMMIT_POLL_S = 0.001
 STALL_S = 1.0
-"""A thread decodes its own items if a read function keeps the shared ones for this long."""
+"""If another thread's read function keeps the shared caches locked for this long, a waiting thread
+stops waiting and decodes the items itself."""
 
 
 class ThreadReader:
@@ -113,7 +115,10 @@ class _SharedCaches(ItemCaches):
 
 
 class _CachesOfRead(ItemCaches):
-    """Locks the shared caches when one read first needs them. Most short reads never do."""
+    """The caches for one read. The shared caches are locked only when the read first uses them.
+
+    Most short reads use no cache, and so never take the lock.
+    """
 
     def __init__(self, shared: _SharedCaches) -> None:
         self.by_name = shared.by_name

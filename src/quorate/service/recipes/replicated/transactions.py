@@ -29,11 +29,15 @@ WHOLE_OBJECT = ""
 """The name under which a transaction reads or claims all fields, including absent ones."""
 INTERNAL_PREFIX = "$"
 DIGEST_BYTES = 16
-"""The length of a fingerprint. It decides what commits, so it is part of `OBJECT_FORMAT`."""
+"""The length of a fingerprint. Fingerprints decide which transactions commit, so this length is
+part of `OBJECT_FORMAT`."""
 
 
 class _Record(msgspec.Struct, array_like=True, forbid_unknown_fields=True, gc=False):
-    """A record of the log. A copy stops at an unknown field, because it cannot know the effect."""
+    """The base class of the records in the log.
+
+    A copy stops if a record has an unknown field, because it cannot know the effect of that field.
+    """
 
 
 class FieldRead(_Record):
@@ -104,7 +108,8 @@ class Request(_Record):
     Attributes:
         writer: The random id of the sending copy.
         transaction: What to commit, if anything.
-        claim: What the writer's place protects. By default, all that the transaction has read.
+        claim: The data that later writers must not change while this writer is in the queue. By
+            default, this is all that the transaction has read.
         timeout_ms: How long others should wait for the writer to use its turn.
         queues_again: Whether the writer goes to the end of the queue after a commit.
         expired: Writers that have not used their turn in time, and lose their places.

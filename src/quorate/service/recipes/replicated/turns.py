@@ -26,20 +26,24 @@ TIMEOUT_LATENCIES = 4
 """Others wait for this writer for TIMEOUT_MIN_S, plus this many times its recent latency, but for
 at most half the timeout of its calls."""
 TIMEOUT_RUNS = 2
-"""In addition, they wait this many times as long as its commands have just run."""
+"""Other writers also wait for this writer to run its commands. They allow this many times the
+running time of its latest batch."""
 TIMEOUT_MAX_S = 120.0
 """The longest wait for a silent writer, whatever that writer has asked for."""
 ABANDONED_S = 10.0
-"""This long after its timeout, a place is removed even by writers that do not conflict with it."""
+"""Once a place in the queue is this many seconds past its timeout, it counts as abandoned. Any
+writer then removes the place, even a writer that does not conflict with it."""
 ABANDONED_PLACES_MAX = 1000
-"""How many such places one request removes."""
+"""The maximum number of abandoned places that one request removes from the queue."""
 DOUBLINGS_MAX = 5
 NEAR_S = 0.05
-"""A writer with a higher latency never takes a place in advance, which would hold up the others."""
+"""Only a writer whose latency is below this limit joins the queue in advance of its next call. A
+slower writer would hold up the others by doing so."""
 EXACT_CLAIMS = 2
 """After this many conflicts during its own turn, a writer claims whole fields."""
 CLAIM_BYTES_MAX = 32 << 10
-"""The room for the keys of a claim, which shares an entry with a part of a transaction."""
+"""The maximum size of the keys in a claim. The claim must fit into one log entry together with a
+part of a transaction."""
 
 
 class _Sighting(NamedTuple):
@@ -103,7 +107,7 @@ class Turns:
                 self._expired.append(other)
 
     def _observe_queue(self) -> dict[int, _Sighting]:
-        """Note which places of other writers are new, and return all of them."""
+        """Return the places of all other writers, and since when each place has been unchanged."""
         # Only the first look at the queue relies on the clocks of other hosts. Otherwise a busy
         # process whose clock is ahead would never let a slow writer finish.
         now, sightings = self._waiters.clock(), {}
@@ -119,7 +123,10 @@ class Turns:
         return sightings
 
     def abandoned_places(self) -> list[int]:
-        """Return the writers that have long been silent. Their places may hold large parts."""
+        """Return the writers whose places in the queue timed out more than ABANDONED_S ago.
+
+        These places are worth removing, because they may hold parts of large transactions.
+        """
         overdue_at = self._waiters.clock() - ABANDONED_S
         return [
             other

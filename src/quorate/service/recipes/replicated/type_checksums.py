@@ -40,7 +40,10 @@ def has_same_types(value: object, stored: TypeChecksums) -> bool:
 
 
 def _typed_paths(value: Any, group: int, path: str) -> Iterator[tuple[int, str]]:
-    """Yield the group, and the path with the type, of each part whose type JSON does not show."""
+    """Yield a pair for each part of a value whose type cannot be told from its JSON.
+
+    The pair consists of the part's checksum group, and a string with the part's path and type.
+    """
     cls = type(value)
     if cls in _JSON_SCALARS:
         return

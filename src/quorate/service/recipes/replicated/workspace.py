@@ -57,14 +57,14 @@ class Source(Protocol):
 
 @dataclass(slots=True)
 class _Patch:
-    """Changes of single items. A key that is in both attributes has moved to the end."""
+    """Changes of single items. A key in both `deleted` and `items` moves to the table's end."""
 
     deleted: dict[str, None] = field(default_factory=dict)
     items: Table = field(default_factory=dict)
 
 
 class Workspace:
-    """A view of a document with changes on top, which records everything that is read through it.
+    """A view of a document that holds uncommitted changes, and records every read.
 
     The document must not change between the first read and `writes`.
 

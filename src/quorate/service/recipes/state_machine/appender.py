@@ -22,9 +22,10 @@ from quorate.service.recipes.state_machine.machine import CommandOutcome
 from quorate.service.recipes.state_machine.submissions import Submission
 
 SEGMENT_ENTRIES = 1000
-"""The length at which a segment is closed, once it is SEGMENT_S old."""
+"""The number of entries at which a segment is closed, if it is at least SEGMENT_S old."""
 SEGMENT_ENTRIES_MAX = 8000
-"""The length at which any segment is closed. One command of the store can delete 10,000 keys."""
+"""The number of entries at which a segment is closed, whatever its age. A segment is deleted with
+one command of the store, and such a command can delete at most 10,000 keys."""
 SEGMENT_S = 2.0
 """How long a segment stays open. A process can append only if it learns of the segment, and its
 entry reaches the store, within that time. A shorter time would lock out distant processes."""
@@ -54,7 +55,7 @@ class PendingCommand(NamedTuple):
     outcome: asyncio.Future[CommandOutcome]
 
     def finish(self, outcome: CommandOutcome) -> None:
-        """Deliver the outcome, unless the command has one or was withdrawn."""
+        """Deliver the outcome, unless the command already has an outcome or was withdrawn."""
         if not self.outcome.done():
             self.outcome.set_result(outcome)
 
@@ -68,7 +69,10 @@ def is_segment_old(follower: MachineFollower) -> bool:
 def next_entry(
     follower: MachineFollower, commands: list[bytes], *, is_checkpoint: bool = False
 ) -> MachineEntry:
-    """Return an entry for the open segment, which closes that segment if it is due."""
+    """Return an entry for the open segment of the log.
+
+    If the segment is due to be closed, the entry is marked as its last.
+    """
     position = follower.position
     ends_segment = position.offset >= SEGMENT_ENTRIES_MAX or (
         (is_checkpoint or position.offset >= SEGMENT_ENTRIES) and is_segment_old(follower)
@@ -86,7 +90,7 @@ def outcome_unknown(log: MachineLog, why: str) -> OutcomeUnknown:
 
 
 class Appender:
-    """Appends one batch of commands, which share an entry. It runs in the task of its caller."""
+    """Appends a batch of commands to the log as one entry, in the task of its caller."""
 
     def __init__(
         self, log: MachineLog, follower: MachineFollower, batch: list[PendingCommand]

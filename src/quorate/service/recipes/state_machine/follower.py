@@ -55,9 +55,10 @@ T = TypeVar("T")
 logger = logging.getLogger("quorate")
 
 SLICE_S = 0.02
-"""How long commands are applied before the event loop may renew leases."""
+"""How long the follower applies commands before it lets the event loop run and renew leases."""
 LARGE_ENTRY_BYTES = 500
-"""A snapshot empties the entries above this size that it covers and cannot delete yet."""
+"""The size above which an entry counts as large. Entries of the open segment cannot be deleted yet,
+so the writer of a snapshot instead empties the large entries that the snapshot covers."""
 
 
 class SavedLog(NamedTuple):
@@ -90,6 +91,9 @@ class LocalLog(Protocol):
 
 class Checkpoint(NamedTuple):
     """A checkpoint whose snapshot has not been stored yet.
+
+    A checkpoint is a log entry with which a process announces that it will store a snapshot of the
+    state after that entry.
 
     Attributes:
         id: The id of its entry.
@@ -178,7 +182,10 @@ class MachineFollower:
         return LogOrigin(self.store_id, self._created_at)
 
     def check(self) -> None:
-        """Raise the error of a copy that does not serve, or WritesLost once after each loss."""
+        """Raise the error that prevents the copy from serving calls, if there is one.
+
+        If the store has lost writes, this raises WritesLost, but only once for each loss.
+        """
         self.waiters.raise_error()
         if (loss := self._unreported_loss) is not None:
             self._unreported_loss = None
@@ -193,8 +200,8 @@ class MachineFollower:
     async def _reach_head(self, deadline: float) -> bool:
         """Wait until the copy has applied the entry that is now the latest in the store.
 
-        Returns False if the copy has adopted a listing without reaching that entry. The caller must
-        then ask the store again. Raises Unavailable at the deadline.
+        Returns False if the copy has read the whole log again without reaching that entry. The
+        caller must then ask the store again. Raises Unavailable at the deadline.
         """
         listings = self._listings
         store_id, revision = await self._log.read_head()
@@ -328,7 +335,11 @@ class MachineFollower:
         return self._log.parse(items)
 
     async def _adopt(self, change: Change, watch: WatchBuffer) -> None:
-        """Continue from a listing of the whole log, with the present state if that is possible."""
+        """Bring the copy up to date with a listing of all keys of the log.
+
+        The copy keeps its present state if the listed entries lead to that state. Otherwise it
+        loads the latest snapshot, or the initial state if the log does not exist.
+        """
         contents = self._log.parse(item for _, item, _ in change.events if item)
         manifest = _manifest_in(contents)
         is_same_store = self.is_loaded and change.store_id == self.store_id
@@ -519,7 +530,8 @@ class MachineFollower:
     ) -> None:
         """Record the state at a checkpoint, to compare it with the manifest that will follow.
 
-        If this process has sent the checkpoint, `own` also gets the state, which it then stores.
+        If this process has sent the checkpoint, the state is also put into `own`, so that the
+        snapshotter can store it.
         """
         assert self.manifest is not None
         began_at = self.waiters.clock() - max(time.time() - entry.timestamp, 0)
@@ -576,7 +588,10 @@ class MachineFollower:
             }
 
     async def _in_thread(self, work: Callable[[], T]) -> T:
-        """Encode or decode a state, which can take seconds, while the event loop renews leases."""
+        """Run a function that encodes or decodes the state in a worker thread.
+
+        The function can take seconds, during which the event loop must keep renewing leases.
+        """
         with self.waiters.paused():
             return await asyncio.get_running_loop().run_in_executor(THREADS, work)
 

@@ -23,7 +23,8 @@ from quorate.service.recipes.state_machine.log import (
 )
 
 CHECKED_LOG_BYTES_MAX = 8 << 20
-"""How much of a log a summary decodes, so that a replica can afford summaries for its metrics."""
+"""The number of log bytes after which a summary stops checking entries. The limit keeps summaries
+cheap enough for a replica to compute them for its metrics."""
 CLASS_CHARACTERS_SHOWN = 100
 MESSAGE_CHARACTERS_SHOWN = 1000
 
@@ -57,7 +58,10 @@ class ObjectSummary(msgspec.Struct, frozen=True):
     idempotency_bytes: int | None = None
 
     def shortened(self) -> ObjectSummary:
-        """Return a copy with shortened texts. The object's writer can make them megabytes long."""
+        """Return a copy in which `class_name` and `damage` are cut to a limited length.
+
+        A process that writes to the object could otherwise make these texts megabytes long.
+        """
         return msgspec.structs.replace(
             self,
             class_name=shortened(self.class_name, CLASS_CHARACTERS_SHOWN),
@@ -74,7 +78,10 @@ class StoredObject(NamedTuple):
     position: LogPosition
 
     def commands(self) -> Iterator[bytes]:
-        """Yield the commands. A list of many tiny ones would be 15 times as large as the log."""
+        """Yield the commands after the snapshot, one at a time.
+
+        A list of many tiny commands would take 15 times as much memory as the log itself.
+        """
         for entry, _ in _entries(self.log, self.manifest):
             yield from entry.commands
 

@@ -36,8 +36,8 @@ class StateMachine(Protocol):
         """Apply a command. Every process calls this for every command, in the same order.
 
         The effect must depend only on the state and the command, in every release of the program
-        that can still meet this command. An exception stops this copy, so report an invalid command
-        in the result instead.
+        that may still have to apply this command. An exception stops this copy, so report an
+        invalid command in the result instead.
 
         Args:
             command: What a process has passed to `submit`.
@@ -47,7 +47,9 @@ class StateMachine(Protocol):
         """
 
     def snapshot(self) -> bytes:
-        """Encode the whole state. Equal states must give equal bytes, which copies compare.
+        """Encode the whole state.
+
+        Equal states must give equal bytes, because the copies compare their snapshots.
 
         This runs in a worker thread. Only the initial state is encoded elsewhere: in the call of
         `state_machine`, and on the event loop when the first command creates the log.

@@ -46,5 +46,5 @@ class LagMonitor:
         self._target = 0
 
     def close(self) -> None:
-        """End the report."""
+        """Stop reporting the lag as a health problem."""
         self._health.close()

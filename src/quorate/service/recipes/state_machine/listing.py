@@ -17,7 +17,11 @@ async def existing_names(core: ClientCore, prefix: str, timeout: float | None) -
 
 
 async def names_with_keys(core: ClientCore, prefix: str, timeout: float | None) -> list[str]:
-    """Return `existing_names`, and the names whose keys an interrupted deletion has left."""
+    """Return the sorted names with this prefix under which the user may read any keys.
+
+    Unlike `existing_names`, this includes objects whose deletion was interrupted and left keys
+    behind.
+    """
     start = key_prefix(OBJECTS_PREFIX, prefix).removesuffix(b"/")
     try:
         names = await _names(core, start, timeout)

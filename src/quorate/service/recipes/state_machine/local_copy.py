@@ -20,10 +20,12 @@ from quorate.service.recipes.state_machine.machine import CommandOutcome, Driven
 from quorate.service.recipes.state_machine.snapshotter import Snapshotter
 
 COMPACTIONS_MAX = 3
-"""How often a command waits for a snapshot in a full store. Other writers may take the new room."""
+"""How many times a command waits for a snapshot to free space in a full store. Once may not be
+enough, because other writers can take the freed space first."""
 
 ReclaimSpace = Callable[[ClientCore, float], Awaitable[bool]]
-"""Tries for some seconds to free space anywhere in a store, and returns whether it has."""
+"""A function that tries, for the given number of seconds, to free space anywhere in a store. It
+returns whether it has freed any."""
 
 
 class LocalCopy:
@@ -71,7 +73,7 @@ class LocalCopy:
 
     @property
     def is_readable_anywhere(self) -> bool:
-        """Whether the copy serves reads at once. Any thread of its own process may ask this."""
+        """Whether the copy can be read without waiting. Any thread of its process may ask."""
         return self.follower.is_serving and not (
             self.log.core.closed or self._transport_closed.done()
         )
@@ -125,7 +127,10 @@ class LocalCopy:
         self.spawn(self._snapshotter.run())
 
     async def compact(self) -> bool:
-        """Store a snapshot if that helps a full store. Returns whether there is a new one."""
+        """Store a snapshot if that would free enough space to help a full store.
+
+        Returns whether there is a new snapshot.
+        """
         deadline = self.follower.waiters.clock() + self.log.timeout
         return self._snapshotter.has_garbage() and await self._snapshotter.make_room(deadline)
 

@@ -57,14 +57,15 @@ OBJECT_FORMAT = 1
 """The version of an object's records, and of their effect on its state. A copy stops at a manifest
 with any other version. `docs/project/formats.md` says when to raise it."""
 VALUE_BYTES = 256 << 10
-"""The size of a part of a snapshot, and the limit for the commands of an entry. It suits every kind
-of store, and a lease's renewal never queues behind more than this."""
+"""The size of a part of a snapshot, and the limit for the commands of an entry. Every kind of store
+accepts values of this size, and the renewal of a lease never has to wait behind a larger value."""
 ENTRY_OVERHEAD_BYTES = 400
 """The approximate memory of an entry in the store, besides its value."""
 PUTS_MAX = 100
 """How many keys one transaction writes. By default, etcd accepts 128."""
 TIMESTAMP_MAX = 1 << 34
-"""A time in the year 2514. Some systems cannot convert much later ones to a `datetime`."""
+"""The latest valid timestamp, which is in the year 2514. Some systems cannot convert much later
+timestamps to a `datetime`."""
 
 Count = Annotated[int, msgspec.Meta(ge=0, le=1 << 62)]
 Timestamp = Annotated[float, msgspec.Meta(ge=0, le=TIMESTAMP_MAX)]
@@ -82,7 +83,8 @@ class MachineEntry(msgspec.Struct, array_like=True, gc=False, forbid_unknown_fie
 
     Attributes:
         timestamp: The writer's clock, in seconds since 1970.
-        applied: How many entries the writer had applied. This reveals deleted entries.
+        applied: How many entries the writer had applied. A reader that finds fewer entries before
+            this one knows that some were deleted.
         commands: The commands, in their order.
         ends_segment: Whether the id of this entry becomes the id of the next segment.
         is_checkpoint: Whether the writer stores a snapshot of the state after this entry.
@@ -112,7 +114,11 @@ class StoredEntry(NamedTuple):
 
 
 class Segment(NamedTuple):
-    """A part of the log. Its number can recur after lost writes or a deletion, but not its id."""
+    """A run of consecutive log entries, which are deleted together.
+
+    A segment's number can be used again after the store has lost writes or the machine was deleted.
+    Its id is never used again.
+    """
 
     number: Count
     id: str
@@ -172,7 +178,7 @@ class Manifest(msgspec.Struct, frozen=True):
 
     Attributes:
         object_id: Distinguishes the object from all others with the same name, in any store.
-        kind: The layer that has created the object.
+        kind: Whether the snapshot belongs to a replicated object or to a user's state machine.
         class_name: The name of the user's class, for operators.
         position: The point in the log at which the snapshot was taken.
         size: The length of the snapshot, in bytes.
@@ -270,7 +276,7 @@ class MachineKeys:
         return f"object {self.name!r}"
 
     def parse(self, items: Iterable[Item]) -> LogContents:
-        """Sort the items below `watched` by their meaning. Raises BadMessage."""
+        """Split the items below `watched` into head, manifest and entries. Raises BadMessage."""
         head, manifest, entries = None, None, []
         for item in sorted(items, key=lambda item: item.create_revision):
             if item.key == self.head_key:
@@ -343,7 +349,10 @@ class MachineLog(MachineKeys):
     # Reading.
 
     async def read_head(self) -> tuple[int, int | None]:
-        """Read the store's id and the latest entry's revision, which is None without a machine."""
+        """Return the id of the store, and the revision of the latest entry.
+
+        The revision is None if the machine does not exist.
+        """
         page = await self.core.page(Range(self.head_key, self.head_key + b"\0"), self.timeout)
         return page.store_id, page.items[0].mod_revision if page.items else None
 
@@ -354,7 +363,8 @@ class MachineLog(MachineKeys):
     async def first_change(self, watch: WatchBuffer) -> Change:
         """Wait for the listing with which a watch begins.
 
-        A long listing may take longer than the timeout. Only a silent store raises Unavailable.
+        A long listing may take longer than the timeout. Unavailable is raised only if the store
+        stops responding.
         """
         while True:
             with contextlib.suppress(TimeoutError):
@@ -411,9 +421,12 @@ class MachineLog(MachineKeys):
         timeout: float,
         seen_revision: int = 0,
     ) -> bool:
-        """Add an entry, unless the segment has it already or is closed. Returns whether it did.
+        """Add an entry to a segment, and return whether the entry was added.
 
-        A checkpoint is added only if no other was begun or finished after `seen_revision`.
+        Nothing is added if the segment already contains the entry, or is closed.
+
+        A checkpoint is added only if no other checkpoint was begun or finished after
+        `seen_revision`.
         """
         # The two conditions make a retry harmless, also on etcd, which has no sessions. While the
         # segment is open, its keys are never deleted, so the first condition finds the original.
@@ -433,7 +446,7 @@ class MachineLog(MachineKeys):
     def _txn_at(
         self, origin: LogOrigin, conditions: list[Comparison], writes: list[Operation]
     ) -> Txn:
-        """Return a transaction that changes only the log that its writer has followed."""
+        """Return a transaction that takes effect only on the log that `origin` identifies."""
         # A restore or an import brings back an older log with the same segment. A paused copy could
         # otherwise add an entry that follows the discarded ones, and no process could load the log.
         if origin.created_at:
@@ -470,7 +483,10 @@ class MachineLog(MachineKeys):
         return await self._write_if(is_unchanged, last, release, self._import_marker())
 
     async def mark_imported(self) -> None:
-        """Make the store audit an import that has changed the object with an ordinary entry."""
+        """Make the store record an import in its audit log.
+
+        This is needed if the import has changed the object with an ordinary log entry.
+        """
         await self.core.write(self._import_marker(), self.timeout)
 
     def _import_marker(self) -> Delete:
@@ -522,7 +538,10 @@ class MachineLog(MachineKeys):
             await self._write_if(is_latest, *(Put(key, b"") for key in keys))
 
     async def delete_covered_segments(self, manifest: Manifest) -> None:
-        """Delete the segments before a stored snapshot, in case its writer has not done so yet."""
+        """Delete the segments that precede a stored snapshot.
+
+        The writer of the snapshot deletes them too, but may not have done so yet.
+        """
         segment = self._segment_folder(manifest.position.segment.number)
         await self._delete_segments(segment, _holds(self._manifest_key, msgpack.encode(manifest)))
 
@@ -553,7 +572,7 @@ class MachineLog(MachineKeys):
         return existed
 
     async def finish_deletion(self) -> None:
-        """Delete the remaining keys of a machine that has lost its head."""
+        """Delete the remaining keys of a machine whose `head_key` has been deleted."""
         # The manifest goes last, because it prevents `create`. A new object of the same name would
         # otherwise replay the entries that an interrupted deletion has left.
         is_deleted = _absent(self.head_key)

@@ -32,9 +32,11 @@ class DrivenMachine(Protocol):
     """A state machine, as the follower drives it.
 
     Attributes:
-        kind: The layer. Only copies of a user's machine compare digests, because only there can
-            the user's code make them differ.
-        class_name: The name of the user's class; "" in an operator's command.
+        kind: Whether this is a replicated object or a user's state machine. Only the copies of a
+            user's machine compare the digests of their snapshots, because only those copies run
+            user code that could make them differ.
+        class_name: The name of the user's class; "" if the machine was opened without that class,
+            as in an operator's command.
         size: The approximate length of a snapshot of the present state, in bytes.
     """
 
@@ -60,7 +62,9 @@ _adapters: WeakValueDictionary[int, UserMachine] = WeakValueDictionary()
 
 
 class UserMachine:
-    """Calls the user's `StateMachine`. Raises InvalidType if that lacks a method.
+    """Adapts the user's `StateMachine` to the interface that the follower needs.
+
+    The constructor raises InvalidType if the user's object lacks a required method.
 
     Attributes:
         instance: The user's object.

@@ -17,7 +17,7 @@ ENTRY_COMMANDS_MAX = 1000
 
 
 class MachineCopy(LocalCopy):
-    """A copy with a queue of commands, in which those that wait at the same time share an entry.
+    """A copy that queues commands, and sends the waiting commands together in one log entry.
 
     One entry is in flight at a time, so the commands are applied in their order. A replicated
     object needs no such queue, because its `Committer` batches and orders the calls.

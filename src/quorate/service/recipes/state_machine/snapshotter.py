@@ -1,8 +1,8 @@
 """Decides when this process stores a snapshot of a machine, and stores it.
 
 A snapshot is due when it would free half the size of the state. That bounds the log, and keeps the
-cost of a command independent of the state. Whether a snapshot is due depends on the log alone, and
-any process that writes to the machine may store it.
+cost of a command independent of the state's size. Whether a snapshot is due depends on the log
+alone, and any process that writes to the machine may store it.
 
 A small machine may have a longer log while it is in use. A writer *trims* that log, with a snapshot
 that also ends the segment, when the machine has become quiet or when the writer closes its copy.
@@ -36,24 +36,26 @@ from quorate.service.recipes.state_machine.submissions import Submission
 LOG_BYTES_MIN = 64 << 10
 """The log may grow to this size while the machine is in use."""
 QUIET_LOG_BYTES_MIN = 4 << 10
-"""A shorter log is not trimmed."""
+"""A log that is smaller than this many bytes is not trimmed."""
 QUIET_S = 5.0
 """A machine is quiet after this time without an entry. Its log is trimmed at most that often."""
 GARBAGE_SHARE = 8
-"""A snapshot that makes room for another machine must free more than an eighth of its size."""
+"""A snapshot is stored to make room for another machine only if it would free more than an eighth
+of its own size."""
 BUSY_LOG_BYTES_MIN = 512 << 10
 """The log may grow to this size while its segment is new, so that a busy machine is not slowed."""
 START_DELAY_S = 0.1
-"""The longest delay of a snapshot in the background. A process that exits after its call has then
-not begun a snapshot for which others would wait."""
+"""The longest delay before a background snapshot begins. The delay lets a process exit right after
+its call, without leaving an unfinished snapshot for which other processes would wait."""
 WRITER_S = 2.0
 WRITER_BYTES_PER_S = 1 << 20
 """A writer is presumed dead after WRITER_S plus the time for its snapshot at this rate. Each
 further attempt gets twice as long."""
 DOUBLINGS_MAX = 6
 FULL_STORE_DOUBLINGS_MAX = 10
-"""A snapshot that did not fit is retried after the same delays, up to about half an hour, or as
-soon as the machine has changed by an eighth of its size."""
+"""A snapshot that did not fit into the store is retried after a delay that doubles at most this
+many times, to about half an hour. It is retried sooner if the machine has changed by an eighth of
+its size."""
 
 
 def allowed_log_bytes(state_bytes: int, *, is_busy: bool) -> int:
@@ -102,7 +104,10 @@ class Snapshotter:
                 await self.trim()
 
     async def trim(self) -> None:
-        """Replace a log that is too long for a quiet machine. Errors of the store are ignored."""
+        """Replace the log with a snapshot, if the log is longer than an idle machine may keep.
+
+        Errors of the store are ignored.
+        """
         async with self._writing:
             # Short programs close their copies all the time. If each of them ended the segment, a
             # distant process could never append, and each program would pay for a snapshot.
@@ -115,11 +120,13 @@ class Snapshotter:
                 self._trimmed_position = self._follower.position
 
     def has_garbage(self) -> bool:
-        """Check whether a snapshot would free enough to be worth storing for another machine."""
+        """Check whether a snapshot would free enough space to help another machine."""
         return self._garbage_bytes() > self._retained_bytes() // GARBAGE_SHARE
 
     async def store_if_due(self) -> None:
-        """Finish this process's snapshot, or store a due one that no other process is writing.
+        """Store a snapshot if one is due and no other process is writing one.
+
+        If this process is already writing a snapshot, wait for that snapshot first.
 
         Errors of the store are ignored, because all commands are in the log.
         """
@@ -232,7 +239,7 @@ class Snapshotter:
                 await self._store()
 
     async def _store(self, *, ends_segment: bool = False, is_trim: bool = False) -> None:
-        """Append a checkpoint, wait until this copy has applied it, and store the state there.
+        """Append a checkpoint, wait until this copy has applied it, and store its snapshot.
 
         Nothing is stored if the checkpoint is rejected, for example because another process has
         begun a snapshot first.

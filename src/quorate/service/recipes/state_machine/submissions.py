@@ -28,7 +28,8 @@ class Submission:
         segment: The only segment in which the entry can appear.
         on_applied: Receives the results of the entry's commands.
         is_settled: Whether the entry was applied, or its segment has ended without the entry.
-        is_untraceable: Whether the copy has jumped to a snapshot, which may or may not cover it.
+        is_untraceable: Whether the copy has jumped to a snapshot, which may or may not include the
+            entry.
         state: For a checkpoint that was applied, the state after it.
     """
 

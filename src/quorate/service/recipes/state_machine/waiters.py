@@ -15,7 +15,7 @@ class Waiters:
     """Wakes each task when its condition holds, or when the copy stops.
 
     Attributes:
-        error: Why the copy serves nothing now.
+        error: The error that prevents the copy from serving calls, or None.
     """
 
     def __init__(self) -> None:
@@ -39,7 +39,8 @@ class Waiters:
     def paused(self) -> Iterator[None]:
         """Stop the clock while a thread encodes or decodes the state.
 
-        A large snapshot then delays commands, and does not make their outcomes unknown.
+        Commands are then only delayed by a large snapshot. If the clock kept running, they could
+        time out with an unknown outcome.
         """
         self._paused_at = paused_at = self._loop.time()
         try:
