@@ -256,7 +256,7 @@ class Participant(Actor):
         ctx.cancel_timer("collect")
 
     def wait(self, ctx: Context) -> None:
-        """Start the timeout, which gives participants of higher rank time to take over first."""
+        """Start the timeout, which is longer for participants that come later in `succession`."""
         timeout_ms = SUSPECT_MS * (1 + self.succession.index(self.me))
         if self.returned:
             ctx.set_timer("inquire", INQUIRE_MS)
@@ -356,7 +356,7 @@ class Participant(Actor):
         ctx.send(src, NOTIFICATIONS[self.outcome])
 
     def on_returned(self, ctx: Context, src: NodeId, m: Returned) -> None:
-        """Collect the states of restarted participants: they decide only after a total failure."""
+        """Record a restarted participant's state. Such nodes decide only if all have restarted."""
         if self.outcome is not None:
             return ctx.send(src, NOTIFICATIONS[self.outcome])
         if not self.returned:

@@ -166,7 +166,7 @@ class Node(Actor):
         self.listen(ctx)
 
     def rejoin(self, ctx: Context) -> None:
-        """Withdraw after a restart, since messages were missed, and announce it."""
+        """Stop taking part, since messages were missed in the crash, and tell the other nodes."""
         self.leave()
         ctx.output(Failed())
         ctx.broadcast(self.others, Back(0))

@@ -165,12 +165,12 @@ class Monitor(Detector):
         )
 
     def suspect(self, ctx: Context, node: NodeId) -> None:
-        """Suspect a node, which may be a mistake."""
+        """Mark a node as suspected of having failed. The node may in fact only be slow."""
         ctx.output(Suspected(node, self.watches[node].incarnation))
         self.note(node, suspected=True, answered=0)
 
     def waits_ms(self, node: NodeId) -> int:
-        """Return the timeout for a node. With `Patience.GROWS`, each mistake doubles it."""
+        """Return the timeout for a node. With `Patience.GROWS`, each false suspicion doubles it."""
         grown = self.watches[node].mistakes if self.patience is Patience.GROWS else 0
         return self.wait_ms << grown
 

@@ -136,7 +136,7 @@ class Client(Timed):
         return ctx.at_ms < self.until_ms
 
     def use(self, ctx: Context, timer: str) -> None:
-        """Work, and write if the lease is still valid after that."""
+        """Write to the resource if `timer` is "write". Work and writes are scheduled in turn."""
         if timer == "write":
             ctx.output(Used(self.token))
             ctx.send(self.resource, Write(self.token))

@@ -1,7 +1,7 @@
 """The checkpoints that replicas have announced.
 
 A checkpoint is stable once a quorum has announced it. Its digest can be trusted once f + 1 replicas
-have, because one of them is correct.
+have announced it, because at least one of those replicas is correct.
 
 Source: Castro and Liskov, TOCS 20(4) 2002, sections 4.3 and 4.6.
 """

@@ -24,8 +24,11 @@ from quorate.protocols.byzantine.pbft.state import READ_ONLY, Operation
 
 RETRY_MS = (300, 400)
 RETRY_FACTORS = (1, 1, 1, 2, 2, 4)
-"""The backoff of a group with a clock. Every replica handles every retry, so at a fixed rate the
-waiting clients would keep an overloaded cluster busy with retries alone."""
+"""The factors by which successive retries lengthen `RETRY_MS`, if the group has a clock.
+
+Every replica handles every retry, so at a fixed rate the waiting clients would keep an overloaded
+cluster busy with retries alone.
+"""
 READ_MS = 100
 """How long a read waits for a quorum of matching replies before it is retried as an ordered
 request. A group with a clock uses a fifth of the maximum delay instead."""

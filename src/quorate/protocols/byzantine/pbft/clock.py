@@ -15,9 +15,9 @@ correct replicas are stepped forward, even all together, leases expire early by 
 
 Source: Castro and Liskov, TOCS 20(4) 2002, on non-deterministic choices.
 
-Difference: a stamp is too old if it is older than the requests of its batch, not if it is older
-than the pre-prepare's arrival. Leases need no more than that, and a network that is slower than
-assumed then costs a view change, but does not stop the replicas.
+Difference: a backup compares a stamp with the time at which the batch's requests arrived, not with
+the time at which the pre-prepare arrived. That check is sufficient for leases. With it, a network
+that is slower than assumed causes a view change, but does not stop the replicas.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ from quorate.protocols.byzantine.pbft.state import Stamp
 TICK = b""
 """The operation that a replica requests only so that the agreed time advances."""
 PHASES = 4
-"""The message delays from a backup that forwards a request to its execution there."""
+"""The number of message delays between a backup's forwarding a request and executing it."""
 QUEUE_FACTOR = 5
 """How many times longer than `wait_limit_ms` a request may wait in a fair queue."""
 
@@ -50,15 +50,15 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     @property
     def lag_ms(self) -> int:
-        """How far a stamp may be behind the time at which a backup had the batch's requests."""
+        """How much earlier a batch's stamp may be than the arrival of its requests at a backup."""
         return self.skew_ms + self.delay_ms
 
     @property
     def margin_ms(self) -> int:
         """The time that is added to the TTL of a lease, to allow for inaccurate stamps.
 
-        The difference between a later stamp and that of a renewal exceeds the real time since the
-        renewal was sent by at most this margin.
+        Stamps may overstate how much time has passed since the holder sent its last renewal, but by
+        no more than this margin.
         """
         # A faulty primary stamps the grant of a lease as early as r2 accepts, `lag_ms` behind r2's
         # clock. It stamps the next batch as late as r3 accepts, `skew_ms` ahead of r3's clock,
@@ -68,8 +68,12 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     @property
     def wait_limit_ms(self) -> int:
-        """How long a tick may wait while the primary serves others, and how much later than a
-        waiting request another one may arrive and still be executed first."""
+        """The time limit by which a backup judges whether the primary is fair.
+
+        A tick, which is a request to advance the agreed time, may wait this long while the primary
+        serves other requests. Any other request may be overtaken only by requests that arrived at
+        most this much later.
+        """
         return PHASES * self.delay_ms
 
     @property
@@ -82,7 +86,7 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return QUEUE_FACTOR * self.wait_limit_ms
 
     def extension_ms(self, delay_ms: int) -> int:
-        """Return the extension that a stamp needs if messages take `delay_ms`."""
+        """Return how much extra age a stamp must be allowed if messages take `delay_ms`."""
         return max(delay_ms - self.delay_ms, 0)
 
     def stamp(self, now_ms: int, extension_ms: int = 0) -> Stamp:

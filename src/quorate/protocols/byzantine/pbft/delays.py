@@ -1,8 +1,9 @@
 """The message delay that the replicas measure, and to which their timeouts adapt.
 
-Each status carries the time at which it was sent. Its age on arrival includes the network, the
-sender's fsync, and the receiver's backlog and stalls. A replica keeps the peak of these ages for
-each peer, reports the peak that f + 1 peers reach, and adopts the delay that f + 1 replicas report.
+Each `Status` message carries the time at which it was sent. Its age on arrival includes the
+network, the sender's fsync, and the receiver's backlog and stalls. For each peer, a replica keeps
+the highest age, called the peak. It reports the highest of these peaks after discarding the f
+highest. It applies the same rule to the reports of all replicas to obtain the delay that it adopts.
 All peaks decay, so the timeouts of a cluster that has recovered return to the configured ones.
 
 The duration of requests is deliberately not measured. The primary controls it, and could raise the
@@ -24,11 +25,11 @@ from quorate.kernel import Map, NodeId
 from quorate.protocols.byzantine.pbft.clock import Clock
 
 HEADROOM = 2
-"""The factor by which the next delay is assumed to exceed the measured ones at most."""
+"""A future message delay is assumed to be at most this many times the measured delay."""
 GROWTH_MAX = 16
 """The limit of the adapted delay, as a multiple of the configured one."""
 DECAY_PERCENT = 1
-"""What a peak loses in each status period. This halves it in about 14 s."""
+"""The percentage by which a recorded delay shrinks per status period. It halves in about 14 s."""
 
 
 class Delays(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
@@ -60,7 +61,7 @@ class Delays(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return replace(self, peaks=self.peaks.drop([node]), reports=self.reports.drop([node]))
 
     def measured_ms(self, faults: int) -> int:
-        """Return the delay that this replica reports, which is the peak that f + 1 peers reach."""
+        """Return the delay to report: the highest peak after discarding the `faults` highest."""
         return _reached_by_a_correct_one(self.peaks.values(), faults)
 
     def expected_ms(self, faults: int) -> int:

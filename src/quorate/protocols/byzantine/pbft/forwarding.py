@@ -46,7 +46,7 @@ class Decisions(msgspec.Struct, frozen=True, gc=False):
         return replace(self, known=self.known.put(seq, digest))
 
     def report(self, weak: Threshold, src: NodeId, seq: int, digest: bytes) -> Self:
-        """Note that a replica has forwarded a batch, and decide if enough have."""
+        """Note that `src` has forwarded a batch, which counts as committed after f + 1 reports."""
         reports = self.reports.put((seq, src), digest)
         reporters = frozenset(node for node in weak.nodes if reports.get((seq, node)) == digest)
         if not self.is_convincing(weak, reporters):
@@ -74,7 +74,7 @@ class Decisions(msgspec.Struct, frozen=True, gc=False):
         return tuple(n for n, last in self.askers.sorted() if last - FORWARDED_MAX < seq <= last)
 
     def above(self, stable: int) -> Self:
-        """Drop what a stable checkpoint makes unnecessary."""
+        """Drop the decisions and reports up to the stable checkpoint's sequence number."""
         known = self.known.drop([seq for seq in self.known if seq <= stable])
         reports = self.reports.drop([key for key in self.reports if key[0] <= stable])
         return replace(self, known=known, reports=reports)

@@ -22,7 +22,9 @@ known."""
 
 
 class Host(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """The host, as its replica sees it. With the built-in service it is always ready.
+    """What a replica knows about its host, the program that executes the ordered batches.
+
+    A replica that runs the built-in counter executes batches itself, so `is_ready` is always true.
 
     Attributes:
         request_id: The number of the latest request to the host.
@@ -45,7 +47,7 @@ class Host(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return type(self)(self.request_id + 1, restoring=True)
 
     def done(self) -> Self:
-        """Note that the host has the replica's state, and nothing to do."""
+        """Note that the host is idle, and that its state matches the replica's sequence number."""
         return type(self)(self.request_id)
 
     def executed(self) -> Self:
@@ -53,7 +55,11 @@ class Host(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return replace(self, running=None, lagged=0)
 
     def after_period(self, is_behind: bool) -> Self:
-        """Note whether the replica lacks a checkpoint as it sends a status."""
+        """Count another status period of lag if the replica is behind and no batch is running.
+
+        Otherwise, reset the count. `is_behind` says whether the replica lacks a checkpoint that
+        other replicas have reached.
+        """
         return replace(self, lagged=self.lagged + 1 if is_behind and self.running is None else 0)
 
     def is_current(self, request_id: int) -> bool:
@@ -69,5 +75,8 @@ class Host(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return self.running is None and not self.restoring
 
     def is_stuck(self) -> bool:
-        """Return whether the log, or the current transfer, has had enough time to catch up."""
+        """Return whether the replica has lagged for so long that it should fetch a checkpoint.
+
+        The limit is longer if the host is already restoring a checkpoint.
+        """
         return self.lagged >= (RESTORING_PERIODS if self.restoring else LAG_PERIODS)

@@ -87,9 +87,10 @@ class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return ctx.sign(content) if self.signed else ctx.authenticate(content, self.nodes)
 
     def seal_retry(self, ctx: Context, operation: Operation) -> Sealed:
-        """Seal a request for the backups, which replace the primary unless it orders the request.
+        """Sign a request that is retried at all replicas, or add MACs if the group allows that.
 
-        A MAC does not tell a backup that the primary can verify the request too.
+        A backup that receives the request suspects the primary unless the primary orders it. A
+        signature shows the backup that the primary can verify the request too, but a MAC does not.
         """
         return ctx.sign(operation) if self.signs_retries else self.seal(ctx, operation)
 
@@ -130,7 +131,7 @@ class ViewChangeBody(Message, frozen=True):
 
     @property
     def place(self) -> int:
-        """A correct replica signs at most one view change with this value."""
+        """The view number. A correct replica signs at most one view change for each view."""
         return self.view
 
 
@@ -143,7 +144,7 @@ class ViewStart(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     @property
     def last(self) -> int:
-        """The sequence number of the last of these requests."""
+        """The sequence number of the last batch in `digests`, or `seq` if there are none."""
         return self.seq + len(self.digests)
 
 

@@ -21,11 +21,13 @@ from msgspec.structs import replace
 PERIOD_TIMEOUTS = 2
 """The length of a measurement period, in view timeouts."""
 PROMPT_DELAYS = 0.25
-"""For how long a request may be pending before it counts as waiting, in maximum message delays."""
+"""A request counts as waiting after it has been pending for this fraction of `Clock.delay_ms`."""
 
 
 class MinThroughput(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """The current period. A `count` is the number of operations that have ever been executed.
+    """The measurement of the primary's throughput in the current period.
+
+    In the methods, `count` is the total number of operations that have ever been executed.
 
     Attributes:
         count_before: The count when the period began.
@@ -42,7 +44,11 @@ class MinThroughput(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return self.was_waiting and is_waiting and 0 < count - self.count_before < self.required
 
     def adjust(self, count: int, is_waiting: bool) -> Self:
-        """Raise the requirement if the primary met it, and halve it for the next one if not."""
+        """Set the required throughput for the next period.
+
+        If the primary has missed the requirement, it is halved for the next primary. Otherwise it
+        rises, but is capped at one operation more than this period has executed.
+        """
         if self.is_missed(count, is_waiting):
             return replace(self, required=max(self.required // 2, 1))
         executed = count - self.count_before

@@ -85,18 +85,24 @@ def request(group: Group, bodies: ViewChangeBodies, seq: int) -> bytes | None:
 
 
 def _allows(mine: Vote | None, vote: Vote) -> bool:
-    """Return whether a replica that has prepared `mine` counts for `vote` in condition A1."""
+    """Return whether a replica's prepared vote, `mine`, is compatible with choosing `vote`.
+
+    Condition A1 of the paper requires this of a quorum.
+    """
     return mine is None or mine.view < vote.view or mine == vote
 
 
 def _vouches(body: ViewChangeBody, seq: int, vote: Vote) -> bool:
-    """Return whether the author of a view change counts for `vote` in condition A2."""
+    """Return whether `body` lists the digest of `vote` as pre-prepared in that view or later.
+
+    Condition A2 of the paper requires this of f + 1 view changes.
+    """
     mine = (known for at, known in body.pre_prepared if at == seq)
     return any(known.digest == vote.digest and known.view >= vote.view for known in mine)
 
 
 def are_valid(group: Group, bodies: ViewChangeBodies, view: int) -> bool:
-    """Return whether correct replicas can have sent these view changes as they left for a view."""
+    """Return whether all these view changes are well formed, from replicas, and for `view`."""
     return all(
         node in group.nodes and body.view == view and is_well_formed(group, body)
         for node, body in bodies.items()

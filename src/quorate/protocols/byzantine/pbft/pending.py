@@ -1,7 +1,8 @@
 """The requests that a replica waits for, and whether the primary serves them fairly.
 
-With a clock, a tick is a request too. So two rules about requests force a primary to advance the
-agreed time: no tick may wait for long, and no stamp may be older than its requests (see `clock`).
+If the group has a clock, replicas send requests of their own, called ticks, to advance the agreed
+time. Two rules therefore force a primary to advance that time: no tick may wait for long, and no
+batch may have a stamp that is older than its requests (see `clock`).
 """
 
 from __future__ import annotations
@@ -72,7 +73,7 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return [self.requests[client] for client in clients]
 
     def is_tick(self, group: Group, client: NodeId) -> bool:
-        """Return whether the request of a client is the tick of a replica."""
+        """Return whether `client` is a replica whose request only advances the agreed time."""
         return client in group.nodes and self.requests[client].content.op == TICK
 
     def first_arrival_ms(self, clients: Iterable[NodeId], now_ms: int) -> int:

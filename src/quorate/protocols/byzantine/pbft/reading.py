@@ -69,7 +69,7 @@ class Reading(msgspec.Struct, frozen=True, gc=False):
         return None
 
     def is_quorum(self, group: Group, agreeing: frozenset[NodeId]) -> bool:
-        """Return whether these replicas include one that is correct and fresh."""
+        """Return whether these replicas form a quorum, and so include a correct, up-to-date one."""
         # f + 1 matching replies are not enough. A write completes without r4. If r4 and the faulty
         # r1 then both report the old value, a client would read it after the write had returned.
         return group.strong.won(agreeing)
@@ -84,7 +84,7 @@ class Reading(msgspec.Struct, frozen=True, gc=False):
         )
 
     def is_fresh(self, group: Group, version: int, versions: dict[NodeId, int]) -> bool:
-        """Return whether a version is at least that of a fresh replica."""
+        """Return whether `version` includes all writes committed before the read began."""
         # The lagging r4 and the faulty r1 agree on an old version at which the result also held.
         # The client would then read other keys at that version, and miss writes that had already
         # returned. A quorum at or below the version includes a fresh replica.

@@ -100,15 +100,19 @@ STATUS_PERIODS_MAX = 5
 DOUBLINGS_MAX = 6
 """The maximum number of times that the view timeout doubles."""
 EXTENSION_TOLERANCE = 2
-"""How many times longer than a backup the primary may expect the message delay to be."""
+"""A backup lets the primary assume up to this many times the delay that the backup expects."""
 PIPELINE = 4
 """The maximum number of batches that a primary has ordered but not yet executed."""
 OPERATION_BYTES_MAX = 4 << 20
 """The maximum size of a request. No primary could order a request that is too large for a
 pre-prepare, so the backups would replace one primary after the other."""
 TIMESTAMP_MAX = 1 << 62
-"""The highest valid timestamp. A replica numbers each tick after its last executed one, which an
-attacker with the replica's old key may have sent. The limit leaves room to continue from there."""
+"""The highest valid timestamp of a request.
+
+A replica gives each of its own requests (ticks) the timestamp that follows its last executed one.
+An attacker with the replica's old key may have chosen that last timestamp. The limit ensures that
+there is room to continue counting from it.
+"""
 READERS_MAX = 1_000
 """The maximum number of waiting reads. Further clients are told to have their reads ordered."""
 
@@ -182,7 +186,7 @@ class Replica(Actor):
 
     @property
     def next_view(self) -> int:
-        """The lowest view that can still start here."""
+        """The lowest view that this replica can still enter."""
         return self.view if self.leaving else self.view + 1
 
     def is_in_window(self, seq: int) -> bool:
@@ -433,7 +437,7 @@ class Replica(Actor):
 
     @property
     def expected_delay_ms(self) -> int:
-        """The message delay that the measurements call for."""
+        """The message delay that timeouts must allow for, according to recent measurements."""
         return self.delays.expected_ms(self.group.strong.faults)
 
     def adapted(self, clock: Clock) -> Clock:
@@ -503,7 +507,7 @@ class Replica(Actor):
         return False
 
     def advance(self, ctx: Context, seq: int) -> None:
-        """Send a commit for what is prepared, and execute what is committed."""
+        """Send a commit if the batch at `seq` is newly prepared, and execute committed batches."""
         accepted = self.accepted(seq)
         if accepted is None or self.leaving:
             return
@@ -712,8 +716,9 @@ class Replica(Actor):
     def wants(self, checkpoint: CheckpointId) -> bool:
         """Return whether to fetch a checkpoint.
 
-        A host's state may be large. It is fetched only if the log will not lead there, and a
-        transfer does not restart each time that the others take a new checkpoint.
+        A host's state may be large, so it is fetched only if the replica cannot catch up by
+        executing batches from the log. A transfer that is in progress does not restart each time
+        that the other replicas take a new checkpoint.
         """
         if not self.lacks(checkpoint):
             return False
@@ -728,7 +733,7 @@ class Replica(Actor):
         return True
 
     def fetch(self, ctx: Context) -> None:
-        """Request the highest state that this replica wants."""
+        """Ask the other replicas for the latest checkpoint that this replica needs, if any."""
         known = self.checkpoint_votes.distinct()
         known.add((self.view_start.seq, self.view_start.checkpoint))
         seq, _ = max(filter(self.wants, known), default=(0, NULL))
@@ -876,7 +881,10 @@ class Replica(Actor):
             self.enter_view(ctx, view_start)
 
     def choose_start(self, bodies: ViewChangeBodies) -> ViewStart | None:
-        """Apply the primary's decision procedure. Mutants override this."""
+        """Choose the checkpoint and batches that a new view starts with, or return None to wait.
+
+        This is a method so that mutants, the deliberately broken variants, can override it.
+        """
         return choose(self.group, bodies)
 
     def on_new_view(self, ctx: Context, src: NodeId, m: NewView) -> None:
@@ -945,7 +953,7 @@ class Replica(Actor):
             self.enter_view(ctx, m.view_start)
 
     def may_join(self, view: int) -> bool:
-        """Return whether a view is yet to start here, with this replica as a backup."""
+        """Return whether this replica can still enter `view`, and would be a backup in it."""
         # Never return to a view that was left: the replica's view change has already told the
         # next primary all its votes, and a later vote could commit a batch that the next view
         # misses. Never join as the primary: if r2 has to be told about its own view, it has lost
@@ -1028,7 +1036,7 @@ class Replica(Actor):
         return seq
 
     def may_send(self, to: NodeId, size_bytes: int) -> bool:
-        """Return whether a replica is within its resend limit, and if so, charge it."""
+        """Return whether `to` is within its resend limit. If so, add `size_bytes` to its usage."""
         if not self.group.served or to not in self.group.nodes:
             return True
         if resend_limit.is_exhausted(self.resent, to):
@@ -1058,17 +1066,23 @@ class Replica(Actor):
                 self.resend_votes(ctx, src, seq)
 
     def may_resend(self, to: NodeId, seq: int, status: Status) -> bool:
-        """Return whether to repeat the votes for a sequence number, and charge for them if so."""
+        """Return whether to resend the votes for `seq`. If so, they count towards `to`'s limit."""
         if self.group.served and seq > status.stable + self.group.window:
             return False  # beyond the receiver's window
         return self.may_send(to, self.resent_bytes(self.accepted(seq) if self.leads else None))
 
     def resent_bytes(self, batch: bytes | None) -> int:
-        """Return the charge for a message that carries the batch with this digest, or no batch."""
+        """Return how many bytes a message counts towards the resend limit.
+
+        `batch` is the digest of the batch that the message carries, or None if it carries no batch.
+        """
         return resend_limit.message_bytes(self.batches.get(batch or NULL) or ())
 
     def resend_view_change(self, ctx: Context, to: NodeId, status: Status) -> None:
-        """Help a replica through a view change, unless both have started the same view."""
+        """Resend the messages that the replica `to` needs to complete a view change.
+
+        Nothing is sent if that replica and this one have already started the same view.
+        """
         is_behind = (status.view, not status.waits) < (self.view, not self.leaving)
         if to in self.group.nodes and is_behind:
             if self.leaving:
@@ -1098,7 +1112,10 @@ class Replica(Actor):
     # Forwarding of decisions (see `forwarding`).
 
     def ask_if_stalled(self, ctx: Context) -> None:
-        """Ask for decisions if nothing was executed since the last call, but should have been."""
+        """Ask the other replicas for committed batches if execution has stalled.
+
+        It has stalled if work is outstanding, but nothing was executed since the last call.
+        """
         seq = self.state.seq
         if seq != self.decisions.checked or not self.host.is_ready():
             self.decisions = replace(self.decisions, checked=seq)
@@ -1123,7 +1140,7 @@ class Replica(Actor):
         return Decision(seq, self.batches.get(chosen) or (), self.stamps.get(chosen))
 
     def pass_on(self, ctx: Context, seq: int, chosen: bytes) -> None:
-        """Keep the decision that is being executed, and forward it to those that have asked."""
+        """Record the batch at `seq` as committed, and send it to the replicas that asked for it."""
         if seq not in self.decisions.known:
             self.decisions = self.decisions.decide(seq, chosen)
         elif seq == self.decisions.asked:  # this replica still depends on the others
@@ -1167,7 +1184,7 @@ class Replica(Actor):
         return max(self.prepared, default=0)
 
     def serve_reads(self, ctx: Context) -> None:
-        """Serve the waiting reads whose barrier has been executed."""
+        """Serve each waiting read once the batch that it waits for has been executed."""
         for client, (barrier, read) in tuple(self.readers.sorted()):
             if barrier <= self.state.seq:
                 self.readers = self.readers.drop([client])
@@ -1192,7 +1209,7 @@ class Replica(Actor):
         ctx.set_timer("throughput", (period_ms, period_ms))
 
     def check_throughput(self, ctx: Context) -> None:
-        """End a period, and leave the view if the primary was too slow."""
+        """End a period of measuring throughput. Start a view change if the primary was too slow."""
         count = self.state.count
         is_waiting = bool(self.pending)
         if clock := self.group.clock:

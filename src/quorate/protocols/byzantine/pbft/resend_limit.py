@@ -14,9 +14,9 @@ from quorate.protocols.byzantine.pbft.state import Batch, Snapshot
 PERIOD_BYTES = 2 << 20
 """The limit for each peer and period. A period is the time between two status messages."""
 RESPONSE_BYTES = PERIOD_BYTES // 8
-"""The minimum charge for a response, which covers its checkpoints and view changes."""
+"""The bytes counted for any response, to cover its checkpoint and view change messages."""
 MESSAGE_BYTES = 1 << 10
-"""The charge for a vote, or for a request apart from its content."""
+"""The bytes counted towards the limit for a vote, or for a request in addition to its content."""
 
 Usage = Map[NodeId, int]
 """The bytes currently charged to each peer."""
@@ -38,10 +38,10 @@ def is_exhausted(usage: Usage, node: NodeId) -> bool:
 
 
 def message_bytes(batch: Batch) -> int:
-    """Return the charge for a message that carries this batch."""
+    """Return how many bytes a message with this batch counts towards the resend limit."""
     return MESSAGE_BYTES + sum(MESSAGE_BYTES + len(sealed.content.op) for sealed in batch)
 
 
 def snapshot_bytes(snapshot: Snapshot) -> int:
-    """Return the charge for the protocol's part of a checkpoint."""
+    """Return how many bytes a checkpoint counts towards the limit, excluding the host's state."""
     return RESPONSE_BYTES + sum(len(done.result) for done in snapshot.latest)

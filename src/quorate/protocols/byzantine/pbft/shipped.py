@@ -25,7 +25,7 @@ def shipped_group(
     interval: int,
     window: int,
 ) -> Group:
-    """Return the group of a cluster. `Group` describes the arguments.
+    """Return the PBFT configuration for a Quorate cluster. `Group` describes the arguments.
 
     Raises:
         UsageError: If there are fewer than four replicas.
@@ -49,7 +49,7 @@ def shipped_group(
 def shipped_replica(
     name: NodeId, group: Group, first_state: bytes = NULL, role: type[TimedReplica] = TimedReplica
 ) -> TimedReplica:
-    """Return a replica before its first start.
+    """Return a replica in its initial state.
 
     Args:
         name: The replica's name.

@@ -44,7 +44,7 @@ class Operation(Message, frozen=True, order=True):
 
     @property
     def place(self) -> int:
-        """A correct client signs at most one operation with this value."""
+        """The timestamp. A correct client signs at most one operation for each timestamp."""
         return self.timestamp
 
 

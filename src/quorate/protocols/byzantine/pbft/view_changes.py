@@ -1,8 +1,8 @@
 """The view changes that a replica has received, and the conclusions that it may draw from them.
 
-A view change with MACs may convince only some replicas. So each replica acknowledges those that
-convince it, and enough acknowledgements take the place of a signature. The content of the new view
-is decided in `new_view`.
+If a view change carries MACs, only some replicas may be able to verify its author. So each replica
+acknowledges the view changes that it can verify, and enough acknowledgements take the place of a
+signature. The content of the new view is decided in `new_view`.
 
 Source: Castro and Liskov, TOCS 20(4) 2002, sections 4.5 and 4.5.1.
 """
@@ -69,8 +69,10 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return min(later.values()) if group.weak.won(frozenset(later)) else None
 
     def has_quorum(self, group: Group, view: int) -> bool:
-        """Return whether a quorum has left for a view. Replicas in later views count too: their
-        view changes for this one may have been lost."""
+        """Return whether a quorum has sent view changes for `view` or a later view.
+
+        A later view counts because the sender's view change for `view` may have been lost.
+        """
         return group.strong.won(frozenset(self.beyond(view - 1)))
 
     def acknowledgers(self, group: Group, m: ViewChange) -> frozenset[NodeId]:
@@ -82,8 +84,8 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     def verifiable(self, group: Group, view: int) -> tuple[ViewChange, ...]:
         """Return the view changes with which the primary of a view may start that view.
 
-        The backups must be able to verify their authors. So each view change must be signed, or be
-        the primary's own, or have convinced a quorum.
+        The backups must be able to verify who wrote each view change. So each must be signed, or be
+        the primary's own, or have been verified by a quorum.
         """
         primary = group.primary(view)
         return tuple(
@@ -100,7 +102,7 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     def verifies(self, group: Group, me: NodeId, m: NewView) -> bool:
         """Return whether the replica `me` can trust the authors of a new view's view changes.
 
-        Each view change must convince that replica itself, or have convinced f + 1 others.
+        Each author must have been verified either by `me` or by f + 1 other replicas.
         """
         # Otherwise the faulty primary of the new view could forge view changes in which r3 and r4
         # have prepared nothing, and so erase a committed batch.
@@ -111,7 +113,10 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         )
 
     def is_confirmed(self, group: Group, m: ViewStarted) -> bool:
-        """Return whether a correct replica has entered the view with exactly this start."""
+        """Return whether f + 1 replicas have reported exactly the view and the start in `m`.
+
+        At least one of them is correct, so the report can be trusted.
+        """
         # The first correct replica to enter a view has verified its start, which therefore includes
         # every batch that was committed before. The starts must be equal, not just the view
         # numbers: otherwise r3's true report would lend its weight to a start from the faulty r2

@@ -44,13 +44,13 @@ from quorate.protocols.groups.views.messages import (
 BEAT_MS = (40, 60)
 SILENCE = "silence"
 BLOCKED_BEATS = 40
-"""After this many heartbeats without an open view, a node reports that it is blocked."""
+"""A node reports that it is blocked after it has been unable to multicast for this many beats."""
 RESEND_MAX = 512
 """The most multicasts that are resent in response to one heartbeat."""
 
 
 class Member(Actor, Generic[P, S]):
-    """A member of a group, or a node that wants to join it: the base of the protocols on top.
+    """A member of a group, or a node that wants to join it. Multicast protocols subclass this.
 
     A subclass that overrides `on_start`, `on_timer` or `enter` has to call the inherited method.
     """
@@ -144,12 +144,18 @@ class Member(Actor, Generic[P, S]):
         raise NotImplementedError
 
     def arrived(self, ctx: Context, src: NodeId, payload: P) -> None:
-        """Called when a multicast of `src`, which may be this node, is received, possibly before it
-        is delivered. Not called for messages recovered at the end of a view."""
+        """Called when a multicast of `src` is received, which may be before it is delivered.
+
+        `src` may be this node. The method is not called for multicasts that this node obtains only
+        through a view change.
+        """
 
     def ended(self, ctx: Context) -> None:
-        """Called when all multicasts of the view are delivered, at every member that goes on to the
-        next. The state transferred to new members is the one after this call."""
+        """Called when this member has delivered all multicasts of a view that is ending.
+
+        Only members that continue into the next view get this call. New members receive the state
+        as it is after the call.
+        """
 
     def installed(self, ctx: Context, view: View) -> None:
         """Called when this node has entered `view`."""
@@ -163,8 +169,11 @@ class Member(Actor, Generic[P, S]):
         raise NotImplementedError
 
     def excluded(self, ctx: Context) -> None:
-        """Called before this node joins again, because the group has gone on without it. Its outbox
-        is then dropped, and its multicasts that are not stable may be lost."""
+        """Called when the group has removed this node, just before the node joins again.
+
+        The node's outbox is then dropped. Any of its multicasts that have not reached all members
+        may be lost.
+        """
 
     def state_after_total_failure(self) -> S:
         """Return the state with which the group begins again once all nodes have lost theirs."""
@@ -191,7 +200,7 @@ class Member(Actor, Generic[P, S]):
         self.review(ctx)
 
     def enter(self, ctx: Context, view: View) -> None:
-        """Enter a new view, without any multicasts."""
+        """Enter a new view, and discard the stored multicasts and counts of the previous view."""
         joining = self.joining
         self.view = view
         self.held = Map()
@@ -217,7 +226,11 @@ class Member(Actor, Generic[P, S]):
     # Multicast and delivery.
 
     def is_open(self, ctx: Context, src: NodeId, number: int) -> bool:
-        """Return whether a message of `src` belongs to the open view; if not, ignore it."""
+        """Return whether a message is from a member of the current view, which is not changing.
+
+        `number` is the view number in the message. If the result is False, the message is marked as
+        ignored.
+        """
         if self.view is None or self.view.number != number or src not in self.view.members:
             ctx.ignore("from another view")
         elif src in self.misconfigured:
@@ -266,7 +279,7 @@ class Member(Actor, Generic[P, S]):
         return self.held.get(sender) or Held()
 
     def note(self, node: NodeId, sender: NodeId, count: int) -> bool:
-        """Record how many multicasts of a sender a member has; return whether that is new."""
+        """Record that `node` has `count` multicasts of `sender`. Return whether the count rose."""
         is_news = count > (self.has.get((node, sender)) or 0)
         if is_news:
             self.has = self.has.put((node, sender), count)
@@ -325,7 +338,7 @@ class Member(Actor, Generic[P, S]):
         self.trim(sender)
 
     def trim(self, sender: NodeId) -> None:
-        """Drop multicasts that are stable and delivered."""
+        """Drop the multicasts of `sender` that all members have and this member has delivered."""
         done = min(self.settled.get(sender) or 0, self.passed.get(sender) or 0)
         self.held = self.held.put(sender, self.held_of(sender).without(done))
 
@@ -632,7 +645,7 @@ class Member(Actor, Generic[P, S]):
         self.review(ctx)
 
     def welcome(self, ctx: Context, nodes: tuple[NodeId, ...]) -> None:
-        """Admit nodes to the current view, with the state at its start."""
+        """Admit nodes to the current view, and send them the state with which the view began."""
         if self.view is not None and self.entry is not None:
             ctx.broadcast(nodes, Welcome(self.view, self.entry))
 
@@ -662,14 +675,14 @@ class Member(Actor, Generic[P, S]):
     # Total failure: no node has a view, so nobody can admit the others.
 
     def announce_stateless(self, ctx: Context) -> None:
-        """Tell the first node of the group if every node has asked to join."""
+        """Once every node has asked to join, tell the first node that this node has no view."""
         known = self.joining.put(self.me, self.incarnation)
         if all(node in known for node in self.group.nodes):
             incarnations = tuple(known[node] for node in self.group.nodes)
             ctx.send(self.group.nodes[0], Stateless(incarnations, self.reached))
 
     def on_stateless(self, ctx: Context, src: NodeId, m: Stateless) -> None:
-        """Form a new view once all nodes have announced the same incarnations."""
+        """Form a new view once all nodes report the same incarnation (restart count) per node."""
         # A majority is not enough, because a silent node may still have a view. Nor is a Join of
         # each node: A may be welcomed by B after its Join, and B may then crash and send its own.
         # But a node that announces B's new incarnation rejects a Welcome of the old one. So if all

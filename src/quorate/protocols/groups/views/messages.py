@@ -22,7 +22,7 @@ TIMEOUT_MS = 5_000
 MODEL_TIMEOUT_MS = 400
 """The timeout in the worlds of the catalogue, where a short run should include view changes."""
 TIMEOUT_MS_MIN = 100
-"""With a shorter timeout, members would suspect each other between two heartbeats."""
+"""The minimum timeout. Below it, members would suspect each other between two heartbeats."""
 
 
 class Group(msgspec.Struct, frozen=True):
@@ -85,8 +85,11 @@ class Group(msgspec.Struct, frozen=True):
 
     @property
     def silence_ms(self) -> tuple[int, int]:
-        """The range of the timer that waits for a member. The members draw different delays from
-        it, so that they rarely begin view changes at the same moment."""
+        """The shortest and the longest time for which a member waits before it suspects another.
+
+        Members draw random delays from this range, so that they rarely begin view changes at the
+        same moment.
+        """
         return self.timeout_ms, self.timeout_ms * 3 // 2
 
     @property
@@ -168,14 +171,14 @@ class Change(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False)
 
 
 class Vote(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
-    """A change accepted at a ballot."""
+    """A proposed view change that a member has accepted, and the ballot of that proposal."""
 
     ballot: Ballot
     change: Change[P]
 
 
 class Pledge(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
-    """The promise and the vote of a node in a view change: the latest one it took part in."""
+    """A node's promised ballot and its vote in the latest view change that it took part in."""
 
     view: int = 0
     ballot: Ballot = Ballot()

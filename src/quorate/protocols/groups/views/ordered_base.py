@@ -45,8 +45,10 @@ class Log(Message, frozen=True):
 
 
 class Speaker(Member[P, Log]):
-    """A member with messages to multicast: the base of the ordered multicasts, each of which
-    defines how a message is sent and when one is delivered."""
+    """A member that multicasts application messages. The ordered multicasts subclass this.
+
+    Each subclass defines how a message is sent and when it is delivered.
+    """
 
     messages: tuple[str, ...] = ()  # messages still to be sent
     leaves: bool = False

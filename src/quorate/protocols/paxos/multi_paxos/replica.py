@@ -35,7 +35,7 @@ from quorate.protocols.paxos.multi_paxos.messages import (
 
 HEARTBEAT_MS = 50
 ELECTION_MS = 300
-"""The minimum election timeout. Each timeout is drawn from between this and twice as much."""
+"""The minimum election timeout. Each timeout is random, between this value and twice this value."""
 BACKOFF_MAX = 8
 """The largest factor by which failed elections stretch the election timeout."""
 LEARN_MAX = 256
@@ -46,7 +46,7 @@ NO_OP = b""
 
 
 class ReplicaState(enum.Enum):
-    """The role of a replica besides acceptor and learner."""
+    """Whether a replica follows, seeks election or leads. It is always acceptor and learner too."""
 
     FOLLOWER = "follower"
     CANDIDATE = "candidate"
@@ -98,7 +98,7 @@ class Replica(Actor):
 
     @property
     def others(self) -> tuple[NodeId, ...]:
-        """The voters except this one."""
+        """The voting replicas other than this replica."""
         return tuple([node for node in self.quorums.phase1.nodes if node != self.me])
 
     @property
@@ -132,7 +132,7 @@ class Replica(Actor):
             self.follow(ctx, "")  # cut off from a quorum: clients have to find another leader
 
     def reset_election_timer(self, ctx: Context) -> None:
-        """Wait longer after each failed election, so that competing candidates drift apart."""
+        """Restart the timer. Failed elections lengthen it, so that rival candidates drift apart."""
         shortest = ELECTION_MS * min(1 + self.attempts, BACKOFF_MAX)
         ctx.set_timer("election", (shortest, 2 * shortest))
 
@@ -155,7 +155,7 @@ class Replica(Actor):
     # Phase 1, once for all undecided slots.
 
     def campaign(self, ctx: Context) -> None:
-        """Try to become the leader, since none has been heard for an election timeout."""
+        """Try to become the leader, because no leader was heard from for an election timeout."""
         self.start_election(ctx)
 
     def start_election(self, ctx: Context) -> None:
@@ -212,7 +212,7 @@ class Replica(Actor):
         self.lead_if_promised(ctx)
 
     def lead_if_promised(self, ctx: Context) -> None:
-        """With a quorum of promises, lead, and propose again whatever may have been chosen."""
+        """Become leader if a quorum has promised, and re-propose whatever may have been chosen."""
         if not self.quorums.phase1.won(self.promises):
             return
         ctx.require(self.ballot >= self.promised, "the promised ballot never decreases")
@@ -263,7 +263,7 @@ class Replica(Actor):
         self.learn(ctx, m.ballot, m.decided)
 
     def accept_leader(self, ctx: Context, src: NodeId, ballot: Ballot) -> bool:
-        """Follow the leader of `ballot`. Return False, after a Nack, if it has been superseded."""
+        """Follow the leader of `ballot`, or send a Nack and return False if `ballot` is too low."""
         if ballot == self.promised and self.leader == ballot.proposer:
             return True
         # n2 was elected with this replica's promise, and saw that slot 5 was free. If the deposed
@@ -368,7 +368,7 @@ class Replica(Actor):
             self.resend(ctx, self.in_flight[0])
 
     def resend(self, ctx: Context, entry: InFlight) -> None:
-        """Send the first undecided value to those that have not accepted it."""
+        """Send the first undecided value to the replicas that have not accepted it."""
         silent = tuple(node for node in self.others if node not in entry.accepted)
         ctx.broadcast(silent, Accept(self.promised, self.decided + 1, entry.value, self.decided))
 
@@ -404,7 +404,7 @@ class Replica(Actor):
             self.begin_probe(ctx)
 
     def begin_probe(self, ctx: Context) -> None:
-        """Send a round of heartbeats that confirms all queued reads."""
+        """Send heartbeats to confirm that this replica still leads, as the queued reads require."""
         self.probed_reads = self.queued_reads
         self.queued_reads = ()
         self.probe += 1
@@ -413,7 +413,7 @@ class Replica(Actor):
         self.release_reads(ctx)  # the leader may be the only voter
 
     def release_reads(self, ctx: Context) -> None:
-        """Release the probed reads if a quorum has acknowledged the probe."""
+        """Let waiting reads proceed if a quorum has acknowledged the heartbeats sent for them."""
         if not self.quorums.phase2.won(self.probe_acks):
             return
         # The previous leader may have acknowledged a write that this one has proposed again but

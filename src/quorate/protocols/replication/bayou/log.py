@@ -4,8 +4,9 @@ Committed writes are in the order of the primary; tentative ones are ordered by 
 time of acceptance and then the replica. A write that arrives late is inserted at its place, and the
 database is recomputed from the log.
 
-A replica holds a prefix of the writes that any other one accepted (the prefix property), so that a
-version vector and the number of committed writes describe what it holds.
+If a replica holds a write that some replica accepted, it also holds all writes that the same
+replica accepted earlier. This is the prefix property. Because of it, a version vector and the
+number of committed writes are enough to describe what a replica holds.
 """
 
 from __future__ import annotations
@@ -19,11 +20,13 @@ from quorate.kernel import Map, Message, NodeId
 from quorate.properties.convergence import Dot
 
 Vector = tuple[tuple[NodeId, int], ...]
-"""A version vector: for each replica, the time of the last write held of those that it accepted.
-Sorted."""
+"""A version vector, as sorted pairs of a replica and a time.
+
+Each pair stands for all writes that the replica accepted up to and including that time.
+"""
 
 Request = tuple[NodeId, int]
-"""The identity of a session's operation, which takes effect once."""
+"""A session's name and an operation's number. Writes with the same pair take effect only once."""
 
 
 class Change(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
@@ -84,7 +87,7 @@ class Base(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     done: Map[NodeId, tuple[Span, ...]] = Map()
 
     def span_of(self, request: Request) -> Span | None:
-        """Return the span that includes an operation, if that has taken effect."""
+        """Return the span that includes an operation, or None if the operation was not applied."""
         return _span_of(self.done, request)
 
 

@@ -1,7 +1,8 @@
 """A session of Bayou: the operations of one client, at replicas that satisfy its guarantees.
 
-It keeps two version vectors: of the writes it made, and of those it may have read. An operation is
-refused by a replica that does not hold the writes in the vector that its guarantee needs:
+A session keeps two version vectors: one for the writes that it has made, and one for the writes
+that it may have read. A replica rejects an operation unless it holds all the writes that the
+session's guarantees require:
 
 - read your writes: a read needs the writes made
 - monotonic reads: a read needs the writes read
@@ -115,7 +116,11 @@ class Session(Caller[Task]):
         ctx.set_timer("elsewhere", TIMEOUT_MS)
 
     def needs(self, after_reads: bool, after_writes: bool) -> Vector:
-        """Return the writes that a replica must hold to follow this session's reads or writes."""
+        """Return the writes that a replica must hold before it may serve the current operation.
+
+        `after_reads` includes the writes that this session may have read, and `after_writes`
+        includes the writes that it has made.
+        """
         read = self.read if after_reads else ()
         written = self.written if after_writes else ()
         return joined(read, written)
