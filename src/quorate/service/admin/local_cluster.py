@@ -37,7 +37,7 @@ class LocalCluster:
             "multi_paxos" for a new one.
         signed: With PBFT, whether messages carry signatures instead of MACs.
         secure: Whether a new cluster has TLS and authentication, like one from `quorate init`.
-        etcd: Whether the replicas also serve etcd's API, 300 above their client ports. This
+        etcd: Whether the replicas also serve etcd's API, each on its client port plus 300. This
             requires the extra ``quorate[etcd]``, and stays enabled in later runs.
         options: Additional arguments for `quorate serve`, by replica name.
 
@@ -139,7 +139,7 @@ class LocalCluster:
             self.leader()
 
     def stop(self) -> None:
-        """Stop every replica. One that has not stopped after 10 seconds is killed."""
+        """Stop every replica. A replica that has not stopped after 10 seconds is killed."""
         self._supervisor.stop()
 
     def leader(self) -> str:

@@ -53,7 +53,8 @@ class Code(enum.IntEnum):
         STORE_FULL: The store or the leader's disk has no room for the write.
         UNSUPPORTED: This kind of cluster does not support the call.
         INVALID_ARGUMENT: The request is malformed or exceeds a limit.
-        INCOMPATIBLE_VERSION: The versions of the protocol differ, or a newer format is needed.
+        INCOMPATIBLE_VERSION: The client and the store use different protocol versions, or the
+            request needs a newer format of the store.
         UNAVAILABLE: The store was not reached in time.
         ABANDONED: The caller abandoned the write before it was applied, and it never will be.
         LOCK_LOST: The lease of a lock has expired.
@@ -70,13 +71,15 @@ class Code(enum.IntEnum):
         UNKNOWN_ROLE: The command names a role that does not exist.
         AUTHENTICATION_OFF: The command is about users, but this store does not authenticate.
         TLS_FAILED: No secure connection could be made. Nothing was sent.
-        KEY_NOT_FOUND: The put keeps the value or the lease of a key that does not exist.
+        KEY_NOT_FOUND: A put asked to keep a key's current value or lease, but the key does not
+            exist.
         LEASE_EXISTS: The id that was chosen for a lease is in use.
         RESERVED_LEASE: An etcd client tried to use the lease of a lock or a job.
-        FOREIGN_TOKEN: The fence belongs to another store than the one that issued the token.
+        FOREIGN_TOKEN: The fencing token was issued by one store, but the resource's fence accepts
+            only the tokens of a different store.
         STORE_RETIRED: The store was retired when its data moved to another one.
         WRITES_LOST: A failover or a restore of the database has lost writes that the client saw.
-        QUOTA_EXCEEDED: The user's keys, leases, sessions or watches have reached its quota.
+        QUOTA_EXCEEDED: The user's keys, leases, sessions or watches have reached that user's quota.
         LAST_ADMINISTRATOR: The command would leave no administrator who can log in.
         DIVERGED: This copy of a replicated state machine may differ from the others.
         OBJECT_DELETED: The replicated object or state machine was deleted while it was open.
@@ -127,7 +130,7 @@ class ServiceError(QuorateError):
     Args:
         message: What went wrong and, if known, what to do about it.
         code: Overrides the default code of the class.
-        retryable: Overrides the default of the class.
+        retryable: Whether the call may be retried. This overrides the default of the class.
 
     Attributes:
         code: The cause, as a `Code`.
@@ -155,7 +158,7 @@ class ServiceError(QuorateError):
 
 
 class RequestFailed(ServiceError):
-    """The call has no effect, now or later. The subclass says why."""
+    """The call has not taken effect and never will. The subclass says why."""
 
 
 class Unavailable(RequestFailed):
@@ -168,9 +171,9 @@ class Unavailable(RequestFailed):
 class WritesLost(Unavailable):
     """The store has lost writes. The call had no effect.
 
-    PostgreSQL has failed over or was restored, or a folder was deleted or replaced. A client raises
-    this once, from its first call on keys after it has noticed the loss. Values that it has read or
-    written before may be gone. Later calls work as usual.
+    PostgreSQL has failed over or was restored, or a folder was deleted or replaced. After a client
+    has noticed the loss, it raises this error once, from its next call that reads or writes keys.
+    Values that the client has read or written before may be gone. Later calls work as usual.
     """
 
     code = Code.WRITES_LOST
@@ -215,8 +218,8 @@ class IncompatibleVersion(RequestFailed):
     a migration that the object has been through. Tentative calls then stay pending.
 
     Args:
-        problem: What does not fit.
-        advice: What to upgrade or to declare.
+        problem: A description of the incompatibility.
+        advice: How to solve the problem, such as what to upgrade or which schema change to declare.
     """
 
     code = Code.INCOMPATIBLE_VERSION
@@ -301,7 +304,7 @@ class ResultTruncated(ServiceError):
     resent, and the store had evicted them from its cache of results in the meantime.
 
     Args:
-        message: What is missing.
+        message: A description of what is missing from the result.
         result: The incomplete result.
 
     Attributes:
@@ -334,8 +337,9 @@ class OutcomeUnknown(ServiceError):
     """The write was sent, but no response arrived in time. It may have been applied.
 
     Retrying could apply the write twice, so call `client.resolve(error)` first. The client cancels
-    the write as soon as a leader can be reached, and `resolve` reports whether that was in time.
-    On etcd, neither is possible: the write may still be applied later, and `resolve` cannot tell.
+    the write as soon as a leader can be reached, and `resolve` reports whether the write had
+    already been applied by then. On etcd, the write cannot be cancelled and may still be applied
+    later, so `resolve` cannot determine the outcome.
 
     Args:
         message: Why the result is unknown.
@@ -359,7 +363,7 @@ async def outcome_of(error: OutcomeUnknown, timeout_s: float | None) -> WriteRes
 
 
 class LockLost(ServiceError):
-    """Another client may hold the lock now: its lease expired before it could be renewed."""
+    """The lock's lease expired before it was renewed, so another client may hold the lock now."""
 
     code = Code.LOCK_LOST
 
@@ -371,9 +375,10 @@ class Fenced(ServiceError):
 
 
 class ForeignToken(Fenced):
-    """The fence belongs to another store than the one that granted the lock. It is unchanged.
+    """The lock was granted by one store, but the resource's fence belongs to a different store.
 
-    Either this process uses the wrong store, or the store was replaced and the fence must be moved.
+    The fence has not been changed. Either this process uses the wrong store, or the store was
+    replaced and the fence must be moved to the new store.
     """
 
     code = Code.FOREIGN_TOKEN

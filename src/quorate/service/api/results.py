@@ -52,9 +52,11 @@ class WriteResult(
         previous: The items that a put or delete replaced, if they were requested.
         results: For a transaction, the result of each operation in the branch that was taken.
         truncated: Whether items are missing from the result; see `ResultTruncated`.
-        ttl_ms: The remaining time of a lease in milliseconds, if it was requested. For a put that
-            joins a queue after a failover of PostgreSQL, that of any lease that may have been lost.
-        position: For a put that joins a queue, the number of keys ahead of it.
+        ttl_ms: The remaining time of a lease in milliseconds, if it was requested. The field has
+            another meaning if a put joins a lock's queue soon after a failover of PostgreSQL. It is
+            then the time left until any lease that the failover may have lost has expired.
+        position: If a put has added a key to a queue, such as the waiters for a lock, this is the
+            number of keys ahead of the new key.
         granted_ms: The full TTL of a lease in milliseconds, if it was requested.
     """
 
@@ -79,16 +81,17 @@ class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):
     Attributes:
         store_id: Distinguishes the store from all others, including its restored copies.
         revision: The revision of the latest change.
-        compacted: The oldest revision that can be read, or watched from.
+        compacted: The oldest revision that can still be read, or from which a watch can start.
         keys: The number of keys.
         leases: The number of leases.
         used_bytes: The memory that keys, values, leases and sessions use on each replica. The
             first 2 MiB of sessions are not counted.
-        quota_bytes: Puts are rejected while `used_bytes` exceeds this. It is less than the quota
-            that was set if that does not fit into the memory of the replicas.
+        quota_bytes: Puts are rejected while `used_bytes` exceeds this. If the configured quota does
+            not fit into the memory of the replicas, this value is lower than the configured one.
         history_changes: The maximum number of changes that the history keeps.
         history_bytes: The maximum memory for the history, in addition to `used_bytes`.
-        format: Determines which calls the store supports; see `quorate raise-format`.
+        format: The version of the store's data format, which determines which calls the store
+            supports; see `quorate raise-format`.
     """
 
     store_id: int

@@ -48,7 +48,8 @@ def schema_changes(
 
     Raises:
         InvalidType: If a migration is not callable, or a name is not a string.
-        InvalidValue: If a migration has no name, as a lambda has, or two have the same name.
+        InvalidValue: If a migration has no name (for example, a lambda), or two migrations have the
+            same name.
 
     Example:
         >>> import dataclasses, quorate

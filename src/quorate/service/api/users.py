@@ -85,7 +85,8 @@ class Usage(msgspec.Struct, frozen=True, array_like=True):
 
     Attributes:
         user: The user's name; "" for everything that belongs to no user.
-        used_bytes: What counts towards the quota: keys, leases, and sessions beyond 2 MiB.
+        used_bytes: The memory that counts towards the quota. It covers keys, leases and sessions,
+            except for the first 2 MiB of sessions.
         quota_bytes: The user's quota. None if only the store's quota applies, as for
             administrators and for users who have been removed.
         key_bytes: The memory for the keys that the user was the last to write.
@@ -112,7 +113,8 @@ class LeaseInfo(msgspec.Struct, frozen=True, array_like=True):
         id: The id of the lease.
         user: The user who was granted the lease; "" if authentication is disabled.
         ttl: How long the lease lasts after each renewal, in seconds.
-        remaining: The seconds that were left at the store's latest write or tick.
+        remaining: The seconds until the lease expires, as of the store's latest write or clock
+            tick.
         keys: The number of keys that are attached to the lease.
         first_key: The first of those keys, cut off after 200 bytes; b"" if there is none.
         is_reserved: Whether the lease belongs to a lock, a group or a job.

@@ -31,7 +31,8 @@ class AsyncGroup(Generic[M]):
     Created by `AsyncClient.join_group`. This API is provisional.
 
     An `async for` loop calls `receive` until the block of `join_group` has ended. Any number of
-    tasks may send. One must keep reading, or the process is eventually excluded.
+    tasks may send. One task must keep receiving events, or the process is eventually excluded from
+    the group.
 
     Example:
         >>> async with client.join_group("chat", "ada", messages=str) as group:
@@ -62,19 +63,22 @@ class AsyncGroup(Generic[M]):
 
     @property
     def view(self) -> GroupView:
-        """The latest view that the program has read; at first, the one in which it joined."""
+        """The latest view (list of members) that the program has received.
+
+        Until the program receives a view, this is the view in which the process joined.
+        """
         return self._endpoint.inbox.view
 
     @property
     def me(self) -> GroupMember:
-        """The member that this process is in `view`."""
+        """The member of `view` that represents this process."""
         return self._endpoint.inbox.me
 
     async def send(self, *messages: M, timeout: Duration | None = None) -> None:
-        """Multicast to all members, including this one. Concurrent sends share a write.
+        """Send messages to all members of the group, including this one.
 
-        When this returns, the messages have their place in the group's order, and every member
-        that stays will get them.
+        When this returns, the messages have their place in the group's order, and every member that
+        stays in the group will get them. Concurrent sends are combined into one write to the store.
 
         Args:
             *messages: Values of the group's type, of at most 256 KiB together. They are delivered
@@ -83,10 +87,12 @@ class AsyncGroup(Generic[M]):
 
         Raises:
             UsageError: If a message does not fit the type, or is too large.
-            RequestFailed: If no member gets the messages, now or later. It is `LeaseExpired` from
-                an exclusion until the program has read `Excluded`.
-            OutcomeUnknown: If no response arrived in time. All members that stay get the messages,
-                before any that this process sends later, or none does.
+            RequestFailed: If the messages have not been delivered and never will be. A process that
+                was excluded from the group gets `LeaseExpired` until it has received the `Excluded`
+                event.
+            OutcomeUnknown: If no response arrived in time. Either all remaining members get the
+                messages, or none does. If the messages are delivered, they arrive before any that
+                this process sends later.
 
         Example:
             >>> async with client.join_group("prices", "feed", messages=float) as group:
@@ -108,8 +114,8 @@ class AsyncGroup(Generic[M]):
 
         Raises:
             TimeoutError: If there was no event within `wait`.
-            InvalidType: In place of a message that does not fit this member's type. The next call
-                continues after that message.
+            InvalidType: If the next message does not fit the type that this member passed to
+                `join_group`. The next call continues after that message.
             RequestFailed: If the process has left, its client is closed, or access is denied.
 
         Example:

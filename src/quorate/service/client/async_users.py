@@ -45,7 +45,7 @@ class NewToken(Redacted, msgspec.Struct, frozen=True):
 
 
 class AsyncUsers:
-    """The users, roles and tokens of a cluster, and what each user makes its replicas keep.
+    """The users, roles and tokens of a cluster, and the memory usage of each user.
 
     Created by `AsyncClient.users`.
 
@@ -85,17 +85,19 @@ class AsyncUsers:
 
         Args:
             name: The name of the role.
-            namespace: A namespace in which its users have all three permissions for all names. The
-                other arguments add to that, and are never relative to a namespace.
-            read: The keys, objects, state machines, proposals and decision logs that its users may
-                read and watch.
-            write: Those that they may change and delete. Except for a plain put or delete of a key,
-                that also requires the read permission.
-            lock: The locks, semaphores, groups and jobs that they may use.
+            namespace: A namespace in which the role grants the read, write and lock permissions for
+                all names. The other arguments grant additional permissions, and the names in them
+                are never relative to a namespace.
+            read: The keys, objects, state machines, proposals and decision logs that the role's
+                users may read and watch.
+            write: The keys, objects, state machines, proposals and decision logs that the role's
+                users may change and delete. Every change except a plain put or delete of a key also
+                requires the read permission.
+            lock: The locks, semaphores, groups and jobs that the role's users may use.
 
         Raises:
-            InvalidArgument: If the name is malformed or is `admin`, a permission is malformed, or
-                one in `write` begins with `quorate/`.
+            InvalidArgument: If the name is malformed or is `admin`, a permission is malformed, or a
+                permission in `write` begins with `quorate/`.
         """
         everything = [qualified_name(namespace, "*")] if checked_namespace(namespace) else []
         keys = [pattern.encode() for pattern in everything]
@@ -152,8 +154,9 @@ class AsyncUsers:
             roles: The names of its roles. The built-in role `admin` may do anything.
 
         Raises:
-            InvalidArgument: If the name is malformed, or a role does not exist. With
-                `Code.LAST_ADMINISTRATOR`, if no administrator would keep a permanent token.
+            InvalidArgument: If the name is malformed, or a role does not exist. Also if the change
+                would leave no administrator with a permanent token. The error's code is then
+                `Code.LAST_ADMINISTRATOR`.
         """
         user = User(as_str(name, "name"), _each(roles, "roles", as_str))
         await self._core.write(messages.SetUser(user))
@@ -183,7 +186,7 @@ class AsyncUsers:
     # What users hold.
 
     async def usage(self) -> builtins.list[Usage]:
-        """List how much memory each user makes every replica keep, with the user's quota.
+        """List each user's quota, and the memory that the user's data takes on each replica.
 
         Returns:
             An entry for each user, sorted by name. The first has the name "", and covers whatever
@@ -216,19 +219,22 @@ class AsyncUsers:
                 return found
 
     async def revoke_lease(self, id: int, *, force: bool = False) -> bool:
-        """Revoke a lease, and delete its keys. Users who are not administrators can revoke only
-        their own leases.
+        """Revoke a lease, and delete its keys.
+
+        Users who are not administrators can revoke only their own leases.
 
         Args:
             id: The id of the lease.
             force: Revoke even the lease of a lock, a group or a job. The next waiter then gets the
-                lock at once, while the holder relies on it until its next renewal.
+                lock at once, although the former holder believes that it has the lock until it next
+                tries to renew the lease.
 
         Returns:
             Whether the lease existed.
 
         Raises:
-            InvalidArgument: With `Code.RESERVED_LEASE`, if `force` is needed.
+            InvalidArgument: If the lease belongs to a lock, a group or a job, and `force` is false.
+                The error's code is `Code.RESERVED_LEASE`.
         """
         command = messages.ForceRevoke(as_int64(id, "id"), protects_reserved=not force)
         return (await self._core.write(command)).succeeded

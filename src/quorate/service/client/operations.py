@@ -88,7 +88,10 @@ class _Keys:
 
     @property
     def value(self) -> Field:
-        """The value, to compare with str or bytes. Every comparison fails for a missing key."""
+        """The value of the key. Compare it with str or bytes.
+
+        If the key is missing, every comparison of its value is false.
+        """
         return Field(self._start, self._end, Target.VALUE)
 
     @property
@@ -108,7 +111,10 @@ class _Keys:
 
     @property
     def lease(self) -> Field:
-        """The id of the lease, to compare with an int. It is 0 for a missing key or no lease."""
+        """The id of the key's lease. Compare it with an int.
+
+        The id is 0 if the key is missing or has no lease.
+        """
         return Field(self._start, self._end, Target.LEASE)
 
 
@@ -249,7 +255,8 @@ class KeyRange(_Keys):
             previous: Include the deleted items in the result.
 
         Returns:
-            An operation whose result is a `WriteResult` with the number `deleted`.
+            An operation whose result is a `WriteResult`, in which `deleted` counts the deleted
+            keys.
 
         Raises:
             InvalidValue: If `limit` is negative.
@@ -266,8 +273,8 @@ def nested_txn(
 
     Args:
         *conditions: Comparisons of the fields of a `Key` or `KeyRange`.
-        then: The operations if all conditions hold.
-        otherwise: The operations if one does not.
+        then: The operations to apply if all conditions hold.
+        otherwise: The operations to apply if any condition does not hold.
 
     Returns:
         An operation whose result is a `WriteResult` with `results` of its own.

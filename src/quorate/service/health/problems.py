@@ -15,8 +15,8 @@ from quorate.service.api import errors
 class HealthReason(enum.StrEnum):
     """Why background work is not happening. Programs should compare this, and never the messages.
 
-    The reasons from `VERSION_INACTIVE` on are warnings: the process itself works, so they leave
-    `Health.ok` True.
+    `VERSION_INACTIVE` and all reasons listed after it are warnings. The process itself still works
+    in these cases, so `Health.ok` remains True.
 
     Attributes:
         STARTING: A worker has not registered with the store yet. This is not logged.
@@ -42,7 +42,8 @@ class HealthReason(enum.StrEnum):
         HEARTBEAT_FAILED: The file for `quorate health` cannot be written.
         INTERNAL_ERROR: A background task raised an unexpected exception.
         VERSION_INACTIVE: Other workers have a newer definition of the job, so they run it.
-        MIXED_CODE: The job's workers differ in the source of the function's module.
+        MIXED_CODE: The job's workers run different versions of the module that defines its
+            function.
         JOB_NAME_CLASH: Another program has a job of the same name, and they share that job.
         NO_JOBS: `run`, `start` or `lifespan` was called on a client that has no jobs.
         JOB_PAUSED: An operator has paused the job.
@@ -52,9 +53,11 @@ class HealthReason(enum.StrEnum):
         RUN_FAILED: The latest run of a scheduled job failed in this process, after all attempts.
         RUN_OVERDUE: A run has exceeded its time limit, or is delaying the next run; or the handler
             of an outbox is slow.
-        DELIVERY_FAILING: Messages of an outbox are being retried, or are dead.
+        DELIVERY_FAILING: Messages of an outbox are being retried, or have used up their delivery
+            attempts.
         OBJECT_LAGGING: The copy of a replicated object or state machine is seconds behind its log.
-        GROUP_BACKLOG: A member of a group has many unread events, and is excluded if they grow.
+        GROUP_BACKLOG: A member of a group has many unread events. It will be excluded from the
+            group if this backlog keeps growing.
     """
 
     STARTING = enum.auto()
@@ -133,7 +136,10 @@ class HealthProblem(msgspec.Struct, frozen=True):
 
     @property
     def is_warning(self) -> bool:
-        """Whether the process itself works, as with a paused job. Otherwise this is an error."""
+        """Whether this problem is a warning rather than an error.
+
+        A warning means that the process itself still works. A paused job is an example.
+        """
         return self.reason in _WARNINGS
 
     def __str__(self) -> str:

@@ -60,7 +60,7 @@ class Mirror(Generic[T]):
 
     @property
     def value(self) -> T:
-        """The latest value that could be decoded as the type."""
+        """The latest value that could be decoded as the class that was passed to `mirror`."""
         self._resume()
         if self._confirms_reads and self._run_blocking is not None and self._follower.is_started:
             # A test writes a key and reads the mirror in the next line. The change is usually
@@ -74,7 +74,7 @@ class Mirror(Generic[T]):
     def age(self) -> float:
         """Seconds since the value was last confirmed as current.
 
-        This is about 1, except during an outage and while a key cannot be decoded.
+        The age is about one second, except during an outage and while a key cannot be decoded.
         """
         self._resume()
         return clock.now() - self._follower.confirmed_at

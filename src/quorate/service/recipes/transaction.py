@@ -62,8 +62,8 @@ class AsyncTransaction:
 
         Args:
             key: The key.
-            default: The result if the key does not exist. Its type is the type of the result; with
-                None, an existing value is returned as bytes.
+            default: The result if the key does not exist. A stored value is decoded to the type of
+                `default`, or returned as bytes if `default` is None.
 
         Returns:
             The decoded value, or a copy of `default`.
@@ -82,7 +82,8 @@ class AsyncTransaction:
         """Set a key when the transaction commits.
 
         A key that the transaction has read keeps its time to live or lease, unless the transaction
-        has also deleted it. Any other key loses them, as with the client's `put`.
+        has also deleted it. Any other key loses its time to live or lease, as with the client's
+        `put`.
 
         Args:
             key: The key.

@@ -79,9 +79,10 @@ def fence(connection: Any, lock: Fenceable) -> Any:
     With an asynchronous connection, write `await fence(connection, lock)`. If a task forgets the
     `await`, it is cancelled before it can commit, and an error is logged.
 
-    The transaction locks the rows of the lock, so successive holders of the same lock wait for each
-    other. If one hangs, the next waits until the database ends the hung transaction, as PostgreSQL
-    does after `idle_in_transaction_session_timeout`.
+    The transaction takes database locks on this lock's rows in the fence table, so successive
+    holders of the same lock wait for each other. If one holder hangs, the next holder waits until
+    the database ends the hung transaction, as PostgreSQL does after
+    `idle_in_transaction_session_timeout`.
 
     Args:
         connection: A connection to PostgreSQL, MySQL, MariaDB or SQLite: a connection or cursor of

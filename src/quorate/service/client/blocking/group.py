@@ -42,7 +42,8 @@ class Group(Generic[M]):
     Created by `Client.join_group`. This API is provisional.
 
     A `for` loop calls `receive` until the block of `join_group` has ended. Any number of threads
-    may send. One must keep reading, or the process is eventually excluded.
+    may send. One thread must keep receiving events, or the process is eventually excluded from the
+    group.
 
     Example:
         >>> with client.join_group("chat", "ada", messages=str) as group:

@@ -88,8 +88,10 @@ class Lock(BaseLock):
     lock to `fence` so that the database rejects late writes.
 
     Threads may share one lock object. Each thread queues separately, sees its own `token` and
-    `held`, and can release only its own hold. The object bound by `as` refers to that one hold in
-    every thread. The lock is not reentrant: a thread that would deadlock gets `UsageError`.
+    `held`, and can release the lock only if it has acquired the lock itself. In contrast, the
+    object bound by `with ... as` always refers to that block's acquisition, even when another
+    thread uses the object. The lock is not reentrant: a thread that would deadlock gets
+    `UsageError`.
 
     In a project with the Django app, a lock that is released inside a database transaction is held
     until that transaction commits or rolls back.
@@ -153,7 +155,9 @@ class Lock(BaseLock):
         self._release_or_defer(self._holds.take_for_release(self._caller()).contender)
 
     def locked(self) -> bool:
-        """Ask the service whether the lock is held by anyone. For this thread, see `held`.
+        """Ask the service whether the lock is held by anyone.
+
+        To find out whether this thread holds the lock, use `held`.
 
         Returns:
             True if `acquire` would have to wait. For a semaphore, all permits are then taken.

@@ -62,7 +62,8 @@ class Transaction:
         """Set a key when the transaction commits.
 
         A key that the transaction has read keeps its time to live or lease, unless the transaction
-        has also deleted it. Any other key loses them, as with the client's `put`.
+        has also deleted it. Any other key loses its time to live or lease, as with the client's
+        `put`.
 
         Args:
             key: The key.

@@ -17,8 +17,10 @@ LINEAGE_HEADER = "Fencing-Lineage"
 class Fenceable(Protocol):
     """Anything that has a lock's name and fencing token, such as a Lock, AsyncLock or JobRun.
 
-    If the object also has a `lineage`, as those three do, a fence checks that the token comes from
-    the store to which the fence belongs. If it has a `namespace`, that is part of the lock's name.
+    Those three classes also have a `lineage`, which identifies the store that issued the token. If
+    an object has this attribute, a fence checks that the token comes from the store to which the
+    fence belongs. If the object has a `namespace`, the fence treats the namespace as part of the
+    lock's name.
     """
 
     @property

@@ -83,8 +83,9 @@ class RunContext(ReadOnlyLock):
         """Whether the function should return as soon as possible.
 
         True when the worker is shutting down, the lock is lost, the time limit is exceeded, or a
-        singleton is paused. A function that has read True counts as interrupted, even if it then
-        returns normally, and is run again. So check before each piece of work, not after the last.
+        singleton is paused. Once the function has seen this property return True, the function
+        counts as interrupted and is run again, even if it returns normally. So check the property
+        before each piece of work, but not after the last piece.
         """
         return self._signal.poll()
 
@@ -92,7 +93,8 @@ class RunContext(ReadOnlyLock):
     def interrupted(self) -> bool:
         """Whether the function has seen a request to stop, so that it does not count as done.
 
-        This is for hooks. Unlike reading `should_stop`, reading it has no effect on the run.
+        This property is meant for the hooks that `add_hook` registers. Reading it has no effect on
+        the run, whereas reading `should_stop` can mark the run as interrupted.
         """
         return self._signal.is_delivered
 

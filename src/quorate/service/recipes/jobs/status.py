@@ -39,7 +39,7 @@ class RunOutcome(StrEnum):
 
 
 class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The outcome of a run, or of several consecutive times that were skipped. Times are in UTC.
+    """The outcome of a run, or of several consecutive runs that were skipped. Times are in UTC.
 
     Attributes:
         id: The `JobRun.id` that the function was given, or would have been given.
@@ -52,7 +52,7 @@ class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
         reason: The exception, or why the run was skipped or stopped; otherwise empty.
         triggered: Whether `jobs.trigger` or `run_at_start` requested the run.
         count: How many scheduled times the record stands for. Counting stops at 10,000.
-        last_scheduled: The last of these times if there are several; otherwise None.
+        last_scheduled: The last scheduled time if the record stands for several; otherwise None.
     """
 
     id: str
@@ -85,14 +85,16 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
         tz: The time zone of the schedule.
         paused: Whether `jobs.pause` is in effect.
         workers: The number of registered workers. A dead worker counts until its lease expires.
-            None if that is unknown, because the user may see only some of a program's jobs.
+            None if the number is unknown, which happens when the user has permission to see only
+            some of a program's jobs.
         holder: The process that holds the job's lock, if any. The lock has the job's name.
         running_since: When the current attempt started; None if the function is not running.
         overdue: Whether the current attempt has exceeded its time limit or, if the job has none,
             has lasted beyond the next scheduled time.
-        next_time: When the next run or retry is due; in the past if no worker was available to
-            start it. None for a paused job, and for a singleton unless it has just failed.
-        last_run: The latest record, if any.
+        next_time: When the next run or retry is due. The time is in the past if no worker was
+            available to start the run. It is None for a paused job. A singleton has a next time
+            only if it has just failed.
+        last_run: The record of the most recent run, if there is one.
         failures: The number of consecutive failed runs. Skipped runs are not counted.
         modules: The modules in which the registered workers define the job's function, sorted.
     """

@@ -32,13 +32,15 @@ class GroupMember(msgspec.Struct, frozen=True):
 
 
 class GroupView(msgspec.Struct, frozen=True):
-    """The members of a group, from this point in its stream on. This API is provisional.
+    """An event that lists a group's members until the next view. This API is provisional.
 
     Attributes:
         members: All members, oldest first.
         joined: The members that the previous view lacked.
-        left: The members that have left, failed or been excluded. No message of theirs follows.
-        id: The store's revision. It is the same at all members, and grows from view to view.
+        left: The members that have left, failed or been excluded. No message from these members is
+            delivered after this view.
+        id: The id of the view, which is a revision of the store. It is the same at all members, and
+            grows from view to view.
     """
 
     members: tuple[GroupMember, ...]
@@ -51,7 +53,8 @@ class GroupMessage(msgspec.Struct, Generic[M], frozen=True):
     """A message to a group. This API is provisional.
 
     Attributes:
-        sender: A member of the current view, perhaps the reader itself.
+        sender: The member that sent the message. It belongs to the current view, and may be the
+            receiving process itself.
         body: A copy of what the sender has passed to `send`.
     """
 
@@ -66,8 +69,9 @@ class Excluded(msgspec.Struct, frozen=True):
     member.
 
     Attributes:
-        cause: For example `LeaseExpired` after a pause or a partition, `Overloaded` if the program
-            read too slowly, or `Compacted` or `WrongStore` if the store no longer has the events.
+        cause: The error that ended the membership. For example, this is `LeaseExpired` after a
+            pause or a partition, `Overloaded` if the program read too slowly, or `Compacted` or
+            `WrongStore` if the store no longer has the events.
     """
 
     cause: ServiceError

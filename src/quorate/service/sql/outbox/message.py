@@ -17,16 +17,18 @@ class OutboxMessage(NamedTuple):
     """A message from an outbox.
 
     Attributes:
-        id: A unique id that is the same in every delivery, for use as an idempotency key. Each time
-            of a repeating message has its own.
+        id: A unique id that is the same in every delivery, for use as an idempotency key. Each
+            occurrence of a repeating message has its own id.
         key: The ordering key that was passed to `send`, or None.
         payload: The value that was sent, decoded from JSON.
         created: When the message was sent, by the sender's clock.
-        failures: How many deliveries have failed since it was sent, or since `Outbox.retry`.
+        failures: How many deliveries have failed since the message was sent, or since
+            `Outbox.retry`.
         error: A description of the most recent failure, or None.
         outbox: The name of the outbox.
         headers: The headers that were passed to `send`.
-        scheduled: The time, in UTC, for which `delay`, `at` or `repeat` scheduled it; or None.
+        scheduled: The time, in UTC, for which `delay`, `at` or `repeat` scheduled the message. None
+            if the message was not scheduled.
         name: The name that was passed to `send`, or None. A message that does not repeat loses its
             name when it becomes due.
     """

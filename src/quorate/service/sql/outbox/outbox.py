@@ -154,16 +154,17 @@ class Outbox:
             delay: Seconds from this call until the message is due.
             at: The time at which the message is due. It must have a time zone.
             repeat: A cron expression as for `Client.cron`, or an interval in seconds as for
-                `Client.every`. The message is delivered at each time of that schedule, beginning
-                at `delay` or `at` if one is given. Each time has its own id. Requires `name`.
+                `Client.every`. The message is delivered at each time of that schedule, beginning at
+                `delay` or `at` if one is given. Each occurrence has its own id. Requires `name`.
             tz: The time zone of a cron expression, such as "Europe/Berlin".
-            catch_up: If several times of `repeat` have passed, for example because no relay was
-                running, how many of the latest are delivered. At most 1,000.
+            catch_up: The maximum number of overdue occurrences of a repeating message to deliver,
+                up to 1,000. The most recent ones are delivered. Occurrences become overdue if, for
+                example, no relay is running.
             name: The name by which a scheduled message is replaced or cancelled. If the outbox has
-                a scheduled message with this name, this one replaces it.
+                a scheduled message with this name, the new message replaces the old one.
 
         Returns:
-            The id of the message; with `repeat`, the id for its next time.
+            The id of the message. With `repeat`, this is the id of its next occurrence.
 
         Raises:
             UsageError: If the connection is not in a transaction, or the tables are missing; see
@@ -210,8 +211,8 @@ class Outbox:
             name: The name that was passed to `send`.
 
         Returns:
-            Whether there was a scheduled message with this name. If so, and it does not repeat, it
-            will never be delivered.
+            Whether there was a scheduled message with this name. For a message that does not
+            repeat, True means that the message will never be delivered.
 
         Raises:
             UsageError: If the tables are missing; see `create_outbox`.
@@ -231,14 +232,15 @@ class Outbox:
     @overload
     def scheduled(self, connection: Any, *, limit: int = 1000) -> Any: ...
     def scheduled(self, connection: Any, *, limit: int = 1000) -> Any:
-        """List the messages that wait for their time, including the repeating ones.
+        """List the scheduled messages that are waiting to become due, including repeating ones.
 
         Args:
             connection: A connection to the database of the outbox.
             limit: The maximum number of messages to return.
 
         Returns:
-            A list of `OutboxMessage`, earliest first. A repeating one appears with its next time.
+            A list of `OutboxMessage`, earliest first. A repeating message is listed with the time
+            of its next occurrence.
 
         Raises:
             UsageError: If the tables are missing; see `create_outbox`.
@@ -258,7 +260,8 @@ class Outbox:
     def waiting(self, connection: Any, *, limit: int = 1000) -> Any:
         """List the messages that are next in line, are being delivered, or await a retry.
 
-        In a test that runs no relay, these are all that were sent without a time.
+        In a test that runs no relay, these are all the messages that were sent without `delay`,
+        `at` or `repeat`.
 
         Args:
             connection: A connection to the database of the outbox.
@@ -312,18 +315,20 @@ class Outbox:
             client: The client whose `run`, `start` or `lifespan` runs the relay.
             database: A URL, a Django alias, a SQLAlchemy engine, or a function that returns a new
                 connection. An `async def` handler needs a URL, or an asynchronous engine or
-                function. A plain `def` handler runs in a thread, and needs a blocking one.
-                The relay takes no connection from the pool of an engine or an alias.
+                function. A plain `def` handler runs in a thread, so its engine or function must be
+                blocking. The relay takes no connection from the pool of an engine or an alias.
             concurrency: The maximum number of messages that are delivered at the same time, each in
                 its own thread or task. Messages with the same key are delivered one at a time.
             time_limit: Seconds after which a call of an `async def` handler is cancelled, and
-                counts as failed. A thread cannot be cancelled, so its call is reported in `health`,
-                and blocks its key until it ends. Another thread delivers the other keys in the
-                meantime, even with a `concurrency` of 1.
+                counts as failed. A thread cannot be cancelled, so a plain `def` handler that
+                exceeds the limit is only reported in `health`. Later messages with the same key
+                wait until that call ends. Another thread delivers the messages with other keys in
+                the meantime, even with a `concurrency` of 1.
             attempts: The number of failed deliveries after which a message is dead. A delivery
                 fails if the handler raises, or if it kills the process. A dead message stays in the
-                outbox, and blocks later messages with its key, until you call `retry` or
-                `discard`. Five deaths of the process in a row always make a message dead.
+                outbox, and blocks later messages with its key, until you call `retry` or `discard`.
+                Regardless of this limit, a message is dead once the process has died during five of
+                its deliveries in a row.
             backoff: The maximum delay in seconds before the first retry. The delay then doubles, up
                 to five minutes.
             poll: The polling interval in seconds while no message is due.
@@ -333,7 +338,8 @@ class Outbox:
             A decorator that registers the handler and returns it unchanged.
 
         Raises:
-            InvalidType: If `database` is none of these, or the handler does not accept a message.
+            InvalidType: If `database` is not one of the supported kinds, or the handler does not
+                accept a message.
             InvalidValue: If an option is out of range, or the URL is not supported.
             ValueError: If the client already has a job with the name of the outbox.
             UsageError: If the client's jobs are already running, or the URL's driver is missing.
@@ -421,7 +427,8 @@ class Outbox:
     def retry(self, connection: Any, id: str) -> Any:
         """Retry a dead message with a fresh count of attempts. It keeps its id and its order.
 
-        If it is a time of a cancelled repeating message, the relay deletes it instead.
+        If the message is an occurrence of a repeating message that has been cancelled, the relay
+        deletes it instead.
 
         Args:
             connection: A connection to the database of the outbox. You must commit afterwards.
@@ -488,10 +495,11 @@ def prune_outbox(connection: Asynchronous, *, older_than: Duration) -> Awaited[i
 @overload
 def prune_outbox(connection: Any, *, older_than: Duration) -> Any: ...
 def prune_outbox(connection: Any, *, older_than: Duration) -> Any:
-    """Delete the rows that senders lock for keys that are no longer in use.
+    """Delete the rows of ordering keys that are no longer in use.
 
-    This is always safe, and deletes no messages. A key that is used again gets a new row. You must
-    commit afterwards.
+    Each ordering key has a row, which `Outbox.send` locks to keep the key's messages in order.
+    Pruning these rows is always safe, and deletes no messages. A key that is used again gets a new
+    row. You must commit afterwards.
 
     Args:
         connection: Any connection that `fence` accepts.

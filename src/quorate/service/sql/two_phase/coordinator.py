@@ -64,9 +64,9 @@ class Coordinator:
 
     This is two-phase commit, with the decision recorded in the store. Until you call `close`,
     background threads also recover the transactions that other processes have left prepared.
-    Recovery begins at once, so short-lived programs recover, too. The first transaction and `close`
-    wait for that, until at most three seconds after the start.
-    Leaving a `with` or `async with` block calls `close`.
+    Recovery begins at once, so that it also happens in short-lived programs. The first transaction
+    and `close` wait for the first pass of recovery, but stop waiting three seconds after recovery
+    began. Leaving a `with` or `async with` block calls `close`.
 
     A coordinator can be shared between threads and tasks. A forked child opens its own connections
     and starts its own threads the first time it uses the coordinator.
@@ -82,6 +82,7 @@ class Coordinator:
             namespace. The client needs the read and write permissions for this name. Only
             coordinators with the same decision log recover each other's transactions.
         idle_timeout: Seconds after which a database rolls back an idle branch that is not prepared.
+            A branch is the part of a transaction in one database.
         lock_timeout: Approximately how many seconds a statement waits for a lock. This breaks
             deadlocks that span databases, which no single database can detect.
         recovery_delay: Seconds that recovery waits before it finishes a prepared branch. A commit
@@ -204,7 +205,8 @@ class Coordinator:
 
         - `Aborted`, or an exception from your own code: this block committed nothing. Deadlocks,
           lock timeouts and serialization failures are raised as `Aborted`.
-        - `InDoubt`: the outcome is not known yet, or another call still holds the same key.
+        - `InDoubt`: the outcome is not known yet, or another call still holds the same idempotency
+          key.
         - `HeuristicMixed`: the transaction is committed, but a database has lost its branch.
 
         Args:
@@ -267,9 +269,10 @@ class Coordinator:
                 `InDoubt` if an earlier attempt may have committed.
             backoff: The average delay in seconds before the first retry. The delay then doubles.
             key: A function that computes an idempotency key from the caller's arguments. With a
-                key, `InDoubt` is retried too. The call returns None if it finds the key committed,
-                whether by another call or by one of its own attempts that was in doubt. Any other
-                result is that of the attempt that committed.
+                key, `InDoubt` is retried too. The decorated function returns None if it finds that
+                a transaction with the key has already committed. That transaction may be from
+                another call, or from an earlier attempt of this call that raised `InDoubt`.
+                Otherwise, the function returns the result of the attempt that committed.
 
         Returns:
             The decorator.
@@ -300,7 +303,8 @@ class Coordinator:
 
         Returns:
             The outcome. This is UNKNOWN if the decision has been deleted after `retention`. It is
-            also UNKNOWN for a one-phase commit, unless a database has its idempotency key.
+            also UNKNOWN for a one-phase commit (a transaction that wrote to only one database),
+            unless a database has recorded the transaction's idempotency key.
 
         Raises:
             ServiceError: If the store is unreachable, and no database shows a commit.
@@ -348,7 +352,8 @@ class Coordinator:
                 database has committed it, and otherwise roll it back. This is safe only if all
                 programs of that store have stopped, and this coordinator has all their databases
                 and participants. A participant keeps no record of its commits, so a coordinator
-                with participants may ask for `outcome` instead of rolling back.
+                with participants may raise an error that asks you to pass `outcome`, instead of
+                rolling back.
             outcome: Like `adopt`, but you decide: COMMITTED or ABORTED. Commit only if every
                 branch is prepared or has committed, and abort only if none has committed. Your
                 decision is recorded, and is rejected if it contradicts a recorded one.

@@ -8,9 +8,9 @@ from quorate.errors import QuorateError
 class Aborted(QuorateError):
     """No database has committed this transaction, and none ever will. It is safe to retry.
 
-    From a function decorated with `Coordinator.retrying`, this holds for all attempts of the call.
-    It says nothing about other calls with the same idempotency key: if one of those has raised
-    `InDoubt`, that call is still in doubt.
+    If a function decorated with `Coordinator.retrying` raises this error, all attempts of that call
+    were aborted. The error says nothing about other calls with the same idempotency key: if one of
+    those has raised `InDoubt`, that call is still in doubt.
     """
 
 
@@ -31,10 +31,10 @@ class ParticipantError(QuorateError):
 class InDoubt(QuorateError):
     """The outcome is not known yet. Either all databases will commit, or none will.
 
-    If the transaction has an idempotency key, retry it with the same key. The doubt may then also
-    be about another call with that key, which has not ended yet. Without a key, call
-    `Coordinator.outcome` later. That cannot settle a transaction which wrote to only one database,
-    because the store has no record of it.
+    If the transaction has an idempotency key, retry it with the same key. For such a transaction,
+    this error can also mean that another call with the same key has not ended yet. Without a key,
+    call `Coordinator.outcome` later. That method cannot determine the outcome if the transaction
+    wrote to only one database, because the store has no record of such transactions.
 
     Args:
         id: The id of the transaction.

@@ -69,8 +69,9 @@ class StagedFiles:
             content: The bytes, or a binary file from which they are copied in pieces.
 
         Raises:
-            InvalidValue: If `name` could lead outside the directory on some operating system,
-                or has more than 1,024 bytes, 64 parts, or 255 bytes in one part.
+            InvalidValue: If `name` could lead outside the directory on some operating system, or is
+                too long. The limits are 1,024 bytes in total, 64 path components, and 255 bytes per
+                component.
             InvalidType: If `content` is a string.
             UsageError: If the transaction's block has ended.
             OSError: If the file cannot be written. The transaction then cannot commit.

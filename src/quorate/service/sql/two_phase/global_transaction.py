@@ -99,7 +99,8 @@ class GlobalTransaction:
 
         Returns:
             `resource`. If that is a connection of an asynchronous driver, used without SQLAlchemy,
-            the call must be awaited. For a participant, the result is that of its `begin`.
+            the call must be awaited. For a participant, the call instead returns the result of the
+            participant's `begin` method.
 
         Raises:
             DatabaseUnsuitable: If the resource is not supported or is already in a transaction, or

@@ -15,17 +15,19 @@ class Participant(abc.ABC, Generic[Changes]):
     This API is provisional. Give an instance to the `Coordinator` of each process, and pass it to
     `GlobalTransaction.enlist`. `FileDirectory` is a complete participant.
 
-    Any thread of any process may call the methods, also repeatedly and at the same time for one
-    branch. In an `async with` block, all but `begin` run in a thread. The coordinator does not
-    interrupt a method, so give each network request a timeout.
+    A branch is the part of one transaction in this resource. Any thread of any process may call the
+    methods, and calls for the same branch may be repeated or concurrent. In an `async with` block,
+    all methods except `begin` run in a thread. The coordinator does not interrupt a method, so give
+    each network request a timeout.
     """
 
     @abc.abstractmethod
     def identity(self) -> str:
-        """Tell this resource from all others, as XA's `isSameRM` does.
+        """Return a string that distinguishes this resource from all others, like XA's `isSameRM`.
 
-        A decision is deleted once a participant with this identity no longer lists the branch. So
-        two participants may have the same identity only if `recover` lists the same branches.
+        Recovery considers a branch finished once any participant with this identity no longer lists
+        it in `recover`. The transaction's decision may then be deleted from the store. Two
+        participants may therefore have the same identity only if they list the same branches.
 
         Returns:
             A short string that is the same in every process, such as a random id that is stored in
@@ -45,10 +47,11 @@ class Participant(abc.ABC, Generic[Changes]):
 
     @abc.abstractmethod
     def prepare(self, xid: str, changes: Changes) -> None:
-        """Vote. Any exception is a no, and aborts the transaction.
+        """Prepare a branch to commit. Raising any exception votes no, and aborts the transaction.
 
-        To return is to promise that the changes are durable, that `recover` lists the branch, and
-        that any process can commit the branch or roll it back, however much later.
+        By returning normally, the method votes yes. It promises that the changes are durable, that
+        `recover` lists the branch, and that any process can commit the branch or roll it back,
+        however much later.
 
         Args:
             xid: The name of the branch.
@@ -65,7 +68,7 @@ class Participant(abc.ABC, Generic[Changes]):
 
     @abc.abstractmethod
     def rollback(self, xid: str) -> None:
-        """Discard a branch, which may not have been prepared.
+        """Discard the changes of a branch, whether or not the branch has been prepared.
 
         Args:
             xid: The name of the branch. If the branch is unknown or has committed, do nothing.
@@ -77,14 +80,18 @@ class Participant(abc.ABC, Generic[Changes]):
 
         Returns:
             The `xid` of each branch that is prepared, and whose commit or rollback is not yet
-            complete and durable. To omit a branch confirms that its decision may be deleted.
+            complete and durable. By omitting a branch, the participant confirms that it no longer
+            needs the transaction's decision, which may then be deleted from the store.
         """
 
     def install(self) -> None:
         """Create what the resource needs, if that is missing. `Coordinator.install` calls this."""
 
     def clean_up(self) -> None:
-        """Discard what dead processes left unprepared. Recovery calls this about once a minute."""
+        """Discard the branches of processes that died before preparing them.
+
+        Recovery calls this method about once a minute.
+        """
 
 
 class AsyncParticipant(abc.ABC, Generic[Changes]):
@@ -96,10 +103,11 @@ class AsyncParticipant(abc.ABC, Generic[Changes]):
 
     @abc.abstractmethod
     async def identity(self) -> str:
-        """Tell this resource from all others, as XA's `isSameRM` does.
+        """Return a string that distinguishes this resource from all others, like XA's `isSameRM`.
 
-        A decision is deleted once a participant with this identity no longer lists the branch. So
-        two participants may have the same identity only if `recover` lists the same branches.
+        Recovery considers a branch finished once any participant with this identity no longer lists
+        it in `recover`. The transaction's decision may then be deleted from the store. Two
+        participants may therefore have the same identity only if they list the same branches.
 
         Returns:
             A short string that is the same in every process, such as a random id that is stored in
@@ -119,10 +127,11 @@ class AsyncParticipant(abc.ABC, Generic[Changes]):
 
     @abc.abstractmethod
     async def prepare(self, xid: str, changes: Changes) -> None:
-        """Vote. Any exception is a no, and aborts the transaction.
+        """Prepare a branch to commit. Raising any exception votes no, and aborts the transaction.
 
-        To return is to promise that the changes are durable, that `recover` lists the branch, and
-        that any process can commit the branch or roll it back, however much later.
+        By returning normally, the method votes yes. It promises that the changes are durable, that
+        `recover` lists the branch, and that any process can commit the branch or roll it back,
+        however much later.
 
         Args:
             xid: The name of the branch.
@@ -139,7 +148,7 @@ class AsyncParticipant(abc.ABC, Generic[Changes]):
 
     @abc.abstractmethod
     async def rollback(self, xid: str) -> None:
-        """Discard a branch, which may not have been prepared.
+        """Discard the changes of a branch, whether or not the branch has been prepared.
 
         Args:
             xid: The name of the branch. If the branch is unknown or has committed, do nothing.
@@ -151,14 +160,18 @@ class AsyncParticipant(abc.ABC, Generic[Changes]):
 
         Returns:
             The `xid` of each branch that is prepared, and whose commit or rollback is not yet
-            complete and durable. To omit a branch confirms that its decision may be deleted.
+            complete and durable. By omitting a branch, the participant confirms that it no longer
+            needs the transaction's decision, which may then be deleted from the store.
         """
 
     async def install(self) -> None:
         """Create what the resource needs, if that is missing. `Coordinator.install` calls this."""
 
     async def clean_up(self) -> None:
-        """Discard what dead processes left unprepared. Recovery calls this about once a minute."""
+        """Discard the branches of processes that died before preparing them.
+
+        Recovery calls this method about once a minute.
+        """
 
 
 AnyParticipant: TypeAlias = Participant[Any] | AsyncParticipant[Any]
