@@ -48,18 +48,21 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
 
     Attributes:
         frame_bytes: The size of the largest frame, and so of the largest message.
-        queue_bytes: How many bytes of small messages are queued for each peer, and as many of
-            large ones. Beyond that, the oldest are dropped.
-        handshakes: The most connections that are not yet authenticated.
+        queue_bytes: How many bytes of small messages may be queued for each peer. Large messages
+            have a separate limit of the same size. Beyond a limit, the oldest messages are dropped.
+        handshakes: The maximum number of connections that are not yet authenticated.
         handshake_s: Seconds that a connection may take to authenticate.
         dial_s: Seconds that an attempt to connect may take.
         redial_s: The shortest and the longest backoff between two attempts, in seconds.
-        dial_back_s: The range of seconds after which the other node of a pair dials, too.
+        dial_back_s: The range of a random delay, in seconds. Of two peers, the one with the lower
+            name dials first. The other dials if there is still no connection after this delay.
         silence_ms: Milliseconds that a peer may leave data unacknowledged.
         clients: The maximum number of connected nodes that are not peers.
         client_frame_bytes: The size of the largest frame from a client.
-        unknown_frame_bytes: The same for a client whose key the host does not know.
-        unknown_messages_per_s: The total rate of messages that is accepted from such clients.
+        unknown_frame_bytes: The size of the largest frame from a client whose key the host does not
+            know.
+        unknown_messages_per_s: The total rate of messages that is accepted from clients with
+            unknown keys.
     """
 
     frame_bytes: int = 64 << 20

@@ -26,7 +26,7 @@ class Disk:
     _directory: os.stat_result | None = None
 
     def enter(self, directory: Path) -> None:
-        """Create files only in this directory from now on, not in another one that replaces it.
+        """Remember the data directory, so that `create` fails if it is later replaced.
 
         Args:
             directory: The data directory.
@@ -91,7 +91,7 @@ class Disk:
             offset: Where to write them, in bytes from the start of the file.
 
         Returns:
-            How many bytes were written, which may not be all.
+            How many bytes were written, which may be fewer than `len(data)`.
         """
         return files.write_at(fd, data, offset)
 

@@ -48,7 +48,7 @@ _NUMBER = struct.Struct(">Q")
 
 
 class Cluster(Redacted, msgspec.Struct, frozen=True):
-    """The name and the credentials of a cluster. Its nodes accept connections from no others.
+    """The name and the credentials of a cluster, without which no node can connect to it.
 
     Connections are authenticated, but not encrypted.
 

@@ -50,11 +50,14 @@ class Keys:
 
     Args:
         private: The node's private Ed25519 key: 32 random bytes.
-        public: The public key of each other node, except those whose name is their key in hex.
+        public: The public key of each other node. A node needs no entry if its name is its public
+            key in hex.
 
     Attributes:
-        announcement: Bytes that this node shows in each handshake, such as news of other keys.
-        on_announcement: Called with those of the other node, before it is authenticated.
+        announcement: Bytes that this node sends in each handshake, for example to tell the other
+            node about new keys.
+        on_announcement: Called with the other node's announcement, before that node is
+            authenticated.
 
     Raises:
         UsageError: If a key does not have 32 bytes.
@@ -80,7 +83,7 @@ class Keys:
         """Replace the keys of the other nodes. Connections that are open are not affected.
 
         Args:
-            public: The public key of each.
+            public: The public key of each other node, by name.
         """
         self._public = dict(public)
         self.shared_with.cache_clear()
@@ -105,7 +108,7 @@ class Keys:
             signature: The signature.
 
         Returns:
-            Whether it is valid. False if the node's key is unknown.
+            Whether the signature is valid. False if the node's key is unknown.
         """
         from cryptography.exceptions import InvalidSignature
         from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey

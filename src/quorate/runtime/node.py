@@ -88,18 +88,21 @@ class Node:
         initial: The actor in its initial state. Its durable fields are replaced by those on disk.
         directory: Where the write-ahead log is kept. None if the actor has no durable fields.
         cluster: The name of the cluster, and its secret or keys.
-        peers: The address of each node, or None for one that only dials. May include this node.
+        peers: The address of each node, or None for a node that does not listen for connections.
+            May include this node.
         listen: The address to listen on. With None, this node dials all others.
         on_output: Called with the role and each output, in order, once the state that the output
             depends on is durable.
         on_stop: Called when the node has stopped: with the error, or with None after `stop`.
         record: A new file in which to record all steps, for `quorate replay`.
-        hosts: The node of each role that does not run on the node with the same name.
+        hosts: The node on which each role runs. A role needs no entry if it has the same name as
+            its node.
         limits: The limits of frames, queues and connections.
-        disk: The file operations. Tests pass ones that fail.
+        disk: The file operations. A test can pass a `Disk` whose operations fail.
         authenticator: Signs and verifies messages. Needed if they contain signatures or MACs.
         secure: A `Tls`, which encrypts each connection. By default, nothing is encrypted.
-        auto_compact: Whether the node compacts its log as that grows. Otherwise call `compact`.
+        auto_compact: Whether the node compacts its log automatically as the log grows. Otherwise
+            call `compact`.
         verify_values: Whether the node decodes all that it stores and sends, and stops with a
             `UsageError` if a value would come back changed. `submit` then rejects such a value.
         host_messages: The types of the messages that hosts send each other by `tell`.
@@ -316,7 +319,7 @@ class Node:
 
     @property
     def storage(self) -> str:
-        """Identifies the files of the log, to distinguish them from copies; "" without a log."""
+        """An identifier that tells the log's files from copies of them; "" if there is no log."""
         return self._wal.storage
 
     @property
@@ -331,7 +334,7 @@ class Node:
 
     @property
     def disk_is_full(self) -> bool:
-        """Whether only the space reserved for small records is left."""
+        """Whether the disk is full, except for the space reserved for small records."""
         return self._wal.full
 
     @property

@@ -40,12 +40,12 @@ Rewrite = Callable[[Proof], Proof]
 class Authenticator:
     """Signs the messages of one node, and verifies those that it receives.
 
-    A node needs one if its protocol uses `ctx.sign` or `ctx.authenticate`.
+    A node needs an authenticator if its protocol uses `ctx.sign` or `ctx.authenticate`.
 
     Args:
         me: The name of the node.
-        cluster: The name of the cluster. Signatures are not valid in another.
-        protocol: The name of the protocol. Signatures are not valid in another.
+        cluster: The name of the cluster. Signatures are not valid in any other cluster.
+        protocol: The name of the protocol. Signatures are not valid in any other protocol.
         keys: The node's private key, and the public keys of the others.
 
     Attributes:
@@ -77,8 +77,8 @@ class Authenticator:
             msg: A message that has arrived.
 
         Returns:
-            The message for the actor. Where the MAC for this node is invalid, the node is no longer
-            among the receivers.
+            The message for the actor. If an `Authenticated` value in the message has an invalid MAC
+            for this node, this node is removed from that value's `receivers`.
 
         Raises:
             BadMessage: If a signature is invalid.

@@ -20,7 +20,7 @@ class Tls:
         cert: The node's certificate, as PEM. It must name the host at which the peers dial this
             node, and be valid for both servers and clients.
         key: Its private key, without a password. None if `cert` contains it.
-        ca: The certificates of the authorities that sign those of the peers.
+        ca: The certificates of the authorities that sign the peers' certificates.
 
     Raises:
         UsageError: If a file is missing or damaged, or the key does not match the certificate.

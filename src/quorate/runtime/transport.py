@@ -35,23 +35,26 @@ class Transport:
     Args:
         me: The name of this node.
         cluster: The name of the cluster, and its secret or keys.
-        peers: The address of each peer, or None for one that only dials. May include this node.
+        peers: The address of each peer, or None for a peer that does not listen for connections.
+            May include this node.
         listen: The address to listen on, or None if this node only dials.
         messages: The types of the messages that this node receives.
-        receive: Called with a peer and the (sending role, receiving role, message) triples of each
-            frame from it.
+        receive: Called for each frame that arrives, with the peer that sent the frame and the
+            (sending role, receiving role, message) triples in it.
         limits: The limits of frames, queues and connections.
         authenticator: Signs and verifies messages. Needed if they contain signatures or MACs.
         secure: Wraps each connection in TLS. By default, nothing is encrypted.
 
     Attributes:
         peers: The names of the peers.
-        counts: Messages and frames in both directions, lost messages, and rejections by reason.
+        counts: Counters of the messages and frames sent and received, of lost messages, and of
+            rejections by reason.
         sent: The number of messages sent, by type.
         on_unknown_client: Called for each message of a client that `clients` does not know.
-        on_failed_handshake: Called with the other end's IP address and the reason.
-        clients: What the host knows about clients. Unknown ones may send only small frames, share
-            one low rate limit, and are disconnected first when there are too many clients.
+        on_failed_handshake: Called when a handshake fails, with the other end's IP address and the
+            reason.
+        clients: What the host knows about clients. Unknown clients may send only small frames,
+            share one low rate limit, and are disconnected first when there are too many clients.
         scheduler: Shares the event loop among incoming connections, except those of peers.
 
     Raises:
@@ -164,7 +167,7 @@ class Transport:
         self._pool.disconnect_all()
 
     def set_secrets(self, secrets: Sequence[bytes]) -> None:
-        """Replace the cluster's secret. If one is no longer accepted, all connections are closed.
+        """Replace the accepted secrets, and close all connections if any secret was removed.
 
         Args:
             secrets: The secret that this node uses, followed by the others that it accepts.
@@ -175,7 +178,7 @@ class Transport:
             self.reconnect()
 
     def set_peers(self, peers: Mapping[NodeId, Address]) -> None:
-        """Replace the peers. Connections to those whose address is the same stay open.
+        """Replace the peers. A connection stays open if its peer's address is unchanged.
 
         Args:
             peers: The address of each peer. May include this node.
@@ -243,7 +246,7 @@ class Transport:
             connection.send(body)
 
     def reject(self, reason: str) -> None:
-        """Count a rejected connection or message, and log the first with each reason.
+        """Count a rejected connection or message, and log it if its reason is new.
 
         Args:
             reason: What was rejected, usually a `Rejection`. It is also the key in `counts`.

@@ -103,7 +103,7 @@ class Wal:
         directory: The data directory. It is created if necessary, and locked until `close`.
         cluster: The name of the cluster that the node belongs to.
         initial: The actor in its initial state, before anything is recovered from the log.
-        disk: The file operations. Tests pass ones that fail.
+        disk: The file operations. A test can pass a `Disk` whose operations fail.
 
     Attributes:
         actor: `initial` with the durable fields that the log held when it was opened.
@@ -147,7 +147,7 @@ class Wal:
 
     @property
     def size_bytes(self) -> int:
-        """How many bytes must be read on recovery. A rewrite reduces them."""
+        """How many bytes must be read on recovery. A rewrite reduces this number."""
         return self._segment.end
 
     @property
@@ -190,7 +190,7 @@ class Wal:
     # Appending.
 
     def append(self, effects: tuple[Effect, ...]) -> bool:
-        """Add the durable changes of a step, in memory.
+        """Buffer a step's changes to durable fields in memory, until the next sync.
 
         Args:
             effects: The effects of the step.
@@ -213,12 +213,12 @@ class Wal:
         self.prepare_sync()()
 
     def prepare_sync(self) -> Work:
-        """Take all changes so far, to be made durable by the function that is returned.
+        """Collect the changes appended so far, and return a function that makes them durable.
 
         Returns:
-            A function that writes and syncs them, and checks whether a full disk has room again.
-            It may run in another thread while more steps are appended, but only one at a time. If
-            it raises StorageError, so does every later call.
+            A function that writes and syncs the changes, and checks whether a full disk has room
+            again. It may run in another thread while more steps are appended, but only one such
+            function may run at a time. If it raises StorageError, so does every later call.
 
         Raises:
             StorageError: If the log has failed or is closed.
@@ -285,11 +285,13 @@ class Wal:
         If the disk is full, the rewrite is skipped, and the present log stays valid.
 
         Args:
-            actor: The actor after at least every step that has been synced.
+            actor: The state of the actor. It must include every step that has been synced, and may
+                include later steps.
 
         Returns:
             Two functions to call in order, which may run in another thread. The first writes the
-            new segment, while syncs go on. The second switches to it, and no sync may run then.
+            new log file, and syncs may run concurrently with it. The second switches to the new
+            file, and must not run concurrently with a sync.
 
         Raises:
             StorageError: If the log has failed or is closed.

@@ -55,9 +55,9 @@ A run that passes issues a `BypassWarning` if a program bypassed the simulation:
 All processes, including restarted ones, share module variables. Keep a program's state in objects
 that the program creates.
 
-Python changes the order of a set of strings each time it starts. If your program iterates over one,
-run the tests with PYTHONHASHSEED=0; otherwise a seed that failed may pass the next time. The order
-of a set of your own objects differs in every run: use a dict, which keeps its order.
+Python changes the order of a set of strings each time it starts. If your program iterates over such
+a set, run the tests with PYTHONHASHSEED=0; otherwise a seed that failed may pass the next time. The
+order of a set of your own objects differs in every run: use a dict, which keeps its order.
 """
 
 from quorate._util.exports import lazy

@@ -46,7 +46,7 @@ def simulate(
     seeds: int | Iterable[int] = SEEDS,
     limit_s: float = LIMIT_S,
 ) -> Any:
-    """Run a scenario once with each seed, or turn it into a test that does.
+    """Run a scenario once with each seed, or turn the scenario into a test that does so.
 
     If $QUORATE_SEED is set, as a failure report suggests, only that run is reproduced.
 
@@ -62,7 +62,7 @@ def simulate(
     Raises:
         Failed: For the first seed with which the scenario, or a program in it, fails. The message
             lists the faults that cause the failure, and the command that reproduces it.
-        UsageError: If it is used as a decorator without parentheses.
+        UsageError: If `simulate` is used as a decorator without parentheses.
 
     Example:
         >>> import asyncio

@@ -28,7 +28,7 @@ class HostClocks:
         """Read the clock that `time.monotonic` shows to programs on this host.
 
         Returns:
-            Seconds since an arbitrary start. They never go back.
+            Seconds since an arbitrary start. The value never decreases.
         """
         return self._monotonic + (self._machine.now - self._since) * self._rate
 
@@ -47,7 +47,8 @@ class HostClocks:
             monotonic: The reading, in seconds.
 
         Returns:
-            The value of `World.now` at which the clock shows it, at its current rate.
+            The value of `World.now` at which the clock shows that reading, assuming that the clock
+            keeps its current rate.
         """
         return self._since + (monotonic - self._monotonic) / self._rate
 
@@ -55,7 +56,8 @@ class HostClocks:
         """Make both clocks run fast or slow from now on.
 
         Args:
-            rate: Seconds on the clocks for each second of the world. 1 ends the drift.
+            rate: How many seconds the clocks advance in each second of virtual time. A rate of 1
+                ends the drift.
         """
         self._machine.now = max(self._machine.now, self._machine.queue.now)  # it may have slept
         self._monotonic = self.monotonic()
@@ -67,6 +69,6 @@ class HostClocks:
         """Move the time of day. The monotonic clock does not jump.
 
         Args:
-            seconds: How far forward; negative for back.
+            seconds: How far to move the clock forward. A negative number moves it back.
         """
         self._wall += seconds

@@ -63,7 +63,7 @@ class FaultyCluster(LocalCluster):
     """A `LocalCluster` on free ports, with support for network partitions.
 
     All traffic passes through proxies in this process, including that of clients that connect to
-    `endpoints`. The pytest fixture `quorate_cluster` provides a running one.
+    `endpoints`. The pytest fixture `quorate_cluster` provides a running `FaultyCluster`.
 
     Args:
         directory: The directory for the configuration, data and logs of the replicas.
@@ -145,7 +145,8 @@ class FaultyCluster(LocalCluster):
 
         Args:
             source: The name of a replica, "leader" or "clients".
-            target: The other end, named likewise. Without it, all links of `source` are cut.
+            target: The other end of the links, which takes the same names as `source`. If omitted,
+                all links of `source` are cut.
             one_way: Whether only data from `source` is held back.
 
         Raises:

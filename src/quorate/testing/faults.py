@@ -18,7 +18,7 @@ LASTS_S = (0.05, 0.5, 3.0, 10.0)
 
 
 class FaultKind(enum.StrEnum):
-    """A kind of random fault. Its value, a string, can be used in its place."""
+    """A kind of random fault. A string such as "crash" can be used instead of a member."""
 
     # Faults are drawn by position, so a change of this order changes the run of every seed.
     PAUSE = "pause"

@@ -68,8 +68,8 @@ class Host:
             *args: Its arguments.
 
         Returns:
-            A future of its result; cancelling it cancels the program. An error in the program
-            fails the test, unless the test awaits the future.
+            A future of the program's result. Cancelling the future cancels the program. An error in
+            the program fails the test, unless the test awaits the future.
         """
         return self._programs.run(program, args)
 
@@ -145,7 +145,7 @@ class Host:
 
     @property
     def out_of_memory(self) -> bool:
-        """Whether receiving into a large buffer raises MemoryError. Set it to cause that."""
+        """Whether receiving into a large buffer raises MemoryError. Set it to inject this fault."""
         return self._machine.out_of_memory
 
     @out_of_memory.setter

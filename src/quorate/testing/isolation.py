@@ -135,8 +135,8 @@ def temporary_store() -> Iterator[str]:
     """Connect every client to a new, empty store during a `with` block.
 
     This applies to each `Client` and `AsyncClient`, whatever endpoints it was given and whenever it
-    was created, and to child processes that start during the block. At both ends of the block, jobs
-    are stopped, closed clients are reopened, and mirrors are reloaded.
+    was created, and to child processes that start during the block. When the block begins and when
+    it ends, jobs are stopped, closed clients are reopened, and mirrors are reloaded.
 
     With pytest, use the fixture `quorate_store`. With unittest, see `isolate_unittests`.
 
@@ -176,8 +176,8 @@ def isolate_unittests() -> None:
     """Run each `unittest.TestCase` test of this process in a `temporary_store`.
 
     Call this once, before the application is imported, for example in `tests/__init__.py`. From
-    then on, no client reaches the store that it was given: code outside of a test, such as
-    `setUpClass`, uses one more temporary store. `manage.py test` calls this for you.
+    then on, no client connects to the store that it was configured with. Code outside of a test,
+    such as `setUpClass`, uses a separate temporary store. `manage.py test` calls this for you.
 
     Example:
         >>> from quorate.testing import isolate_unittests

@@ -95,7 +95,7 @@ def job_run(
         attempt: The number of the attempt, from 1.
         last_success: The scheduled time of the last successful run, if there has been one.
         stop_after: How many times `should_stop` or `sleep` lets the function continue before it is
-            told to stop. With None, only `stop_run` does that.
+            told to stop. With None, the function is told to stop only by `stop_run`.
 
     Returns:
         The run. Runs with the same `name` and `scheduled` have the same `id`, as retries do.
@@ -127,7 +127,7 @@ def singleton_run(name: str = "test", *, stop_after: int | None = None) -> Singl
     Args:
         name: The name of the singleton, and of its lock.
         stop_after: How many times `should_stop` or `sleep` lets the function continue before it is
-            told to stop. With None, only `stop_run` does that.
+            told to stop. With None, the function is told to stop only by `stop_run`.
 
     Returns:
         The run.
@@ -147,10 +147,11 @@ def singleton_run(name: str = "test", *, stop_after: int | None = None) -> Singl
 
 
 def stop_run(run: JobRun | SingletonRun, *, lose_lock: bool = False) -> None:
-    """Tell the function of a run from `job_run` or `singleton_run` to stop, from any thread.
+    """Tell the function that executes a run to stop. Any thread may call this.
 
     Args:
-        run: The run. Its `should_stop` becomes True, and its `sleep` returns False.
+        run: A run from `job_run` or `singleton_run`. Its `should_stop` becomes True, and its
+            `sleep` returns False.
         lose_lock: Whether the lock is lost too, so that `held` is False and `check` raises.
 
     Raises:

@@ -57,7 +57,7 @@ class Link:
     def delay(
         self, low_s: float, high_s: float, drop: float = 0.0, bytes_per_s: float = math.inf
     ) -> None:
-        """Delay each segment until `heal`.
+        """Add a delay to every TCP segment on this link. The setting lasts until `heal`.
 
         Args:
             low_s: The shortest delay, in seconds.

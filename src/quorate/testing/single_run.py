@@ -44,8 +44,8 @@ class SeedRun(msgspec.Struct, Generic[T], frozen=True):
         seed: The seed.
         result: What the scenario returned, or None if it failed.
         error: What the scenario raised, or the SimulationError of a program. None if it passed.
-        seconds: The virtual time at its end.
-        digest: A checksum of its steps. Equal runs have equal digests.
+        seconds: The virtual time at the end of the run.
+        digest: A checksum of the run's steps. Equal runs have equal digests.
         faults: The random faults that were drawn.
         counts: How many random faults of each kind happened.
         events: What happened to hosts, and what programs logged.

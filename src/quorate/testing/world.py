@@ -65,7 +65,7 @@ class World:
         """Cut every link between hosts on different sides, until `heal`.
 
         Args:
-            *sides: The names of the hosts on each side. Hosts on no side keep their links.
+            *sides: The names of the hosts on each side. Hosts that are not listed keep their links.
         """
         names = [[self.host(name).name for name in names_of(side)] for side in sides]
         self._simulation.network.partition(*names)
@@ -89,7 +89,7 @@ class World:
 
         Args:
             hosts: The names of the hosts.
-            for_s: Seconds within which the last fault ends.
+            for_s: For how many seconds to inject faults. The last fault ends within this time.
             kinds: The kinds of fault. By default, all that do not lose synced data.
             pause_s: The mean delay between two faults, in seconds.
             lasts_s: Typical durations in seconds. Each fault lasts 0.5 to 1.5 times one of them.

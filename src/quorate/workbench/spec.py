@@ -69,8 +69,9 @@ class Fairness(enum.StrEnum):
     """When an action must be taken. Only steps that change the state count.
 
     Attributes:
-        WEAK: If it stays enabled from some point on.
-        STRONG: If it is enabled again and again, even with interruptions.
+        WEAK: The action must eventually be taken if it stays enabled from some point on.
+        STRONG: The action must eventually be taken if it is enabled again and again, even with
+            interruptions.
     """
 
     WEAK = "weak"
@@ -162,7 +163,7 @@ class Declaration:
         """List every combination of arguments.
 
         Args:
-            state: A state, for arguments whose values depend on constants.
+            state: The state from which to read constants, if an argument's values depend on them.
 
         Returns:
             For each combination, the values by name.
@@ -285,7 +286,7 @@ class Property(Declaration):
 
     Attributes:
         name: The name of its attribute in the class, with spaces for underscores.
-        kind: When it must hold.
+        kind: When the property must hold.
         holds: The predicate; for `refines`, the mapping.
         source: For `leads_to`, the predicate that must be followed by `holds`; otherwise None.
         abstract: For `refines`, what was given as the abstract specification; otherwise None.
@@ -334,8 +335,8 @@ def action(
     """Declare a method as an action.
 
     The method returns the next state, yields several, or returns None if it is not enabled. Write
-    `@action` for a method without arguments, and `@action(node=range(3))` for one with them. A
-    method may yield in one branch and return a state in another.
+    `@action` for a method without arguments, and `@action(node=range(3))` for a method with
+    arguments. A method may yield in one branch and return a state in another.
 
     An action can be called like any method: `self.put().take()` composes two actions, and
     `super().take()` extends one. The result is false if the action is not enabled, so
@@ -343,11 +344,12 @@ def action(
 
     Args:
         function: The method, if the decorator is used without parentheses.
-        fair: True or "weak": the action is eventually taken if it stays enabled. "strong": it is
-            eventually taken if it is enabled again and again.
-        fair_per: The arguments for each of whose values `fair` is assumed separately; by default
-            all. With `("client",)`, each client takes the action, but may always avoid some values
-            of the other arguments. With `()`, the action is fair only as a whole.
+        fair: With True or "weak", the action is eventually taken if it stays enabled. With
+            "strong", it is eventually taken if it is enabled again and again.
+        fair_per: The names of some arguments; by default, all of them. Fairness is assumed
+            separately for each combination of values of these arguments. With `("client",)`, each
+            client takes the action, but may always avoid some values of the other arguments. With
+            `()`, the action is fair only as a whole.
         **domains: For each argument of the method, all its values, or a function of the
             specification that returns them. Such a function may read only constants.
 
@@ -376,11 +378,12 @@ def always(holds: Function | None = None, /, **domains: Any) -> Any:
 
     Args:
         holds: A method of the specification that returns a truth value.
-        **domains: For each further argument of the method, all its values, as for `action`. The
-            property is checked for each combination, and each gets a verdict.
+        **domains: The possible values of each additional argument of the method, as for `action`.
+            Each combination of values is checked, and gets its own verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class; or a decorator that makes one.
+        The property, which must be kept as an attribute of the class. If `holds` is omitted, the
+        result is a decorator that makes the property.
     """
     return _declare(PropertyKind.ALWAYS, holds, domains)
 
@@ -396,11 +399,12 @@ def sometimes(holds: Function | None = None, /, **domains: Any) -> Any:
 
     Args:
         holds: A method of the specification that returns a truth value.
-        **domains: For each further argument of the method, all its values, as for `action`. The
-            property is checked for each combination, and each gets a verdict.
+        **domains: The possible values of each additional argument of the method, as for `action`.
+            Each combination of values is checked, and gets its own verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class; or a decorator that makes one.
+        The property, which must be kept as an attribute of the class. If `holds` is omitted, the
+        result is a decorator that makes the property.
     """
     return _declare(PropertyKind.SOMETIMES, holds, domains)
 
@@ -412,16 +416,17 @@ def at_rest(**domains: Any) -> Callable[[Function], Property]: ...
 def at_rest(holds: Function | None = None, /, **domains: Any) -> Any:
     """Declare that a predicate holds in every state that no action changes.
 
-    This says where runs may end. States without a successor are then judged by it, and are not
-    reported as deadlocks.
+    This says where runs may end. States without a successor are then checked against the predicate,
+    and are not reported as deadlocks.
 
     Args:
         holds: A method of the specification that returns a truth value.
-        **domains: For each further argument of the method, all its values, as for `action`. The
-            property is checked for each combination, and each gets a verdict.
+        **domains: The possible values of each additional argument of the method, as for `action`.
+            Each combination of values is checked, and gets its own verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class; or a decorator that makes one.
+        The property, which must be kept as an attribute of the class. If `holds` is omitted, the
+        result is a decorator that makes the property.
     """
     return _declare(PropertyKind.AT_REST, holds, domains)
 
@@ -435,11 +440,12 @@ def every_step(holds: Function | None = None, /, **domains: Any) -> Any:
 
     Args:
         holds: A method that gets the state after the step, as in `def grows(self, after)`.
-        **domains: For each further argument of the method, all its values, as for `action`. The
-            property is checked for each combination, and each gets a verdict.
+        **domains: The possible values of each additional argument of the method, as for `action`.
+            Each combination of values is checked, and gets its own verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class; or a decorator that makes one.
+        The property, which must be kept as an attribute of the class. If `holds` is omitted, the
+        result is a decorator that makes the property.
     """
     return _declare(PropertyKind.EVERY_STEP, holds, domains)
 
@@ -453,11 +459,12 @@ def eventually(holds: Function | None = None, /, **domains: Any) -> Any:
 
     Args:
         holds: A method of the specification that returns a truth value.
-        **domains: For each further argument of the method, all its values, as for `action`. The
-            property is checked for each combination, and each gets a verdict.
+        **domains: The possible values of each additional argument of the method, as for `action`.
+            Each combination of values is checked, and gets its own verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class; or a decorator that makes one.
+        The property, which must be kept as an attribute of the class. If `holds` is omitted, the
+        result is a decorator that makes the property.
     """
     return _declare(PropertyKind.EVENTUALLY, holds, domains)
 
@@ -471,11 +478,12 @@ def eventually_always(holds: Function | None = None, /, **domains: Any) -> Any:
 
     Args:
         holds: A method of the specification that returns a truth value.
-        **domains: For each further argument of the method, all its values, as for `action`. The
-            property is checked for each combination, and each gets a verdict.
+        **domains: The possible values of each additional argument of the method, as for `action`.
+            Each combination of values is checked, and gets its own verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class; or a decorator that makes one.
+        The property, which must be kept as an attribute of the class. If `holds` is omitted, the
+        result is a decorator that makes the property.
     """
     return _declare(PropertyKind.EVENTUALLY_ALWAYS, holds, domains)
 
@@ -489,11 +497,12 @@ def always_eventually(holds: Function | None = None, /, **domains: Any) -> Any:
 
     Args:
         holds: A method of the specification that returns a truth value.
-        **domains: For each further argument of the method, all its values, as for `action`. The
-            property is checked for each combination, and each gets a verdict.
+        **domains: The possible values of each additional argument of the method, as for `action`.
+            Each combination of values is checked, and gets its own verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class; or a decorator that makes one.
+        The property, which must be kept as an attribute of the class. If `holds` is omitted, the
+        result is a decorator that makes the property.
     """
     return _declare(PropertyKind.ALWAYS_EVENTUALLY, holds, domains)
 
@@ -504,11 +513,12 @@ def leads_to(source: Function, holds: Function, /, **domains: Any) -> Property:
     Args:
         source: A predicate on states.
         holds: The predicate that must hold in the same state as `source`, or in a later one.
-        **domains: For each further argument of both predicates, all its values, as for `action`.
-            The property is checked for each combination, and each gets a verdict.
+        **domains: The possible values of each additional argument of the two predicates, as for
+            `action`. Each combination of values is checked, and gets its own verdict.
 
     Returns:
-        The property. Assign it to an attribute of the class, which gives it its name.
+        The property. Assign it to an attribute of the class. The property is named after that
+        attribute.
     """
     return Property(PropertyKind.LEADS_TO, holds, domains, source)
 
@@ -529,7 +539,8 @@ def refines(abstract: Spec | Callable[[Any], Spec], /) -> Callable[[Function], P
         A decorator that makes the property.
 
     Raises:
-        UsageError: If `abstract` is neither of those, but a class, for example.
+        UsageError: If `abstract` is neither an instance of a specification nor a function, for
+            example if it is a class.
 
     Example:
         >>> from quorate.workbench import check_spec
@@ -569,8 +580,8 @@ class Spec:
     `action`, and its properties with `always` and the like. A constant is a variable that no
     action changes.
 
-    A variable may have any name. One that is named like a method below, such as `next`, takes the
-    place of that method; `replace` is then still available as `Spec.replace(self, ...)`.
+    A variable may have any name. A variable that is named like a method below, such as `next`,
+    takes the place of that method; `replace` is then still available as `Spec.replace(self, ...)`.
 
     Args:
         **values: Values for some variables, in place of the declared ones.
@@ -578,9 +589,10 @@ class Spec:
     Attributes:
         fair: The names of the steps from `next` that are weakly fair.
         strongly_fair: The names of the steps from `next` that are strongly fair.
-        allows_deadlock: Whether runs may end anywhere. Otherwise a state without a successor is a
-            violation, unless there is an `at_rest` property, or there are liveness properties and
-            the state satisfies the goals of all of them.
+        allows_deadlock: Whether runs may end anywhere. If False, a state without a successor is
+            reported as a deadlock, with two exceptions. The state is not reported if the
+            specification has an `at_rest` property. Nor is it reported if there are liveness
+            properties and the state satisfies the goals of all of them.
         symmetric: Groups of interchangeable strings, such as the names of nodes, for symmetry
             reduction.
 
@@ -693,8 +705,8 @@ class Spec:
             line: One JSON object of the log.
 
         Returns:
-            The name of the action under "action", its arguments, and the values of variables after
-            the step, each under its name; or None to skip the line.
+            A mapping, or None to skip the line. The key "action" holds the name of the action. The
+            other keys name the action's arguments, and variables with their values after the step.
         """
         return line
 
@@ -798,7 +810,7 @@ def mutant(*, breaks: str) -> Callable[[type[S]], type[S]]:
     says what is wrong.
 
     Args:
-        breaks: The name of the property that it must violate, or "no deadlock".
+        breaks: The name of the property that the mutant must violate, or "no deadlock".
 
     Returns:
         A decorator for the class.

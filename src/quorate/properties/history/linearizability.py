@@ -30,7 +30,7 @@ class LinearizabilityResult(msgspec.Struct, frozen=True, kw_only=True):
         verdict: "holds", "violated" or "unknown".
         model: The name of the model.
         operations: The number of operations in the history.
-        indefinite: How many of them may or may not have taken effect.
+        indefinite: How many operations may or may not have taken effect.
         parts: The number of parts that were checked separately, usually one for each key.
         steps: The number of steps that the search took.
         reason: Why the verdict is unknown; otherwise empty.
@@ -59,8 +59,8 @@ def check_history(
     Args:
         history: The operations, from `Recorder.operations` or `read_history`.
         model: The sequential specification of each object in the history.
-        steps_max: The most steps of the search. Each takes about 200 bytes of memory.
-        timeout_s: The most seconds to search; None for no limit.
+        steps_max: The maximum number of search steps. Each step takes about 200 bytes of memory.
+        timeout_s: The time limit of the search, in seconds; None for no limit.
 
     Returns:
         The result. Its verdict is "unknown" if the search has reached a limit.

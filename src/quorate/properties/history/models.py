@@ -37,16 +37,17 @@ UNKNOWN = Unknown.UNKNOWN
 class RecordedOperation(msgspec.Struct, frozen=True, kw_only=True):
     """An operation of a history, with its result.
 
-    It precedes another operation if it returned before that one was called, or if it comes
-    earlier in the same process.
+    An operation A precedes an operation B if A returned before B was called, or if A comes before B
+    in the same process.
 
     Attributes:
         process: The client, which runs one operation at a time.
         name: The name of the operation, such as "read".
         argument: Its argument; a tuple if there are several.
         result: Its result, or `UNKNOWN` if it may or may not have taken effect.
-        key: The object that it applies to, if there are several.
-        called: When it was called: a time of one clock in any unit, or a position in a log.
+        key: The object that the operation applies to, if the history has several objects.
+        called: When the operation was called, as a position in a log or as a time in any unit. All
+            times must come from the same clock.
         returned: When it returned, in the same unit; None if the result is `UNKNOWN`.
     """
 
@@ -93,14 +94,15 @@ class Model:
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
         """Apply an operation to a state. This must be a pure function.
 
-        In arguments and results, lists are tuples, and maps are frozensets of pairs, which `dict()`
-        converts back.
+        Lists in arguments and results are passed as tuples. Maps are passed as frozensets of (key,
+        value) pairs, which you can convert back with `dict()`.
 
         Args:
             state: The state before the operation.
             name: The name of the operation.
             argument: Its argument.
-            result: Its recorded result. `UNKNOWN` is possible in every state.
+            result: The recorded result of the operation. Treat `UNKNOWN` as a valid result in every
+                state.
 
         Returns:
             The next state, or None if the operation cannot have that result in this state.
@@ -108,9 +110,10 @@ class Model:
         raise NotImplementedError
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """Say whether the search may place an operation as soon as it is possible.
+        """Say whether an operation with the given result leaves the state unchanged.
 
-        This only speeds up the search; False is always safe.
+        The search adds such an operation to the sequential order as soon as the operation is valid
+        there. This only speeds up the search, so returning False is always safe.
 
         Args:
             name: The name of the operation.
@@ -136,28 +139,30 @@ class Model:
     def specialized(self, operations: Sequence[RecordedOperation]) -> Model:
         """Adapt the model to one part of a history, before the search begins.
 
-        Override this for a `step` that rejects operations that never returned, if no result in this
-        part can show their effect.
+        An operation that never returned matters only if some result in this part can show its
+        effect. Override this method to return a model whose `step` rejects such an operation when
+        no result can.
 
         Args:
             operations: The operations of the part.
 
         Returns:
-            The model to search with; by default this one.
+            The model with which to search this part. The default is `self`.
         """
         return self
 
     def pruned(self, operations: Sequence[RecordedOperation]) -> Model:
         """Adapt the model to one part of a history whose search is taking long.
 
-        The new model's `step` may reject operations that never returned in states where they cannot
-        help.
+        If an operation never returned, the new model's `step` may reject it in any state where
+        applying it cannot help to find a valid order.
 
         Args:
             operations: The operations of the part.
 
         Returns:
-            The model with which to restart the search; by default this one, to continue it.
+            The model with which to restart the search. The default is `self`, in which case the
+            current search continues.
         """
         return self
 
@@ -166,8 +171,9 @@ class Model:
     ) -> Mapping[Hashable, Sequence[RecordedOperation]]:
         """Split a history into parts that can be checked separately.
 
-        A history is linearizable if its part on each object is (Herlihy and Wing 1990, theorem 1;
-        Horn and Kroening, FORTE 2015). Override this if keys are not independent objects.
+        A history is linearizable if, for each object, the operations on that object are
+        linearizable (Herlihy and Wing 1990, theorem 1; Horn and Kroening, FORTE 2015). Override
+        this if keys are not independent objects.
 
         Args:
             operations: The whole history.
@@ -258,7 +264,7 @@ class CasRegister(Register):
 class TextRegister(Register):
     """A register that holds a string, and also has the operation `append(text)`.
 
-    Porcupine's key-value store has one for each key.
+    Porcupine's key-value store has one such register for each key.
 
     Args:
         value: The initial text.

@@ -37,10 +37,10 @@ def read_history(
     """Read a history from a file, for `check_history`.
 
     Args:
-        path: Lines of JSON, or Jepsen's history.edn, history.txt or jepsen.log. The file may be
-            compressed with gzip; "-" means standard input.
-        independent: Whether each value is `[key value]`, as jepsen.independent writes it. None
-            detects this, provided that some call has the value `[key nil]`.
+        path: A file with lines of JSON, or Jepsen's history.edn, history.txt or jepsen.log. The
+            file may be compressed with gzip; "-" means standard input.
+        independent: Whether each value is `[key value]`, as jepsen.independent writes it. With
+            None, this is detected automatically, provided that some call has the value `[key nil]`.
 
     Returns:
         The operations in the order of their calls, without those that failed.

@@ -35,7 +35,7 @@ class Recorder:
             process: The client. It may have only one operation open at a time.
             name: The name of the operation, such as "write".
             argument: Its argument; a tuple if there are several.
-            key: The object that it applies to, if there are several.
+            key: The object that the operation applies to, if the history has several objects.
         """
         self._add(Entry(process=process, type="invoke", f=name, key=key, value=deepcopy(argument)))
 
@@ -76,7 +76,8 @@ class Recorder:
             The operations in the order of their calls, without those that failed.
 
         Raises:
-            UsageError: If a client ended an operation that it had not called, or had two open.
+            UsageError: If a client ended an operation that it had not called, or had two operations
+                open at once.
         """
         with self._lock:
             return operations_of(tuple(self._entries))

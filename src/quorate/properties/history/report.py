@@ -19,7 +19,7 @@ def report(result: LinearizabilityResult, width: int = 80, last: int | None = LA
 
     Args:
         result: The result to explain.
-        width: The most columns of a line, unless a single word is longer.
+        width: The maximum length of a line. Only a single long word can exceed it.
         last: How many operations to show from the end of the longest valid order; None for all.
 
     Returns:

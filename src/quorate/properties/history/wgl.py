@@ -38,8 +38,8 @@ class Counterexample(msgspec.Struct, frozen=True):
         next: The candidates for the next operation after `order`. None of them is valid there.
         left: How many of the operations that returned are not in `order`.
         total: The number of operations in this part that returned.
-        alone: Whether the evidence is limited to a few operations that are wrong whatever the
-            others did.
+        alone: Whether the evidence is limited to a few operations whose results are wrong
+            regardless of what the other operations did.
     """
 
     key: Any

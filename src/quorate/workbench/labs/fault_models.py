@@ -23,7 +23,7 @@ def no_faults(draw: random.Random) -> Faults:
     """Deliver every message once, within 2 ms.
 
     Args:
-        draw: The random numbers of this run, which are not needed.
+        draw: The random number generator of this run, which this function does not use.
 
     Returns:
         Settings without any fault.
@@ -35,7 +35,7 @@ def lossy(draw: random.Random) -> Faults:
     """Lose, duplicate, delay and reorder messages, partition the network, and pause nodes.
 
     Args:
-        draw: The random numbers of this run.
+        draw: The random number generator of this run.
 
     Returns:
         A different mix of these faults for each run. They end after four seconds.
@@ -56,7 +56,7 @@ def crashing(draw: random.Random) -> Faults:
     """Crash and restart the nodes that may crash, in addition to the faults of `lossy`.
 
     Args:
-        draw: The random numbers of this run.
+        draw: The random number generator of this run.
 
     Returns:
         A different mix of these faults for each run. They end after four seconds.

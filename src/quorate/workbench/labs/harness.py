@@ -47,15 +47,17 @@ class Stopped(Actor):
 def stopping(actor: Actor, steps: int) -> Actor:
     """Let an actor crash for good after some steps.
 
-    A design that waits for whichever node went first, such as a lock without expiry or a leader
-    that is never replaced, survives every node that is down from the start, but not this.
+    Some designs wait for whichever node acted first, such as a lock without expiry or a leader that
+    is never replaced. They tolerate a node that is down from the start, but fail if a node crashes
+    permanently after it has acted.
 
     Args:
         actor: One of the student's actors.
-        steps: How many events it handles, including its start.
+        steps: How many events the actor handles before it crashes, including its start.
 
     Returns:
-        An actor of a subclass with the same name, or `Stopped` if `steps` is 0.
+        An actor whose class is a subclass of the original class, and has the same name. If `steps`
+        is 0, the result is a `Stopped` instead.
     """
     if not steps:
         return Stopped(actor.me)
@@ -91,7 +93,7 @@ def with_inputs(prop: Property, inputs: Iterable[tuple[NodeId, Output]]) -> Prop
     propose and decide the same constant on every node, and would pass without sending a message.
 
     Args:
-        prop: A property that reads inputs as outputs, such as `Proposed`.
+        prop: A property that learns the inputs of a run from outputs such as `Proposed`.
         inputs: Pairs of a node and such an output. Outputs of these types that the solution emits
             are hidden from the property.
 
@@ -122,16 +124,18 @@ def limited(actor: Actor, timeouts: int | None, unreachable: Iterable[NodeId] = 
     """Limit what an actor can do, so that the model checker has fewer states to explore.
 
     A solution that retries with ever higher numbers has infinitely many states. The limits only
-    remove runs: a timer that does not expire is a slow one, and a message that is not sent is a
-    lost one. So a violated invariant is still a real bug, but progress can no longer be required.
+    remove runs: a timer that does not expire could just be slow, and a message that is not sent
+    could have been lost. So a violated invariant is still a real bug, but progress can no longer be
+    required.
 
     Args:
         actor: One of the student's actors.
-        timeouts: How many of its timers may expire between two starts, or None for any number.
-        unreachable: The actors to which all its messages are lost.
+        timeouts: How many of the actor's timers may expire after each start or restart, or None for
+            any number.
+        unreachable: The actors that `actor` cannot reach. All its messages to them are lost.
 
     Returns:
-        An actor of a subclass with the same name.
+        The limited actor. Its class is a subclass of the original class, and has the same name.
     """
     fields = msgspec.structs.asdict(actor)
     subclass = _limited_class(type(actor), frozenset(unreachable))

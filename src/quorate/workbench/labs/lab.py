@@ -37,7 +37,8 @@ class Roles:
             The actor in its initial state.
 
         Raises:
-            UsageError: If the student's class does not take exactly these fields, or is no actor.
+            UsageError: If the student's class does not take exactly these fields, or is not an
+                actor.
         """
         try:
             actor = self._factories[role](me=me, **configuration)
@@ -64,8 +65,8 @@ class Lab(msgspec.Struct, frozen=True, kw_only=True):
             `WORLDS = LAB.solution(…)`.
         roles: The names of the roles that students implement.
         worlds: Functions that build a `World`, by name. Each takes `Roles`, and then settings with
-            defaults. One must be called "main". The shrinker lowers settings of type `int`, so the
-            task must stay solvable with any lower positive value.
+            defaults. One must be called "main". To simplify a failing run, the shrinker lowers
+            settings of type `int`, so the task must stay solvable with any lower positive value.
         stages: The stages, in the order in which they are graded.
         chapter: The chapter of the lecture that the lab belongs to.
         protocol: The protocol of the catalogue that solves the task.
@@ -100,7 +101,8 @@ class Lab(msgspec.Struct, frozen=True, kw_only=True):
         `quorate check`, `simulate`, `play` and `replay`.
 
         Args:
-            **roles: For each of `roles`, a subclass of `Actor`, or a function that returns one.
+            **roles: For each name in `Lab.roles`, a subclass of `Actor`, or a function that returns
+                an actor.
 
         Returns:
             The functions that build the worlds, by name.

@@ -74,9 +74,10 @@ class Outages(Stage, frozen=True, kw_only=True):
     Attributes:
         name: The name of the stage in reports, and for `--stage`.
         summary: What happens in the stage, for the handout.
-        cases: The configurations, each of which gets every outage.
+        cases: The configurations, each of which is run with every outage.
         starts_ms: The times at which an outage begins. A message takes about 1 ms.
-        isolated: The nodes that are cut off alone, each in further runs.
+        isolated: Nodes to isolate in additional runs. In each such run, one of these nodes is cut
+            off, and all other nodes stay connected.
     """
 
     name: str = "outages"

@@ -38,7 +38,7 @@ class OnSockets(Stage, frozen=True, kw_only=True):
         restarts: The nodes that are stopped and restarted from their logs after the first output.
         steady_s: How long the `eventually` properties must hold, in seconds. It must be longer than
             any pause between two requests of the lab's clients.
-        timeout_s: The most seconds until they hold.
+        timeout_s: How long to wait for the `eventually` properties to hold, in seconds.
     """
 
     restarts: tuple[NodeId, ...] = ()

@@ -88,9 +88,9 @@ class Case(msgspec.Struct, frozen=True):
 def combinations(world: str = "main", /, **choices: Iterable[Any]) -> tuple[Case, ...]:
     """Return a case for each combination of some settings.
 
-    A stage draws its faults without regard to the case, so each setting then meets each other
-    setting and each kind of fault. A list of hand-picked cases misses the bugs that need two of
-    them at once, such as a crash during a long lease.
+    A stage draws its faults without regard to the case, so with these cases, each setting is tested
+    together with every other setting and every kind of fault. A list of hand-picked cases misses
+    the bugs that need two conditions at once, such as a crash during a long lease.
 
     Args:
         world: The name of one of the lab's worlds.
@@ -141,7 +141,7 @@ class Simulated(Stage, frozen=True, kw_only=True):
     Attributes:
         name: The name of the stage in reports, and for `--stage`.
         summary: What happens in the stage, for the handout.
-        cases: The configurations, which take turns.
+        cases: The configurations. Successive runs use them in rotation.
         faults: Draws the faults of a run from a `random.Random`, as `lossy` does.
         runs: The number of runs. Their seeds are fixed, so a grade can be repeated.
     """
@@ -184,19 +184,20 @@ class Simulated(Stage, frozen=True, kw_only=True):
 
 
 class Walks(Stage, frozen=True, kw_only=True):
-    """A stage that tests the invariants in short runs without time, as `quorate simulate` does.
+    """A stage that tests the invariants in walks, which are short runs that ignore time.
 
-    A walk may stop a round at any step, so it finds bugs that need several changes of leader, which
-    timed runs rarely reach and the model checker cannot afford. The stage also simulates the world
-    "main" once without faults, so that a solution that does nothing fails.
+    `quorate simulate` takes such walks, too. A walk may stop a round at any step, so it finds bugs
+    that need several changes of leader. Timed runs rarely reach these bugs, and the model checker
+    would have to explore too many states. The stage also simulates the world "main" once without
+    faults, so that a solution that does nothing fails.
 
     Attributes:
         name: The name of the stage in reports, and for `--stage`.
         summary: What happens in the stage, for the handout.
-        cases: The configurations. A synchronous one must have the network `ROUNDS`.
+        cases: The configurations. A synchronous world must have the network `ROUNDS`.
         walks: The number of walks in each configuration. Their seeds are fixed.
-        crashes: The most crashes in a walk, if the limit of the world, which is meant for the model
-            checker, is too low.
+        crashes: The maximum number of crashes in a walk. Use it to exceed `World.crashes`, which is
+            meant for the model checker. The higher of the two limits applies.
     """
 
     walks: int
@@ -253,17 +254,18 @@ class Walks(Stage, frozen=True, kw_only=True):
 class Waves(Walks, frozen=True, kw_only=True):
     """A stage of walks in which leaders take turns, and each wave of messages has its own quorum.
 
-    Use it for a task that is solved with quorums. A few turns in a row end half done, their quorums
-    overlap as little as possible, and old responses arrive among the current ones. Each decision is
-    probed at once: the walk is forked, and each quorum without the deciding node goes on alone.
-    `Walks` tries a wider range of schedules, but rarely one of these.
+    Use this stage for a task that is solved with quorums. A wave consists of the messages that a
+    leader sends at once, and their responses. Several consecutive leaders are interrupted, their
+    quorums overlap as little as possible, and old responses arrive among the current ones. Each
+    decision is probed at once: the walk is forked, and each quorum without the deciding node goes
+    on alone. `Walks` tries a wider range of schedules, but rarely produces a schedule of this kind.
 
     Attributes:
         name: The name of the stage in reports, and for `--stage`.
         summary: What happens in the stage, for the handout.
-        cases: The configurations. A synchronous one must have the network `ROUNDS`.
+        cases: The configurations. A synchronous world must have the network `ROUNDS`.
         walks: The number of walks in each configuration. Their seeds are fixed.
-        crashes: The most crashes in a walk, if the limit of the world is too low.
+        crashes: The maximum number of crashes in a walk, unless `World.crashes` is higher.
     """
 
     _schedulers: ClassVar[Schedulers] = WAVES
@@ -285,9 +287,10 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
         states_max: The most states to explore in each configuration. The limit is a count and not
             a time, so that a solution gets the same grade on every machine.
         reduce: Whether to skip the steps that no property can observe, as `check` does.
-        liveness: Whether `eventually` properties must hold in every fair schedule, too. The task
-            must be solvable without assumptions on timing, which consensus is not, and the actors
-            must not be `limited`. Otherwise, use `Outages` to fail a solution that gives up.
+        liveness: Whether `eventually` properties must hold in every fair schedule, too. Set this
+            only if the actors are not `limited`, and the task can be solved without assumptions on
+            timing. Consensus, for example, needs such assumptions. Without `liveness`, use
+            `Outages` to fail a solution that gives up.
     """
 
     states_max: int = 100_000
@@ -354,7 +357,7 @@ class MessageCost(Stage, frozen=True, kw_only=True):
     Attributes:
         name: The name of the stage in reports, and for `--stage`.
         summary: What happens in the stage, for the handout.
-        cases: The configurations. The most expensive run counts.
+        cases: The configurations. The run with the most messages determines the grade.
         messages_max: The most messages that a run may take.
         during_ms: How long messages are counted, in virtual time. With 0, they are counted until
             the last new output.

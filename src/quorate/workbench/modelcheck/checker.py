@@ -91,17 +91,19 @@ def check(
         world: The processes, and the properties that they must satisfy.
         engine: "numpy" is fast, and "plain" is a simple search in pure Python. Both give the same
             counts and verdicts.
-        network: How messages may be lost, duplicated and reordered; None for the world's own.
-        crashes: The most crashes in one run, from 0 to 255; None for the world's own.
-        symmetry: Explore only one of all states that differ by a permutation of the nodes in
-            `World.symmetry`. Liveness properties are then not checked.
+        network: How messages may be lost, duplicated and reordered. With None, `World.network`
+            applies.
+        crashes: The most crashes in one run, from 0 to 255. With None, `World.crashes` applies.
+        symmetry: If several states differ only by a permutation of the nodes in `World.symmetry`,
+            explore just one of those states. Liveness properties are then not checked.
         reduce: Skip steps and messages that no property can observe. Liveness properties are
             then not checked. Cannot be combined with `symmetry`.
         states_max: Stop once this many distinct states have been found.
         depth_max: Stop at this depth, where the initial states have depth 1; 0 for no limit.
         memory_max_bytes: Stop once the process uses this much memory; 0 for no limit.
         keep_going: Continue after the first violation, to get a verdict on every property.
-        header: The header for counterexamples. `quorate replay` needs it to find the world.
+        header: The header to put in the trace of each counterexample. `quorate replay` needs the
+            header to find the world.
         progress: Called now and then with the number of distinct states, the number of
             transitions, the depth, and the number of states at that depth.
         graph_max: The most states for which the graph of transitions is kept in memory. With
@@ -112,8 +114,8 @@ def check(
 
     Raises:
         UsageError: If an option or the world is invalid, if a handler or a property depends
-            on the order of a frozenset, if a field holds values that are equal but differ, such as
-            1 and True, or if `symmetry` is set and a step is not symmetric.
+            on the order of a frozenset, if a field holds distinct values that compare as equal,
+            such as 1 and True, or if `symmetry` is set and a step is not symmetric.
         ProtocolBug: If a handler is not deterministic, or changes a value in place.
 
     Example:

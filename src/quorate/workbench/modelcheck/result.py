@@ -23,16 +23,17 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
     """The result of `check`. Printing it gives a readable report.
 
     Attributes:
-        distinct: The number of distinct states; with `symmetry`, one for each orbit.
+        distinct: The number of distinct states. With `symmetry`, states that differ only by a
+            permutation count as one.
         transitions: The number of initial states and generated successors, as TLC counts them.
-        depth: The number of levels of the search; the initial states are the first.
+        depth: The number of levels of the search; the initial states are the first level.
         seconds: The duration of the search.
         steps: The number of events that the actors' handlers were called for.
         engine: "numpy" or "plain".
         network: The name of the kind of network.
         crashes: The most crashes in one run.
         symmetry: Whether symmetry reduction was used.
-        reduced: Whether the search skipped what no property can observe.
+        reduced: Whether the search skipped the steps and messages that no property can observe.
         bounds: The bounds that the world sets itself. The verdicts hold only within them.
         stop_reason: Why the search ended before it had seen every state, such as "the first
             violation" or "1000 states"; None if it is complete.
@@ -70,10 +71,10 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def exit_code(self) -> int:
-        """0: all hold; 1: one is violated; 2: one is unknown.
+        """The exit code: 0 if all properties hold, 1 if any is violated, and otherwise 2.
 
-        A search that ended early is never 0. An Eventually property that the world's own bounds
-        leave open does not count; `scope` names it.
+        The code is never 0 if the search ended early. If an `eventually` property is unknown only
+        because of the world's own bounds, it does not affect the code, and `scope` names it.
         """
         if self.violation is not None:
             return 1
@@ -82,9 +83,9 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def scope(self) -> tuple[str, ...]:
-        """What the verdicts leave out, as sentences: bounds and deadlocks.
+        """Sentences that say what was not checked, such as deadlocks or states beyond a bound.
 
-        It is empty if a property is violated.
+        There are no such sentences if a property is violated.
         """
         if self.violation is not None:
             return ()
@@ -111,8 +112,8 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
         """Convert the result to the data that `quorate check --json` prints.
 
         Returns:
-            The attributes and `scope` by name, with the verdicts under "properties". Of a trace,
-            only the length is given.
+            The attributes and `scope` by name, with the verdicts under "properties". Each trace is
+            represented only by its length.
         """
         data = msgspec.structs.asdict(self)
         data["scope"] = self.scope

@@ -34,8 +34,8 @@ class Verdict(msgspec.Struct, frozen=True):
     Attributes:
         name: The name of the property.
         kind: "always", "sometimes", "at rest" or "eventually".
-        verdict: Whether it holds.
-        reason: Why the verdict is unknown, or a qualification of it; otherwise empty.
+        verdict: Whether the property holds.
+        reason: Why the verdict is unknown, or a caveat about the verdict. Empty if neither applies.
         trace: The counterexample, if a run violates the property.
         bounded: Whether a liveness property is unknown because the world's own bounds end its
             runs, so that no search of this world could decide it.

@@ -73,17 +73,19 @@ def mutant(
     """Declare a class as a mutant: a deliberately broken role that a property must catch.
 
     The class is a subclass of a role, or of a value that roles hold, and takes the place of its
-    base in the world. A class without a base is a mutant by its settings alone. Its docstring says
-    what is wrong. `quorate check FILE --mutants` tests that each mutant of a file is caught, and
-    `--mutant NAME` runs one, by the name of its class in snake case.
+    base in the world. A class without a base replaces nothing, and only its `settings` change the
+    world. The docstring of the class says what is wrong. `quorate check FILE --mutants` tests that
+    each mutant of a file is caught, and `--mutant NAME` runs one, by the name of its class in snake
+    case.
 
     Args:
         breaks: The name of the property that the mutant must violate.
-        world: The function that builds its world. By default, this is the world "small" of the
-            file, or else "main".
+        world: The function that builds the mutant's world. By default, this is the world "small" of
+            the file, or "main" if the file has no world "small".
         found_by: "check" if the model checker finds the violation, "seeds" if only the simulator
             does.
-        at_large: Settings for the simulator, if the checker's world is too small for it.
+        at_large: Settings for the simulator, if the simulator needs a larger world than the
+            checker.
         **settings: Arguments of the world's function, or fields of `World`, such as `crashes`.
 
     Returns:

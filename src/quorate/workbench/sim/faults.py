@@ -31,23 +31,25 @@ ENUMS: dict[str, type[enum.Enum]] = {
 class Faults(msgspec.Struct, frozen=True, kw_only=True):
     """The faults of a run. By default there are none.
 
-    A name ends in its unit. A rate is the number of events per virtual second in the whole world.
-    A pair is an inclusive range, from which each time is drawn.
+    If an attribute has a unit, its name ends in that unit, as in `down_ms`. A rate is the number of
+    events per virtual second in the whole world. A pair of numbers is an inclusive range, from
+    which each duration is drawn at random.
 
     Attributes:
         drop: The probability that a message is dropped.
         duplicate: The probability that a message arrives twice.
         fifo: Whether each link delivers in the order of sending, as TCP does. Messages on
-            different links still overtake each other. None: only in a world of your own actors
-            whose network is FIFO.
+            different links still overtake each other. With None, links keep the order only if the
+            world contains your own actors and declares a FIFO network.
         timing: What nodes may assume about message delays.
         delay_us: The range of the usual delay of a message.
         gst_ms: The global stabilisation time, for the timing "partial".
         delay: The probability that a message is delayed, which reorders messages.
-        extra_delay_us: The most that a delayed message takes longer.
-        strobe_ms: If set, all clocks agree, and timers expire only at multiples of this.
-        topology: The graph of links, by name or as a list: n1-n2,n2-n3.
-        link_buffer: How many messages a link of the graph holds; 0: any number.
+        extra_delay_us: The maximum extra time that a delayed message takes.
+        strobe_ms: If set, all clocks agree, and timers expire only at multiples of this interval.
+        topology: Which nodes are linked. Give the name of a graph, such as "ring", or a list of
+            links, such as "n1-n2,n2-n3".
+        link_buffer: How many messages each link of `topology` can hold; 0 for no limit.
         link_full: What happens to a message when its link is full.
         anonymous: Whether the sender of a message is hidden from its receiver.
         slow_nodes: How many nodes handle every event late.
@@ -60,25 +62,29 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         bit_rot: The probability that one bit of the log is wrong after a crash.
         misdirected: The probability that a record is in the wrong place after a crash.
         checksums: Whether the log has checksums. Without them, damage goes unnoticed.
-        crash_rate: Crashes, each followed by a restart.
-        crash_points: How many nodes crash around one of their first `crash_within` steps.
-        crash_within: See `crash_points`.
-        crash_again: Whether such a node may crash as early after its restart.
-        mid_step: The probability that a crash happens within the node's next step.
+        crash_rate: How often a node crashes. Each such crash is followed by a restart.
+        crash_points: How many nodes crash during or just after one of their first `crash_within`
+            steps.
+        crash_within: The number of steps within which the crashes of `crash_points` happen.
+        crash_again: Whether a node that `crash_points` has crashed may crash again, within
+            `crash_within` steps of its restart.
+        mid_step: The probability that a crash interrupts a step of the node, instead of happening
+            between two steps.
         down_ms: How long a crashed node is down.
-        stop_rate: Stops: crashes without a restart.
-        stop_points: How many nodes stop for good at one of their first `stop_within` steps.
-        stop_within: See `stop_points`.
+        stop_rate: How often a node stops, which means that it crashes and never restarts.
+        stop_points: How many nodes stop permanently at one of their first `stop_within` steps.
+        stop_within: The number of steps within which the stops of `stop_points` happen.
         survivable: Whether permanent faults always leave a quorum.
-        pause_rate: Pauses of a node.
+        pause_rate: How often a node is paused.
         pause_ms: How long a pause lasts.
-        partition_rate: Partitions of the network.
+        partition_rate: How often the network is partitioned.
         partition_shapes: The shapes that a partition may have.
         partition_ms: How long a partition lasts.
         drift_ppm: How much faster or slower a node's clock may run.
         skew_ms: How far ahead a node's clock may be at the start.
-        unsafe_ms: How long faults go on.
-        heal_ms: How long Eventually properties then have to hold.
+        unsafe_ms: The length of the first phase of the run, in which faults are injected.
+        heal_ms: How long the `eventually` properties may take to become true after the faults have
+            ended.
 
     Raises:
         UsageError: If a value is out of range, or contradicts another.
@@ -191,10 +197,12 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         """Draw the faults for a seed, so that every run tests a different mix.
 
         Args:
-            seed: The same seed gives the same faults.
-            world: The world to be run. If it is synchronous, nodes only stop or restart.
-            as_declared: Draw only the links and crashes that the checker explores in `world`.
-            **fixed: Settings that are not drawn.
+            seed: The seed of the random choices. The same seed gives the same faults.
+            world: The world to be run. If it is synchronous, the only faults are that nodes stop or
+                restart.
+            as_declared: Whether to limit network faults and crashes to those that `world` declares,
+                which are the ones that the model checker explores.
+            **fixed: Values for the settings that must not be drawn at random.
 
         Returns:
             The faults.
@@ -221,10 +229,10 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         return any((self.torn, self.bit_rot, self.misdirected))
 
     def healed(self) -> Faults:
-        """End all faults.
+        """Return the settings that apply after all faults have ended.
 
         Returns:
-            The settings that remain: the usual delays, the strobe and the topology.
+            A `Faults` that keeps only `delay_us`, `strobe_ms` and `topology` from this object.
         """
         return Faults(delay_us=self.delay_us, strobe_ms=self.strobe_ms, topology=self.topology)
 
@@ -232,13 +240,14 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         """Change some settings by name.
 
         Args:
-            settings: The new values, which may be text as after `--set`. A range is "least,most".
+            settings: The new values by name. A value may be a string in the format of the option
+                `--set`, in which a range is written as "MIN,MAX".
 
         Returns:
             A changed copy.
 
         Raises:
-            UsageError: If a name is unknown, or a value does not fit.
+            UsageError: If a name is unknown, or a value is not valid for its setting.
         """
         given = dict(settings)
         for name, value in settings.items():

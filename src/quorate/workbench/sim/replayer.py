@@ -39,7 +39,7 @@ class Replay(msgspec.Struct, frozen=True):
 
     @property
     def verdict(self) -> str:
-        """The outcome: "differs", or else "holds" or "violated"."""
+        """The outcome: "differs" if the replay and trace differ, else "holds" or "violated"."""
         return "differs" if self.difference else "violated" if self.violated else "holds"
 
 
@@ -81,11 +81,11 @@ def _end(world: World, execution: Execution, header: Header) -> str | None:
 def replay(world: World, trace: Trace) -> Replay:
     """Run a trace again, and compare the effects of each step, up to the first that differs.
 
-    A trace with a loop must end in the state in which the loop began, except that its rounds may
-    be higher.
+    A trace with a loop must end in the state in which the loop began, except that the round numbers
+    may be higher.
 
     Args:
-        world: The world to run it in.
+        world: The world in which to run the trace.
         trace: A trace of the simulator, the checker or the shrinker.
 
     Returns:

@@ -26,11 +26,12 @@ class SimulationResult(msgspec.Struct, frozen=True, kw_only=True):
         reached: The names of the Sometimes properties that held at some point.
         steps: How many events the nodes handled.
         deliveries: How many messages arrived.
-        virtual_ms: The virtual time at its end.
+        virtual_ms: The virtual time at the end of the run.
         trace_hash: The hash of `trace`, which is equal for equal runs.
-        trace: Every step, if the run was given a header.
-        walks: How many walks followed the timed run. If the last of them violates a property, the
-            other attributes describe that walk.
+        trace: The record of every step, if `simulate` was given a `header`.
+        walks: How many walks were taken after the run in virtual time. A walk is a short run that
+            ignores time. If the last walk violates a property, the other attributes describe that
+            walk.
     """
 
     seed: int
@@ -46,7 +47,7 @@ class SimulationResult(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def verdict(self) -> str:
-        """How the run ended: "holds", "violated" or, cut off, "unknown"."""
+        """How the run ended: "holds", "violated", or "unknown" if the run was cut off."""
         return "violated" if self.violated else "unknown" if self.bounded else "holds"
 
 
@@ -59,7 +60,7 @@ def simulate(
     steps_max: int = STEPS_MAX,
     acts: tuple[Act, ...] = (),
 ) -> SimulationResult:
-    """Run a world for one seed: first with faults, then healed until its properties hold.
+    """Run a world for one seed: first with faults, then without them until its properties hold.
 
     Args:
         world: The nodes and their properties.
@@ -70,7 +71,7 @@ def simulate(
         acts: Faults at chosen moments, in addition to the random ones.
 
     Returns:
-        The verdict, with the figures of the run.
+        The verdict, with statistics about the run.
 
     Raises:
         UsageError: If the world cannot be run, for example because an actor holds a list.

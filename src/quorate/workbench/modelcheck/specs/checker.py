@@ -44,8 +44,9 @@ def check_spec(
         depth_max: Stop at this depth, where the initial states have depth 1; 0 for no limit.
         memory_max_bytes: Stop once the process uses this much memory; 0 for no limit.
         keep_going: Continue after the first violation, to get a verdict on every property.
-        symmetry: Explore only one of all states that differ by a permutation of the values in
-            `Spec.symmetric`. Liveness, properties of steps and refinement are then "unknown".
+        symmetry: If several states differ only by a permutation of the values in `Spec.symmetric`,
+            explore just one of those states. The verdicts on liveness, `every_step` and `refines`
+            properties are then "unknown".
         progress: Called now and then with the number of distinct states, the number of
             transitions, the depth, and the number of states at that depth.
         graph_max: The most states for which the graph of transitions is kept in memory. With
@@ -56,8 +57,8 @@ def check_spec(
 
     Raises:
         UsageError: If the specification has no variable, action or initial state, if an action
-            is not deterministic, if a property would be left out, or if `symmetry` is set and a
-            permutation makes a difference.
+            is not deterministic, if a declared property would never be checked, or if `symmetry` is
+            set and an action or a property does not treat the symmetric values alike.
 
     Example:
         >>> from quorate.workbench import check_spec

@@ -22,9 +22,9 @@ class SpecVerdict(msgspec.Struct, frozen=True):
 
     Attributes:
         name: The name of the property, with its arguments if it has any.
-        kind: When it must hold.
-        verdict: Whether it holds.
-        reason: Why the verdict is unknown, or a qualification of it; otherwise empty.
+        kind: When the property must hold.
+        verdict: Whether the property holds.
+        reason: Why the verdict is unknown, or a caveat about the verdict. Empty if neither applies.
         steps: The counterexample, from an initial state on, if a run violates the property.
         loop: The index in `steps` from which the counterexample repeats forever, if it does.
         stutters: Whether the counterexample stays in its last state forever.
@@ -57,19 +57,21 @@ class SpecResult(msgspec.Struct, frozen=True, kw_only=True):
 
     Attributes:
         distinct: The number of distinct states.
-        generated: The number of initial states and generated successors, known ones included.
-        depth: The number of levels of the search; the initial states are the first.
+        generated: The number of initial states and generated successors, including states that the
+            search had already seen.
+        depth: The number of levels of the search; the initial states are the first level.
         seconds: The duration of the search.
         stop_reason: Why the search ended before it had seen every state, such as "the first
             violation" or "1000 states"; None if it is complete.
         growing: The variables that kept growing until a limit ended the search. They
             probably need a bound.
-        verdicts: A verdict for each property. An exception adds a violation of "no step fails"
-            at the start, and a deadlock one of "no deadlock" at the end.
+        verdicts: A verdict for each property. If an exception was raised, the verdicts begin with a
+            violation of "no step fails". If a deadlock was found, they end with a violation of "no
+            deadlock".
         symmetry: Whether symmetry reduction was used.
         cut: The number of steps and initial states that are beyond the bound of `within`.
-        scope: What the verdicts assume and what they leave out, as sentences: the bound,
-            fairness and deadlocks.
+        scope: Sentences that say what the verdicts assume and what was not checked. They cover the
+            bound of `within`, fairness and deadlocks.
         warnings: Likely mistakes that violate no property.
     """
 
@@ -95,7 +97,7 @@ class SpecResult(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def exit_code(self) -> int:
-        """0: all hold; 1: one is violated; 2: unknown."""
+        """The exit code: 0 if all properties hold, 1 if any is violated, 2 if that is unknown."""
         if self.violation is not None:
             return 1
         return (

@@ -23,15 +23,16 @@ class SpecWalks(msgspec.Struct, frozen=True, kw_only=True):
     """The result of `simulate_spec`.
 
     Attributes:
-        walks: The number of walks. They end with the first that violates a property.
-        steps: The number of steps in all of them.
+        walks: The number of walks. The simulation stops after the first walk that violates a
+            property.
+        steps: The number of steps in all walks together.
         ended: The number of walks that reached a state that no action changes.
         cut: The number of walks that left the bound of `within`.
         seed: The seed of the last walk.
-        last: The states of that walk.
+        last: The states of the last walk.
         verdicts: A verdict for each property, and for a deadlock or an exception. Walks can show
-            only that a `sometimes` property holds, or that another is violated. The rest is
-            "unknown".
+            only that a `sometimes` property holds, or that a property of another kind is violated.
+            All other verdicts are "unknown".
     """
 
     walks: int
@@ -61,13 +62,14 @@ def simulate_spec(
     """Take random walks through a specification, and judge them as `check_spec` would.
 
     Each step picks one of the enabled actions, and then one of its results. A liveness property is
-    violated if a walk could fairly stay in a state, or repeat a loop that it has made, forever.
+    violated if a walk could continue forever as a fair run that does not satisfy the property,
+    either by staying in one state or by repeating a loop that the walk has made.
 
     Args:
         spec: An instance of the specification.
         seeds: One seed for each walk. The same seed gives the same walk.
         steps_max: The most steps in one walk.
-        shrink: Leave the detours out of a finite counterexample.
+        shrink: Whether to shorten a finite counterexample by removing unnecessary steps.
         progress: Called after each walk with the number of walks so far.
 
     Returns:
