@@ -502,8 +502,8 @@ class Client:
 
         Raises:
             Unavailable: If no leader responded in time.
-            Compacted: If `revision` is older than the store's history, or if the snapshot's
-                revision is compacted before the last page is read, three times in a row.
+            Compacted: If `revision` is older than the store's history, or if three attempts in a
+                row fail because the snapshot's revision is compacted before the last page is read.
             InvalidValue: If `limit` is negative.
 
         Example:
@@ -772,7 +772,8 @@ class Client:
         Args:
             key: The key.
             function: Takes the old value and returns the new one. It should have no side effects.
-            default: The old value if the key does not exist. A stored value is decoded to its type.
+            default: The old value if the key does not exist. If the key exists, its value is
+                decoded to the type of `default`.
             timeout: Seconds to wait for each response. None uses the client's timeout.
 
         Returns:
@@ -781,9 +782,10 @@ class Client:
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
             OutcomeUnknown: If the write was sent, but no response arrived in time.
-            InvalidType: If the function's result does not have the type of `default`, or would not
-                come back the same, like a `Decimal` or a tuple in a `dict`. Nothing was written.
-            msgspec.ValidationError: If the stored value does not have that type.
+            InvalidType: If the function's result does not have the type of `default`, or would be
+                changed by encoding and decoding. An example is a `dict` that contains a `Decimal`
+                or a tuple. Nothing was written.
+            msgspec.ValidationError: If the stored value does not have the type of `default`.
 
         Example:
             >>> client.update("visits", lambda n: n + 1, default=0)
@@ -860,7 +862,8 @@ class Client:
                 silently skip that store's changes up to `since`.
             previous: Whether each event includes the item that it replaced.
             resync: If changes have been compacted, deliver a new snapshot instead of raising
-                `Compacted`. The program must discard its state whenever `Change.is_snapshot`.
+                `Compacted`. The program must discard its state whenever `Change.is_snapshot` is
+                true.
 
         Returns:
             An iterator of `Change`, which is also a context manager.
@@ -943,19 +946,22 @@ class Client:
     ) -> Replicated[T]:
         """Replicate an instance of your own class among all processes that open it by this name.
 
-        Each process has a copy. A call runs in its own process, and the store keeps what it has
-        changed as plain data. So the object outlives its processes, and different releases of the
-        class can use it at the same time. Open it once in each process. This API is provisional.
+        Each process has a copy. A method runs only in the process that calls it, and the store
+        keeps the resulting changes as plain data. The object therefore outlives its processes, and
+        different releases of the class can use it at the same time. Open the object once in each
+        process. This API is provisional.
 
         Args:
-            name: The name of the object. Until its first call, it has the state `cls()`.
+            name: The name of the object. A new object has the state `cls()`.
             cls: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
                 defaults. The methods that change it are marked with `quorate.command`. Migrations
                 are declared on the class, with `quorate.schema_changes`.
-            directory: A local directory for this copy alone, which allows tentative calls. Once it
-                has been opened with the store, it can also be opened without.
+            directory: A local directory that no other copy uses. It is required for
+                `call_tentative`. The store must be reachable when the object is first opened with
+                this directory. After that, the object can also be opened offline.
             key_retention: Seconds for which the object remembers the keys that this copy passes to
-                `call_idempotent`, by the callers' clocks. A key may last half as long again.
+                `call_idempotent`. The time is measured by the callers' clocks. A key may be
+                remembered for up to 1.5 times this duration.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
 
         Returns:
@@ -1002,9 +1008,10 @@ class Client:
         instead. This API is provisional.
 
         Args:
-            name: The name of the state machine. It shares one namespace with replicated objects.
+            name: The name of the state machine. A state machine and a replicated object cannot have
+                the same name.
             machine: A new instance with the methods of `StateMachine`, in the initial state. From
-                now on, use it only through the result.
+                now on, access the instance only through the object that this method returns.
             timeout: Seconds to wait for each command or read. None uses the client's timeout.
 
         Returns:
@@ -1035,7 +1042,9 @@ class Client:
         )
 
     def object_exists(self, name: str, *, timeout: Duration | None = None) -> bool:
-        """Check whether a replicated object or state machine exists. Its first call creates it.
+        """Check whether a replicated object or state machine exists.
+
+        An object is created in the store when its first command is committed.
 
         Args:
             name: The name of the object.
@@ -1057,7 +1066,7 @@ class Client:
         """List the replicated objects and state machines that the client's user may read.
 
         Args:
-            name_prefix: The beginning of their names.
+            name_prefix: List only the objects whose names begin with this prefix.
             timeout: Seconds to wait for each request. None uses the client's timeout.
 
         Returns:
@@ -1087,7 +1096,7 @@ class Client:
             Whether the object existed.
 
         Raises:
-            RequestFailed: If nothing was deleted.
+            RequestFailed: If the request failed. Nothing was deleted.
             OutcomeUnknown: If the object may have been deleted. It is safe to repeat the call.
 
         Example:
@@ -1104,7 +1113,7 @@ class Client:
         provisional.
 
         Args:
-            name: What is being decided.
+            name: The name of the decision. Callers that use the same name get the same value.
             value: Built-in data, an enum, or an instance of a dataclass, an attrs class or a
                 pydantic model.
             timeout: Seconds to wait for each response. None uses the client's timeout.
@@ -1113,9 +1122,11 @@ class Client:
             The first value that the store has received.
 
         Raises:
-            InvalidType: If the value cannot be stored, or one of another class was decided.
+            InvalidType: If the value cannot be stored, or a value of a different type has already
+                been decided for this name.
             Unavailable: If no leader responded in time.
-            WritesLost: Once, if PostgreSQL has lost writes, and perhaps decisions among them.
+            WritesLost: If PostgreSQL has lost writes, which may include decisions. The client
+                raises this error only once for each loss.
             OutcomeUnknown: If the proposal was sent, but no response arrived in time.
 
         Example:
@@ -1134,7 +1145,7 @@ class Client:
         client's event loop is blocked, for more than half of `ttl`.
 
         Args:
-            name: Clients that use the same name exclude each other.
+            name: The name of the lock. Clients that use the same name exclude each other.
             ttl: Seconds after which the lock expires if this process stops renewing it.
             wait: Seconds to wait for the lock. 0 tries once; None waits forever.
 
@@ -1164,7 +1175,7 @@ class Client:
         A semaphore cannot be used with a fence, because a fence accepts only the latest holder.
 
         Args:
-            name: Clients that use the same name share the permits.
+            name: The name of the semaphore. Clients that use the same name share the permits.
             permits: The maximum number of concurrent holders. All clients must pass the same value.
             ttl: Seconds after which a permit expires if this process stops renewing it.
             wait: Seconds to wait for a permit. 0 tries once; None waits forever.
@@ -1240,15 +1251,16 @@ class Client:
     ) -> contextlib.AbstractContextManager[Group[M]]:
         """Be a member of a group for the duration of a `with` block.
 
-        If the membership expires during an outage, the client rejoins as soon as it can. With
-        `messages`, it first waits until the program has read `Excluded`.
+        If the membership expires during an outage, the client rejoins as soon as it can. If
+        `messages` is given, the client rejoins only after the program has received the `Excluded`
+        event.
 
         Args:
             group: The name of the group.
             info: What `members` returns for this member. It must consist of built-in types.
             messages: The type of the group's messages, such as `str` or a union of dataclasses.
-                With None, the process is only listed, and neither sends nor receives. This
-                argument is provisional.
+                With None, the process is listed as a member, but neither sends nor receives
+                messages. This argument is provisional.
             ttl: Seconds for which the process remains a member after a crash or a partition.
 
         Returns:
@@ -1257,7 +1269,8 @@ class Client:
         Raises:
             Unavailable: On entering, if no leader can be reached.
             InvalidValue: If `ttl` is not positive, or the name of the group is too long.
-            InvalidType: If `info` would not come back the same, or `messages` cannot be stored.
+            InvalidType: If encoding and decoding would change `info`, or if values of the type
+                `messages` cannot be stored.
 
         Example:
             >>> with client.join_group("web", {"url": "http://host1:8000"}):
@@ -1352,15 +1365,17 @@ class Client:
 
         Args:
             expression: The five fields of cron: minute, hour, day, month and day of the week. `L`
-                is the last day of the month, and `mon#2` its second Monday. Or a nickname, such as
-                `@daily`.
+                is the last day of the month, and `mon#2` its second Monday. The expression may also
+                be a nickname, such as `@daily`.
             tz: The time zone of the expression, such as "Europe/Berlin".
-            jitter: Delay all times by up to this many seconds, so that jobs with one schedule do
-                not start together. The delay follows from the job's name, and never changes.
+            jitter: Delay each scheduled time by up to this many seconds, so that jobs with the same
+                schedule do not start together. The delay is computed from the job's name, and never
+                changes.
             name: The name of the job, unique in the cluster. The default is the function's name.
             ttl: Seconds after which another process takes a run over if this one stops responding.
             attempts: The maximum number of attempts per run. By default, retries go on for about
-                two minutes, which outlasts a database restart. A graceful shutdown does not count.
+                two minutes, which outlasts a database restart. An attempt that is interrupted by a
+                graceful shutdown does not count towards the maximum.
             backoff: Seconds before the first retry. The delay then doubles, up to a minute.
             catch_up: The maximum number of missed runs to backfill, keeping the most recent. Runs
                 are missed if no worker is alive or an earlier run takes too long. With 0, a run is
@@ -1423,15 +1438,18 @@ class Client:
         Args:
             interval: Seconds from one scheduled time to the next.
             start_at: The first scheduled time, with a time zone. Write a fixed time, because all
-                workers must agree on it. Times before the job first has a worker are not run.
-            jitter: Delay all times by up to this many seconds, so that jobs with one schedule do
-                not start together. The delay follows from the job's name, and never changes.
+                workers must agree on it. The job is not run for times that passed before its first
+                worker started.
+            jitter: Delay each scheduled time by up to this many seconds, so that jobs with the same
+                schedule do not start together. The delay is computed from the job's name, and never
+                changes.
             run_at_start: Also run the job when a worker starts, unless the job is paused. Workers
                 that start at the same time share one such run.
             name: The name of the job, unique in the cluster. The default is the function's name.
             ttl: Seconds after which another process takes a run over if this one stops responding.
             attempts: The maximum number of attempts per run. By default, retries go on for about
-                two minutes, which outlasts a database restart. A graceful shutdown does not count.
+                two minutes, which outlasts a database restart. An attempt that is interrupted by a
+                graceful shutdown does not count towards the maximum.
             backoff: Seconds before the first retry. The delay then doubles, up to a minute.
             catch_up: The maximum number of missed runs to backfill, keeping the most recent. Runs
                 are missed if no worker is alive or an earlier run takes too long. With 0, a run is

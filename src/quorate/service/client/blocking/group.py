@@ -75,19 +75,22 @@ class Group(Generic[M]):
 
     @property
     def view(self) -> GroupView:
-        """The latest view that the program has read; at first, the one in which it joined."""
+        """The latest view (list of members) that the program has received.
+
+        Until the program receives a view, this is the view in which the process joined.
+        """
         return self._async.view
 
     @property
     def me(self) -> GroupMember:
-        """The member that this process is in `view`."""
+        """The member of `view` that represents this process."""
         return self._async.me
 
     def send(self, *messages: M, timeout: Duration | None = None) -> None:
-        """Multicast to all members, including this one. Concurrent sends share a write.
+        """Send messages to all members of the group, including this one.
 
-        When this returns, the messages have their place in the group's order, and every member
-        that stays will get them.
+        When this returns, the messages have their place in the group's order, and every member that
+        stays in the group will get them. Concurrent sends are combined into one write to the store.
 
         Args:
             *messages: Values of the group's type, of at most 256 KiB together. They are delivered
@@ -96,10 +99,12 @@ class Group(Generic[M]):
 
         Raises:
             UsageError: If a message does not fit the type, or is too large.
-            RequestFailed: If no member gets the messages, now or later. It is `LeaseExpired` from
-                an exclusion until the program has read `Excluded`.
-            OutcomeUnknown: If no response arrived in time. All members that stay get the messages,
-                before any that this process sends later, or none does.
+            RequestFailed: If the messages have not been delivered and never will be. A process that
+                was excluded from the group gets `LeaseExpired` until it has received the `Excluded`
+                event.
+            OutcomeUnknown: If no response arrived in time. Either all remaining members get the
+                messages, or none does. If the messages are delivered, they arrive before any that
+                this process sends later.
 
         Example:
             >>> with client.join_group("prices", "feed", messages=float) as group:
@@ -120,8 +125,8 @@ class Group(Generic[M]):
 
         Raises:
             TimeoutError: If there was no event within `wait`.
-            InvalidType: In place of a message that does not fit this member's type. The next call
-                continues after that message.
+            InvalidType: If the next message does not fit the type that this member passed to
+                `join_group`. The next call continues after that message.
             RequestFailed: If the process has left, its client is closed, or access is denied.
 
         Example:

@@ -71,14 +71,16 @@ class Replicated(AssignmentGuard, Generic[T]):
 
         Args:
             command: A method that is marked with `quorate.command`, such as `Bank.deposit`.
-            *args: Its arguments. Each run of the command gets its own copy of them.
-            **kwargs: Its keyword arguments.
+            *args: The command's positional arguments. Each run of the command gets its own copy of
+                them.
+            **kwargs: Keyword arguments for the command.
 
         Returns:
             The result of the run that has committed. The call is durable by then.
 
         Raises:
-            UsageError: If the method is not a command, or has left a value that cannot be stored.
+            UsageError: If the method is not a command, or has put a value into the state that
+                cannot be stored.
             RequestFailed: If the call has not taken effect and never will. Examples are
                 `Unavailable`, `StoreFull`, `IncompatibleVersion` and `WritesLost`.
             OutcomeUnknown: If the changes were sent, but the response did not arrive in time.
@@ -110,15 +112,16 @@ class Replicated(AssignmentGuard, Generic[T]):
                 string has at most 255 characters. A `UUID` is the same key as its string.
             command: A method that is marked with `quorate.command`. Its result must fit its
                 annotation, because the result is stored with the key.
-            *args: Its arguments.
-            **kwargs: Its keyword arguments.
+            *args: Positional arguments for the command.
+            **kwargs: Keyword arguments for the command.
 
         Returns:
             The result of the first call with this key.
 
         Raises:
             UsageError: As for `call`, and if the key was used for another command.
-            RequestFailed: If this attempt has no effect. An earlier attempt may have.
+            RequestFailed: If this attempt has not taken effect and never will. An earlier attempt
+                with the same key may still have committed.
             OutcomeUnknown: If the response did not arrive in time. Retry with the same key.
 
         Example:
@@ -135,12 +138,14 @@ class Replicated(AssignmentGuard, Generic[T]):
     def read(
         self, function: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
     ) -> R:
-        """Read the state, with every call that has returned anywhere. This is linearizable.
+        """Read the latest state of the object.
+
+        The read is linearizable: it sees every `call` that completed before it, in any process.
 
         Args:
             function: A method, or any function of the state. It must not change the state.
-            *args: Its further arguments.
-            **kwargs: Its keyword arguments.
+            *args: Positional arguments to pass to the function after the state.
+            **kwargs: Keyword arguments for the function.
 
         Returns:
             A copy of the function's result.
@@ -161,13 +166,13 @@ class Replicated(AssignmentGuard, Generic[T]):
     ) -> R:
         """Read this process's copy, without I/O once it is loaded. This works during an outage.
 
-        The copy has the effect of each `call` that has returned from it, but may lack those of
-        other processes. It has no tentative call that is not committed yet.
+        The read sees every `call` that has completed on this copy, but may miss calls by other
+        processes. It does not see tentative calls until they are committed.
 
         Args:
             function: A method, or any function of the state. It must not change the state.
-            *args: Its further arguments.
-            **kwargs: Its keyword arguments.
+            *args: Positional arguments to pass to the function after the state.
+            **kwargs: Keyword arguments for the function.
 
         Returns:
             A copy of the function's result.
@@ -202,7 +207,8 @@ class Replicated(AssignmentGuard, Generic[T]):
 
         Raises:
             TimeoutError: If the condition was still false after `wait`.
-            RequestFailed: If the store was not reached at first, or this copy has stopped.
+            RequestFailed: If the store could not be reached when the wait began, or this copy has
+                stopped.
 
         Example:
             >>> bank = client.replicated("bank", Bank)
@@ -217,8 +223,8 @@ class Replicated(AssignmentGuard, Generic[T]):
 
         A reader that falls more than 8 MiB behind skips those changes, and gets the whole state
         again, with `has_gap` set. The same happens after a migration, and when the copy has had to
-        load a snapshot. The stream raises `RequestFailed` if the store was not reached at first,
-        or if this copy has stopped or was closed.
+        load a snapshot. The stream raises `RequestFailed` if it cannot reach the store when it
+        starts, or if this copy has stopped or was closed.
 
         Returns:
             An iterator of `ObjectChange`.
@@ -240,22 +246,25 @@ class Replicated(AssignmentGuard, Generic[T]):
     ) -> TentativeCall[R]:
         """Apply a command here without waiting for the store, and commit it when that is possible.
 
-        The call is in the object's `directory` when this returns. It is committed once, after the
-        earlier ones, even if the command has raised an exception here. The command then runs again
-        in this process, on top of what others have done, so its final result may differ.
+        When this method returns, the call has been saved in the object's `directory`. The call is
+        committed once, after this copy's earlier tentative calls, even if its tentative run raised
+        an exception. To commit the call, this process runs the command again on a state that
+        includes the changes of other processes. The final result may therefore differ from the
+        tentative result.
 
         Args:
             command: A method that is marked with `quorate.command`. Its arguments and its result
                 must fit their annotations, because they are saved in the directory.
-            *args: Its arguments.
-            **kwargs: Its keyword arguments.
+            *args: Positional arguments for the command.
+            **kwargs: Keyword arguments for the command.
 
         Returns:
             The call, with its number and its tentative result.
 
         Raises:
-            UsageError: If the call is invalid, or the directory is missing, in use, a copy, or
-                belongs to an object in another store.
+            UsageError: If the call is invalid, or the object has no `directory`. Also if the
+                directory is in use, was copied from another directory, or belongs to an object in
+                another store.
             StorageError: If the directory cannot be written.
             RequestFailed: If this copy has never reached the store, or has stopped.
 
@@ -275,8 +284,8 @@ class Replicated(AssignmentGuard, Generic[T]):
 
         Args:
             function: A method, or any function of the state. It must not change the state.
-            *args: Its further arguments.
-            **kwargs: Its keyword arguments.
+            *args: Positional arguments to pass to the function after the state.
+            **kwargs: Keyword arguments for the function.
 
         Returns:
             A copy of the function's result.
@@ -294,7 +303,9 @@ class Replicated(AssignmentGuard, Generic[T]):
         return self._loop.call(self._async.read_tentative(function, *args, **kwargs))
 
     def wait_committed(self, number: int, *, wait: Duration | None = None) -> TentativeCall[Any]:
-        """Wait until a tentative call is committed, also one from an earlier run of the program.
+        """Wait until a tentative call is committed.
+
+        The call may have been made by an earlier run of the program.
 
         Args:
             number: The number of the call.
@@ -305,14 +316,17 @@ class Replicated(AssignmentGuard, Generic[T]):
 
         Raises:
             TimeoutError: If the call was still tentative after `wait`. It stays in the directory.
-            UsageError: If there is no such call, or the directory is a copy.
+            UsageError: If there is no such call, or the object's directory was copied from another
+                directory.
             RequestFailed: If this copy has stopped, or the store rejects the call, as with
                 `StoreFull` or `IncompatibleVersion`. The call stays in the directory.
         """
         return self._loop.call(self._async.wait_committed(number, wait=wait))
 
     def tentative_calls(self) -> list[TentativeCall[Any]]:
-        """List the calls in the object's directory, committed or not, except forgotten ones.
+        """List the calls in the object's directory, whether or not they are committed.
+
+        Calls that `forget_calls` has deleted are not listed.
 
         Returns:
             The calls, oldest first.

@@ -55,7 +55,7 @@ class ReplicatedMachine(AssignmentGuard, Generic[S]):
         """Apply a command to all copies, once and in the same order. This is linearizable.
 
         Args:
-            command: What `apply` gets. At most 256 KiB.
+            command: The bytes to pass to the machine's `apply` method, at most 256 KiB.
 
         Returns:
             What `apply` has returned in this process. The command is durable by then.
@@ -78,13 +78,15 @@ class ReplicatedMachine(AssignmentGuard, Generic[S]):
     def read(
         self, function: Callable[Concatenate[S, P], R], /, *args: P.args, **kwargs: P.kwargs
     ) -> R:
-        """Read the machine, with every command that has returned anywhere. This is linearizable.
+        """Read the latest state of the machine.
+
+        The read is linearizable: it sees every `submit` that completed before it, in any process.
 
         Args:
             function: A function of the machine. It must not change the machine, nor return a
                 mutable part of it.
-            *args: Its further arguments.
-            **kwargs: Its keyword arguments.
+            *args: Positional arguments to pass to the function after the machine.
+            **kwargs: Keyword arguments for the function.
 
         Returns:
             The function's result.
@@ -104,13 +106,14 @@ class ReplicatedMachine(AssignmentGuard, Generic[S]):
     ) -> R:
         """Read this process's copy, without I/O once it is loaded. This works during an outage.
 
-        The copy has each command that has returned from it, but may lack those of other processes.
+        The read sees every `submit` that has completed on this copy, but may miss commands that
+        other processes have submitted.
 
         Args:
             function: A function of the machine. It must not change the machine, nor return a
                 mutable part of it.
-            *args: Its further arguments.
-            **kwargs: Its keyword arguments.
+            *args: Positional arguments to pass to the function after the machine.
+            **kwargs: Keyword arguments for the function.
 
         Returns:
             The function's result.

@@ -53,17 +53,19 @@ class Users:
 
         Args:
             name: The name of the role.
-            namespace: A namespace in which its users have all three permissions for all names. The
-                other arguments add to that, and are never relative to a namespace.
-            read: The keys, objects, state machines, proposals and decision logs that its users may
-                read and watch.
-            write: Those that they may change and delete. Except for a plain put or delete of a key,
-                that also requires the read permission.
-            lock: The locks, semaphores, groups and jobs that they may use.
+            namespace: A namespace in which the role grants the read, write and lock permissions for
+                all names. The other arguments grant additional permissions, and the names in them
+                are never relative to a namespace.
+            read: The keys, objects, state machines, proposals and decision logs that the role's
+                users may read and watch.
+            write: The keys, objects, state machines, proposals and decision logs that the role's
+                users may change and delete. Every change except a plain put or delete of a key also
+                requires the read permission.
+            lock: The locks, semaphores, groups and jobs that the role's users may use.
 
         Raises:
-            InvalidArgument: If the name is malformed or is `admin`, a permission is malformed, or
-                one in `write` begins with `quorate/`.
+            InvalidArgument: If the name is malformed or is `admin`, a permission is malformed, or a
+                permission in `write` begins with `quorate/`.
         """
         self._loop.call(
             self._async.set_role(name, namespace=namespace, read=read, write=write, lock=lock)
@@ -111,8 +113,9 @@ class Users:
             roles: The names of its roles. The built-in role `admin` may do anything.
 
         Raises:
-            InvalidArgument: If the name is malformed, or a role does not exist. With
-                `Code.LAST_ADMINISTRATOR`, if no administrator would keep a permanent token.
+            InvalidArgument: If the name is malformed, or a role does not exist. Also if the change
+                would leave no administrator with a permanent token. The error's code is then
+                `Code.LAST_ADMINISTRATOR`.
         """
         self._loop.call(self._async.set(name, roles=roles))
 
@@ -139,7 +142,7 @@ class Users:
         return self._loop.call(self._async.list())
 
     def usage(self) -> builtins.list[Usage]:
-        """List how much memory each user makes every replica keep, with the user's quota.
+        """List each user's quota, and the memory that the user's data takes on each replica.
 
         Returns:
             An entry for each user, sorted by name. The first has the name "", and covers whatever
@@ -159,19 +162,22 @@ class Users:
         return self._loop.call(self._async.leases(user=user))
 
     def revoke_lease(self, id: int, *, force: bool = False) -> bool:
-        """Revoke a lease, and delete its keys. Users who are not administrators can revoke only
-        their own leases.
+        """Revoke a lease, and delete its keys.
+
+        Users who are not administrators can revoke only their own leases.
 
         Args:
             id: The id of the lease.
             force: Revoke even the lease of a lock, a group or a job. The next waiter then gets the
-                lock at once, while the holder relies on it until its next renewal.
+                lock at once, although the former holder believes that it has the lock until it next
+                tries to renew the lease.
 
         Returns:
             Whether the lease existed.
 
         Raises:
-            InvalidArgument: With `Code.RESERVED_LEASE`, if `force` is needed.
+            InvalidArgument: If the lease belongs to a lock, a group or a job, and `force` is false.
+                The error's code is `Code.RESERVED_LEASE`.
         """
         return self._loop.call(self._async.revoke_lease(id, force=force))
 
