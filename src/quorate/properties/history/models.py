@@ -154,8 +154,9 @@ class Model:
     def pruned(self, operations: Sequence[RecordedOperation]) -> Model:
         """Adapt the model to one part of a history whose search is taking long.
 
-        If an operation never returned, the new model's `step` may reject it in any state where
-        applying it cannot help to find a valid order.
+        The new model can shorten the search by ruling out operations that never returned. Its
+        `step` may return None for such an operation, but only if applying the operation in the
+        given state cannot help to find a valid order.
 
         Args:
             operations: The operations of the part.

@@ -34,8 +34,8 @@ ITEM_BYTES = 300
 class _ChangedKeys(set[bytes]):
     """A set of changed keys.
 
-    The keyspace notifies this set of changes in the same way as it notifies cursors. Writes
-    therefore need no extra check for whether changes are being tracked.
+    When a key changes, the keyspace calls `preserve` on this set, just as it does on each cursor.
+    Writes therefore need no extra check for whether changes are being tracked.
     """
 
     def preserve(self, key: bytes, item: StoredItem | None) -> None:

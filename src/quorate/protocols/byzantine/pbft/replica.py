@@ -267,7 +267,11 @@ class Replica(Actor):
         return min(doubled_ms, self.group.timeout_ms << DOUBLINGS_MAX)
 
     def extend_timer(self, ctx: Context) -> bool:
-        """Let the expired view timer run on if the delays have grown since it was set."""
+        """Extend the view timer, which has just expired, if messages have become slower.
+
+        The timeout is computed again from the delay that is now expected. If it has grown, the
+        timer is restarted for the difference. Returns whether the timer was restarted.
+        """
         delay_ms = self.expected_delay_ms
         more_ms = self.view_timeout_ms(delay_ms) - self.view_timeout_ms(self.timer_delay_ms)
         if more_ms > 0:

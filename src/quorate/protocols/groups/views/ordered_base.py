@@ -157,9 +157,12 @@ def multicast_world(
 ) -> World:
     """Build a world in which some members multicast `messages` messages each.
 
-    A positive `speakers` selects that many members from the start, a negative one selects them from
-    the end, and 0 selects all. The first `crashing` members may crash, and the first `leavers`
-    members leave. If `text` is given, every message has that text. Otherwise all messages differ.
+    `speakers` selects the members that multicast. For example, 2 selects the first two members, -2
+    selects the last two, and 0 selects all.
+
+    The first `crashing` members may crash, and the first `leavers` members leave.
+
+    If `text` is given, every message has that text. Otherwise all messages differ.
     """
     members = tuple(role(name, group, keep=None) for name in group.nodes)
     for member in members[:leavers]:

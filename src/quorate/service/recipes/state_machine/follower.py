@@ -398,7 +398,10 @@ class MachineFollower:
             raise self._deleted()
 
     def _set_origin(self, store_id: int, head: Item | None, manifest: Manifest | None) -> None:
-        """Record which log the copy follows, now that the machine has a state of that log."""
+        """Record which log the copy follows.
+
+        Call this only after the state machine has been given a state that belongs to this log.
+        """
         self.store_id = store_id
         self.revision = 0  # `catch_up` must wait until the listed entries are applied
         self._created_at = head.create_revision if head else 0

@@ -204,7 +204,11 @@ class Manifest(msgspec.Struct, frozen=True):
 
 
 class LogContents(NamedTuple):
-    """All keys below `log/`, or those that one revision has written. Entries are in their order."""
+    """The head, manifest and entries of a log, parsed from the keys below `log/`.
+
+    An instance covers either the whole log, or only the keys that were written in one revision.
+    The entries are sorted from oldest to newest.
+    """
 
     head: Item | None
     manifest: Manifest | None

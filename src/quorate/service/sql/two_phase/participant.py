@@ -15,10 +15,12 @@ class Participant(abc.ABC, Generic[Changes]):
     This API is provisional. Give an instance to the `Coordinator` of each process, and pass it to
     `GlobalTransaction.enlist`. `FileDirectory` is a complete participant.
 
-    A branch is the part of one transaction in this resource. Any thread of any process may call the
-    methods, and calls for the same branch may be repeated or concurrent. In an `async with` block,
-    all methods except `begin` run in a thread. The coordinator does not interrupt a method, so give
-    each network request a timeout.
+    A transaction can span several resources. The work that it does in one resource is called a
+    branch.
+
+    Any thread of any process may call the methods, and calls for the same branch may be repeated or
+    concurrent. In an `async with` block, all methods except `begin` run in a thread. The
+    coordinator does not interrupt a method, so give each network request a timeout.
     """
 
     @abc.abstractmethod

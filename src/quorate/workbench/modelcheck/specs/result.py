@@ -25,7 +25,7 @@ class SpecVerdict(msgspec.Struct, frozen=True):
         kind: When the property must hold.
         verdict: Whether the property holds.
         reason: Why the verdict is unknown, or a caveat about the verdict. Empty if neither applies.
-        steps: The counterexample, from an initial state on, if a run violates the property.
+        steps: The steps of the counterexample, if there is one. They start at an initial state.
         loop: The index in `steps` from which the counterexample repeats forever, if it does.
         stutters: Whether the counterexample stays in its last state forever.
     """
