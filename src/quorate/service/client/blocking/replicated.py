@@ -119,7 +119,8 @@ class Replicated(AssignmentGuard, Generic[T]):
             The result of the first call with this key.
 
         Raises:
-            UsageError: As for `call`, and if the key was used for another command.
+            UsageError: If the key was already used for another command. Also raised for the same
+                reasons as in `call`.
             RequestFailed: If this attempt has not taken effect and never will. An earlier attempt
                 with the same key may still have committed.
             OutcomeUnknown: If the response did not arrive in time. Retry with the same key.
