@@ -27,7 +27,7 @@ from benchmarks.machine import describe_machine
 from benchmarks.speed.load import Load, load, used_s
 from benchmarks.speed.recorded_user import User
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
@@ -116,7 +116,7 @@ def byzantine_command(
         Option(metavar="NAME", help="Only these adversaries. Default: all."),
     ] = None,
     attacks: Annotated[bool, Option(help="Whether to attack the cluster, too.")] = True,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Compare PBFT on four local replicas with Multi-Paxos on three, then attack it.
 

@@ -25,7 +25,7 @@ import msgspec
 
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.runtime.disk import used_mark
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
@@ -76,7 +76,7 @@ def catch_up_command(
     store_mb: Annotated[int, Option(min=1, help="The size of the values together.")] = 500,
     value_bytes: Annotated[int, Option(min=1, help="The size of each.")] = 5_000,
     seconds: Annotated[float, Option(min=1, help="How long to measure before.")] = 10.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Let a replica of a PBFT cluster return under load: with its old disk, and with none."""
     with (

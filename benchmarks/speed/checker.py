@@ -17,7 +17,7 @@ from typing import Annotated, Any
 
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 from quorate.workbench.studies.plots import log_log
@@ -44,7 +44,7 @@ def check_command(
         Path | None,
         Option(metavar="FILE", help="Draw states against seconds: .svg, .png, .pdf."),
     ] = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Measure both engines of the model checker on growing worlds."""
     rows = list(terminal.progress(measure(participants_max), _name))

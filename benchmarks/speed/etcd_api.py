@@ -20,7 +20,7 @@ from typing import Annotated, Any
 from benchmarks.machine import describe_machine
 from benchmarks.speed.service import Etcd, load_etcd, load_quorate, started_etcd
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.service.admin.local_cluster import LocalCluster
 
 GO_SHAPES = ((1, 1), (16, 16), (64, 64), (64, 1))
@@ -76,7 +76,7 @@ Times = Annotated[int, Option(min=1, help="Rounds; the median counts.")]
 
 
 def etcd_api_command(
-    etcd: Programs, seconds: Seconds = 1.5, times: Times = 3, json: terminal.Json = False
+    etcd: Programs, seconds: Seconds = 1.5, times: Times = 3, json: Json = False
 ) -> int:
     """Measure etcd's API on three local replicas, and what it costs native clients."""
     rounds = Rounds(times, seconds)
@@ -94,7 +94,7 @@ def etcd_api_command(
 
 
 def etcd_watch_command(
-    etcd: Programs, seconds: Seconds = 1.5, times: Times = 3, json: terminal.Json = False
+    etcd: Programs, seconds: Seconds = 1.5, times: Times = 3, json: Json = False
 ) -> int:
     """Measure the cost of creating a watch through etcd's API, on three local replicas."""
     rounds = Rounds(times, seconds, ("watch",))

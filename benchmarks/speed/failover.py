@@ -19,7 +19,7 @@ from typing import Annotated, Any
 from benchmarks.machine import describe_machine
 from benchmarks.speed.failing_cluster import FAULTS, FailingCluster
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.runtime.event_loop import run
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
@@ -98,7 +98,7 @@ async def _all_gaps(directory: Path, times: int) -> dict[str, list[float]]:
 
 def failover_command(
     times: Annotated[int, Option(min=1, help="Repetitions of each fault.")] = 50,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Measure how long clients wait for a write when the leader fails."""
     with tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-") as scratch:

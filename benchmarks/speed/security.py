@@ -21,7 +21,7 @@ from msgspec.structs import replace
 from benchmarks.machine import describe_machine
 from benchmarks.speed.service import load_etcd, load_quorate, started_etcd
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.config.connection_string import ConnectionString
 
@@ -40,7 +40,7 @@ def security_command(
         Path | None,
         Option(metavar="DIRECTORY", help="Also load the etcd that scripts/peers built."),
     ] = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Measure writes and reads with and without TLS and authentication."""
     rows = []

@@ -27,7 +27,7 @@ import msgspec
 from benchmarks.machine import describe_machine
 from benchmarks.speed.load import load, used_s
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.errors import UsageError
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
@@ -53,7 +53,7 @@ def service_command(
         Path | None,
         Option(metavar="DIRECTORY", help="Also load the etcd that scripts/peers built."),
     ] = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Measure durable writes and linearizable reads on three local replicas."""
     rows: list[dict[str, Any]] = []

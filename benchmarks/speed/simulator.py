@@ -16,7 +16,7 @@ from typing import Annotated, Any
 
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.errors import UsageError
 from quorate.protocols import build_world
 from quorate.workbench.sim.faults import Faults
@@ -147,7 +147,7 @@ def measure(seconds: float) -> dict[str, Any]:
 
 def simulate_command(
     seconds: Annotated[float, Option(min=0.5, help="How long each part lasts.")] = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Measure deliveries and seeds a second of the simulator, on Multi-Paxos with five replicas."""
     data = {"machine": describe_machine()} | measure(seconds)

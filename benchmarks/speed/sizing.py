@@ -23,7 +23,7 @@ from benchmarks.speed.distant_cluster import DistantCluster
 from quorate import AsyncClient, LocalCluster
 from quorate._platform.processes import raise_file_limit
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.runtime.event_loop import run
 
 TIMEOUT_S = 120.0
@@ -213,7 +213,7 @@ def measure_distance(directory: Path, round_trip_ms: int) -> Row:
 
 def sizing_command(
     scale: Annotated[float, Option(min=0, help="Multiplies the numbers of items.")] = 1.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Measure the cost of clients, watches, locks and keys, and of distance between replicas."""
     raise_file_limit()

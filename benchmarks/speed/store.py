@@ -18,7 +18,7 @@ from typing import Annotated, Any
 
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
@@ -140,7 +140,7 @@ async def _measure(cluster: LocalCluster, keys: int, value_bytes: int) -> dict[s
 def store_command(
     keys: Annotated[int, Option(min=1000, help="The number of keys.")] = 1_000_000,
     value_bytes: Annotated[int, Option(min=0, help="The length of each value.")] = 1000,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Measure a large store: memory, start, snapshots, catching up."""
     with (

@@ -122,6 +122,10 @@ def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
     result.click()
     expect(page.locator("h1")).to_contain_text("One worker of many", timeout=TIMEOUT_MS)
 
+    # Python in the browser has only a few packages, so a new import can break the playground.
+    page.goto("playground/index.html")
+    assert not Player(page).red()
+
 
 @pytest.mark.nightly
 def test_the_playground_of_the_site_plays_every_game(site: Path, page: Page) -> None:

@@ -20,7 +20,7 @@ from collections.abc import Callable
 from enum import Enum
 from pathlib import Path
 from types import NoneType, UnionType
-from typing import Any, Literal, Union, get_args, get_origin
+from typing import Annotated, Any, Literal, Union, get_args, get_origin
 
 import click
 
@@ -72,6 +72,9 @@ class Option:
         self.parser = parser
         self.callback = callback
         self.settings = settings
+
+
+Json = Annotated[bool, Option("--json", help="Print JSON.")]
 
 
 class FunctionCommand(click.Command):

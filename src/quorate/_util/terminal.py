@@ -15,12 +15,11 @@ import textwrap
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from typing import Annotated, Any, TextIO, TypeVar
+from typing import Any, TextIO, TypeVar
 
 import msgspec
 
 from quorate._util.escaping import LAYOUT, escaped, escaped_json, unescaped
-from quorate._util.parameters import Option
 
 PROGRESS_AFTER_S = 2.0
 WIDTH_MIN = 20
@@ -30,8 +29,6 @@ BELOW_INDENT = " " * 6
 COLUMN_GAPS = (3, 2)  # the spaces between columns; fewer only if the table does not fit
 T = TypeVar("T")
 COLOURS = {"holds": "32", "violated": "1;31", "unknown": "33"}  # ANSI codes
-
-Json = Annotated[bool, Option("--json", help="Print JSON.")]
 
 
 def width() -> int:

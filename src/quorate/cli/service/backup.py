@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate._util.progress import progress_on_stderr
 from quorate._util.sizes import format_count
 from quorate.cli.service.databases import read_url
@@ -85,7 +85,7 @@ def backup_command(
         ),
     ] = None,
     timeout: Timeout = 60.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Save a consistent snapshot of a store to a checksummed file.
 
@@ -133,7 +133,7 @@ def _delete_older(latest: Path, keep: int) -> None:
             file.unlink()
 
 
-def verify_command(file: BackupFile, json: terminal.Json = False) -> int:
+def verify_command(file: BackupFile, json: Json = False) -> int:
     """Verify a backup's checksum and load it as a restore would. Exits with 1 if it is corrupt."""
     try:
         with progress_on_stderr() as on_progress:

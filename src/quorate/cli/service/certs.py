@@ -8,7 +8,7 @@ from typing import Annotated
 
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors, write_file
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.init import DEFAULT_DIRECTORY
 from quorate.service.admin import directory_audit
 from quorate.service.admin.cluster_init import checked_name, hosts_of
@@ -32,7 +32,7 @@ def renew_command(
     ] = None,
     directory: Directory = DEFAULT_DIRECTORY,
     days: Days = 730,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Issue new keys and certificates for replicas. Copy each file over the old one on its host.
 
@@ -62,7 +62,7 @@ def issue_command(
     file: Annotated[Path, Argument(metavar="FILE", help="The PEM file to create.")],
     directory: Directory = DEFAULT_DIRECTORY,
     days: Days = 365,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Issue a client certificate, which authenticates a user without a token.
 
@@ -84,7 +84,7 @@ def issue_command(
         print(connection.reveal())
 
 
-def list_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json = False) -> None:
+def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -> None:
     """List the certificates that the CA has issued, with the IDs by which they can be revoked.
 
     The command reads only the cluster's directory, and does not contact the replicas.

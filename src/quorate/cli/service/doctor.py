@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Annotated
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument
+from quorate._util.parameters import Argument, Json
 from quorate.cli.service.databases import exit_on_database_error, read_source, read_url
 from quorate.cli.service.options import Endpoints, Namespace, require_store
 from quorate.cli.service.outbox import Database
@@ -36,7 +36,7 @@ def doctor_command(
     namespace: Namespace = None,
     timeout: Annotated[float, time_option("How long to wait for jobs and objects.")] = 5.0,
     database: Database = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Diagnose problems and suggest how to fix them. Exits with 1 if any problem is found.
 

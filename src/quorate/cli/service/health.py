@@ -8,7 +8,7 @@ from typing import Annotated
 import msgspec
 
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.health.heartbeat import DIRECTORY_VARIABLE, WorkerReport, read_reports
@@ -28,7 +28,7 @@ def health_command(
     heartbeat_timeout: Annotated[
         float, time_option("How long a worker may write no heartbeat before it counts as hung.")
     ] = 15.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Check the health of the worker processes in this container.
 

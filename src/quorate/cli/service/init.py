@@ -7,7 +7,7 @@ from typing import Annotated
 
 from quorate._platform import shell
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.service.admin.cluster_init import init_cluster, is_local
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import (
@@ -45,7 +45,7 @@ def init_command(
     ] = "multi_paxos",
     insecure: Insecure = False,
     etcd: Etcd = False,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Write the configuration and certificates of a new cluster, and print its connection string.
 

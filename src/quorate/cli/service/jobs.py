@@ -11,7 +11,7 @@ from msgspec.structs import asdict
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.service.config.files import DEFAULT_FOLDER
@@ -24,7 +24,7 @@ def jobs_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """List singletons and scheduled jobs, with their state, next run and last result.
 
@@ -59,7 +59,7 @@ def show_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Show a job and its recent runs, newest first.
 
@@ -94,7 +94,7 @@ def trigger_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Ask a worker to run a job now. This does not wait for the run.
 
@@ -114,7 +114,7 @@ def pause_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Pause a job in all workers until it is resumed, even across deployments.
 
@@ -131,7 +131,7 @@ def resume_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Resume a paused job. Runs that were skipped while it was paused are not backfilled."""
     with connect(endpoints, timeout, namespace) as client:
@@ -144,7 +144,7 @@ def forget_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Delete the state and the records of a job that has been removed from the program.
 

@@ -16,7 +16,7 @@ import msgspec
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped_json
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import MISSED, NOT_FOUND, exit_on_service_error, fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
@@ -74,7 +74,7 @@ def get_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
     raw: Annotated[
         bool, Option("--raw", help="Print the value without a trailing newline.")
     ] = False,
@@ -183,7 +183,7 @@ def range_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Print keys and values in key order, one per line. All are read at the same revision.
 
@@ -225,7 +225,7 @@ def watch_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Print the current keys and then each change, one per line, until Ctrl-C.
 

@@ -8,7 +8,7 @@ from msgspec.structs import asdict
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import NOT_FOUND, fail
 from quorate.cli.service.options import Endpoints, Timeout
@@ -26,7 +26,7 @@ def list_command(
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """List the leases. Each is shown with its user and its first key."""
     with connect(endpoints, timeout, writes=False) as client:
@@ -49,7 +49,7 @@ def revoke_command(
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Revoke leases, and delete their keys. Exits with 1 if a lease was not found or was kept.
 

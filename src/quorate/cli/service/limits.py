@@ -7,7 +7,7 @@ from typing import Annotated
 import msgspec
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_size
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Timeout
@@ -27,7 +27,7 @@ def limits_command(
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Print the size and the limits of the store. Use the options to change the limits first.
 

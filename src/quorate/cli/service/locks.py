@@ -15,7 +15,7 @@ from typing import Annotated, Self
 from quorate._platform import signals, watchdog
 from quorate._util import terminal
 from quorate._util.escaping import escaped
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
@@ -82,7 +82,7 @@ def locks_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """List the processes that hold or are waiting for a lock, in queue order.
 

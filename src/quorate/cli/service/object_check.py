@@ -10,7 +10,7 @@ from msgspec.structs import asdict
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_count
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
@@ -43,7 +43,7 @@ def check_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Check whether stored objects fit a class, and whether their due migrations succeed.
 

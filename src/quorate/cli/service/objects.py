@@ -12,7 +12,7 @@ from msgspec.structs import asdict
 from quorate._util import terminal
 from quorate._util.escaping import escaped, escaped_json
 from quorate._util.files import explain_os_errors, write_file
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import exit_on_service_error
@@ -50,7 +50,7 @@ def objects_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """List replicated objects and state machines, with the space that they take in the store.
 
@@ -85,7 +85,7 @@ def show_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Verify an object, and show its class, its size and the beginning of its current state."""
     with connect(endpoints, timeout, namespace) as client:
@@ -174,7 +174,7 @@ def import_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Replace the state of an object with the state in an exported file.
 
@@ -209,7 +209,7 @@ def delete_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Delete an object and its state. Programs can no longer use their open copies of it."""
     if not yes:

@@ -11,7 +11,7 @@ from click.exceptions import Exit
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.databases import exit_on_database_error, read_source
 from quorate.cli.service.failures import NOT_FOUND, UNKNOWN, fail
 from quorate.errors import UsageError
@@ -76,7 +76,7 @@ def list_command(
         Option(min=1, metavar="N", help="The maximum number of messages to list for each state."),
     ] = 20,
     database: Database = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """List the messages of an outbox. This only reads the database, and needs no relay or store.
 
@@ -112,7 +112,7 @@ def retry_command(
     ids: Annotated[list[str] | None, Argument(metavar="ID…", help="The ids of messages.")] = None,
     dead: AllDead = False,
     database: Database = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Retry messages immediately.
 
@@ -144,7 +144,7 @@ def discard_command(
     ] = None,
     dead: AllDead = False,
     database: Database = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Delete messages in any state. Later messages with the same keys can then be delivered.
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from quorate._platform import shell
 from quorate._util import terminal
-from quorate._util.parameters import Argument
+from quorate._util.parameters import Argument, Json
 from quorate.cli.service.certs import Directory
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
@@ -24,7 +24,7 @@ def recover_command(
     node: Annotated[str, Argument(metavar="NODE", help="The name of the replica.")],
     directory: Directory = DEFAULT_DIRECTORY,
     timeout: Annotated[float, time_option("How long to wait for the replica.", least_s=1)] = 600.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Replace the keys of a Byzantine cluster's replica, and verify its state.
 
@@ -72,7 +72,7 @@ async def _recover(
     return checkpoint, unaware
 
 
-def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json = False) -> None:
+def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -> None:
     """Sign the cluster.toml of a Byzantine cluster after you have edited its settings.
 
     This also writes the settings into each replica's file. Copy each file to its host, and restart

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.certs import Directory
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
@@ -72,7 +72,7 @@ def rotate_command(
             "step."
         ),
     ] = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Replace the CA or the secret of a running cluster, without an outage.
 
@@ -125,7 +125,7 @@ def revoke_command(
     deploy: Deploy = None,
     timeout: Wait = TIMEOUT_S,
     skip: Skip = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Revoke certificates. Replicas reject them on all ports, and close their connections.
 
@@ -170,7 +170,7 @@ def rebuild_command(
     deploy: Deploy = None,
     timeout: Wait = TIMEOUT_S,
     skip: Skip = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Rebuild the lost directory of `quorate init` from the files of the replicas.
 

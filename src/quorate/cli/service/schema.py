@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Annotated
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.service.transports.postgres.schema import create_sql, grant_sql
 from quorate.service.transports.postgres.url import DEFAULT_SCHEMA, check_name
 
@@ -21,7 +21,7 @@ def schema_command(
             help="Also grant this role the permissions that programs need. Can be repeated.",
         ),
     ] = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Print the SQL that creates the schema, tables and functions of a store in PostgreSQL.
 

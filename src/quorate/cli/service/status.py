@@ -6,7 +6,7 @@ import asyncio
 from typing import Annotated
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument
+from quorate._util.parameters import Argument, Json
 from quorate.cli.service.failures import UNAVAILABLE, exit_on_service_error
 from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.service.admin.store_admin import admin_of
@@ -14,7 +14,7 @@ from quorate.service.api.messages import RaiseFormat, validate
 from quorate.service.config.files import DEFAULT_FOLDER
 
 
-def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
+def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: Json = False) -> int:
     """Show the status of each replica, or of the folder or the database.
 
     Exits with 3 if the store is unavailable or retired.

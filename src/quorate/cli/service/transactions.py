@@ -12,7 +12,7 @@ from click.exceptions import Exit
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.databases import NamedUrls, exit_on_database_error, read_named_urls
 from quorate.cli.service.failures import UNAVAILABLE, fail
@@ -43,7 +43,7 @@ def list_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """List the prepared transactions in databases and participants. This changes nothing.
 
@@ -81,7 +81,7 @@ def show_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Show the outcome of a transaction, and where it is still prepared.
 
@@ -140,7 +140,7 @@ def resolve_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Finish a transaction as the store has decided, or abort it if it is undecided.
 

@@ -7,7 +7,7 @@ import sys
 from typing import Annotated
 
 from quorate._util import local_page, terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate._util.threads import Event
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.service.config.files import DEFAULT_FOLDER
@@ -24,7 +24,7 @@ def ui_command(
         bool, Option("--no-browser", help="Print the URL without opening a browser.")
     ] = False,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Open a live dashboard: replicas, throughput, latency, jobs, locks, keys and events.
 

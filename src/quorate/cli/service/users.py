@@ -8,7 +8,7 @@ from typing import Annotated
 from msgspec.structs import asdict, replace
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_size
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import NOT_FOUND, fail
@@ -24,7 +24,7 @@ RoleName = Annotated[str, Argument(metavar="ROLE", help="The name of the role.")
 
 
 def whoami_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: Json = False
 ) -> None:
     """Print the authenticated user and its permissions."""
     with connect(endpoints, timeout) as client:
@@ -120,7 +120,7 @@ def remove_role_command(
 
 
 def list_roles_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: Json = False
 ) -> None:
     """List the roles and their permissions.
 
@@ -168,7 +168,7 @@ def remove_user_command(
 
 
 def list_users_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: Json = False
 ) -> None:
     """List the users with their roles."""
     with connect(endpoints, timeout) as client:
@@ -182,7 +182,7 @@ def list_users_command(
 
 
 def usage_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: Json = False
 ) -> None:
     """Show how much memory each user takes up on every replica, and the user's quota.
 
@@ -216,7 +216,7 @@ def create_token_command(
     ttl: Annotated[float | None, time_option("Expire after this time, such as 90d or 12h.")] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Create a token for a user, and print a connection string that contains it.
 
@@ -252,7 +252,7 @@ def revoke_token_command(
 
 
 def list_tokens_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: Json = False
 ) -> None:
     """List the IDs of the tokens, grouped by user, oldest first."""
     with connect(endpoints, timeout) as client:

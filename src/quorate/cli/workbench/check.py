@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any
 
-from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.units import size_option
 from quorate.cli.workbench.check_spec import check_spec_file, spec_in
 from quorate.cli.workbench.spec_target import SpecTarget, reject_options
@@ -84,7 +83,7 @@ def check_command(
     depth_max: DepthMax = 0,
     memory_max: MemoryMax = MEMORY_MAX_BYTES,
     trace: display.TraceFile = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Model-check a protocol: explore every schedule, and show a shortest trace of a violation.
 

@@ -14,7 +14,7 @@ import msgspec
 
 from quorate._platform import shell
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.kernel import brief
@@ -83,7 +83,7 @@ def history_command(
             help="Check a register for sequential consistency instead of linearizability.",
         ),
     ] = False,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Check a history of concurrent operations for linearizability.
 

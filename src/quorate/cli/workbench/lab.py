@@ -10,7 +10,7 @@ from typing import Annotated
 
 from quorate._platform import shell
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.units import time_option
 from quorate.cli.workbench.lab_worker import LabWorker, SolutionError
 from quorate.errors import UsageError
@@ -27,7 +27,7 @@ IMPORT = "import"
 LAB_HELP = "A name from `quorate lab`, or the FILE.py of a custom lab."
 
 
-def list_command(json: terminal.Json = False) -> None:
+def list_command(json: Json = False) -> None:
     """List the graded labs, in the order of the lecture.
 
     Use `quorate lab start` to create the handout and the skeleton of a lab, and `quorate lab grade`
@@ -56,7 +56,7 @@ def start_command(
     directory: Annotated[
         Path | None, Option("--dir", help="The folder to write to. [default: the lab's name]")
     ] = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Create the handout of a lab and a skeleton solution. Existing files are not overwritten."""
     lab = find_lab(name)
@@ -106,7 +106,7 @@ def grade_command(
     junit: Annotated[
         Path | None, Option(metavar="FILE", help="Also write the grades as JUnit XML.")
     ] = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Grade a solution stage by stage, and show a short counterexample for a failed stage.
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Annotated, Any
 
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.errors import UsageError
 from quorate.kernel import Kind
 from quorate.kernel.cost import QUANTITIES, formulas, sentence
@@ -27,7 +27,7 @@ from quorate.workbench.traces.diagram_model import SpaceTime
 from quorate.workbench.traces.text_diagram import text_diagram
 
 
-def protocols(json: terminal.Json = False) -> None:
+def protocols(json: Json = False) -> None:
     """List the protocols, each with a summary."""
     known = all_protocols()
     if json:
@@ -57,7 +57,7 @@ def _listed(protocol: Protocol) -> dict[str, Any]:
 def show(
     protocol: display.ProtocolName,
     source: Annotated[bool, Option("--source", help="Print the source code instead.")] = False,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> None:
     """Describe a protocol: roles, messages, guarantees, cost, and a failure-free run."""
     found = find(protocol)

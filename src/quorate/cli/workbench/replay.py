@@ -8,7 +8,7 @@ from typing import Annotated
 from msgspec.structs import replace
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.errors import UsageError
 from quorate.kernel import Header
@@ -56,7 +56,7 @@ def replay_command(
     model: Model = None,
     settings: display.Settings = [],  # noqa: B006 - the parser copies it
     unlogged: Unlogged = [],  # noqa: B006
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Replay a recorded trace, and report the first step that differs, if any.
 

@@ -8,7 +8,7 @@ from typing import Annotated, Any
 import msgspec
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.hang_detector import watch
 from quorate.cli.workbench.campaign_report import run_and_report, run_as_data, warnings_in
 from quorate.cli.workbench.check_spec import spec_in
@@ -107,7 +107,7 @@ def simulate_command(
     shrinking: Shrinking = None,
     steps_max: StepsMax = None,
     trace: display.TraceFile = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Simulate a protocol in virtual time, with random faults that a seed determines.
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Annotated
 
 from quorate._util import local_page, terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.errors import UsageError
 from quorate.kernel import Header
 from quorate.workbench import display
@@ -56,7 +56,7 @@ def play_command(
     no_browser: Annotated[
         bool, Option("--no-browser", help="Print the URL without opening a browser.")
     ] = False,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Control a run in the browser: deliver, drop or forge messages, fire timers, crash nodes.
 

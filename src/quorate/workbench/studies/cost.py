@@ -18,7 +18,7 @@ import msgspec
 
 from quorate._util import terminal
 from quorate._util.introspection import annotations_of
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_count
 from quorate.errors import UsageError
 from quorate.kernel.cost import QUANTITIES, Cost
@@ -146,7 +146,7 @@ def cost_command(
     ] = 5,
     faults: Annotated[int, Option(min=0, help="The number of acceptor failures to tolerate.")] = 1,
     every: Annotated[bool, Option("--all", help="Show the costs for all measured sizes.")] = False,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Measure the cost of failure-free runs at several sizes, and compare it with the formulas."""
     chosen = all_protocols() if protocol is None else (find(protocol),)

@@ -18,7 +18,7 @@ from typing import Annotated
 import msgspec
 
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.kernel import GlobalState, Header, Trace, World, always
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
@@ -121,7 +121,7 @@ def timeouts_command(
             callback=check_can_plot,
         ),
     ] = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Measure how the retry timeout affects the time to a decision for three Paxos proposers.
 

@@ -18,7 +18,7 @@ from typing import Annotated, Any
 import msgspec
 
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.kernel import NodeId, Output
 from quorate.properties.consensus import Decided, Proposed
 from quorate.properties.delivery import Delivered, Multicast
@@ -183,7 +183,7 @@ def uniformity_command(
             callback=check_can_plot,
         ),
     ] = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Compare the cost of uniform and non-uniform atomic broadcast, and of consensus per message.
 

@@ -8,7 +8,7 @@ from typing import Annotated
 import msgspec
 
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.workbench.studies.detectors.classes import (
     CLASSIFIED,
     MODELS,
@@ -44,7 +44,7 @@ def detectors_command(
         int,
         Option(min=1, help="The number of seeds for each detector under each fault model."),
     ] = SEEDS,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Compare the detection time, false suspicions and class of the failure detectors.
 

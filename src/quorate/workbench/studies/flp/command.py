@@ -8,7 +8,7 @@ from typing import Annotated, Any, Protocol, TypeVar
 
 from quorate._platform import shell
 from quorate._util import terminal
-from quorate._util.parameters import Option
+from quorate._util.parameters import Json, Option
 from quorate.errors import UsageError
 from quorate.kernel import Header, Network, Trace, World
 from quorate.protocols import build_world, worlds_of
@@ -57,7 +57,7 @@ def flp_command(
     stages: Stages = 0,
     point: Point = False,
     trace: display.TraceFile = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Show which property a consensus protocol sacrifices: safety, fault tolerance or termination.
 

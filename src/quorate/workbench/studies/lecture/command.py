@@ -8,7 +8,7 @@ from itertools import count
 from typing import Annotated, Any
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.errors import UsageError
 from quorate.workbench import display
 from quorate.workbench.studies.cap.command import Live, Plot, Runs, cap
@@ -32,7 +32,7 @@ def lecture_command(
     live: Live = False,
     runs: Runs = None,
     plot: Plot = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Check the claims of a university lecture on consensus and atomic commit by running them."""
     if listed:

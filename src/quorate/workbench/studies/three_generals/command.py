@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Annotated, Any
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Option
+from quorate._util.parameters import Argument, Json, Option
 from quorate.errors import UsageError
 from quorate.kernel import Header, brief
 from quorate.protocols import build_world, settings_of, worlds_of
@@ -38,7 +38,7 @@ def impossible_command(
         ),
     ] = None,
     trace: display.TraceFile = None,
-    json: terminal.Json = False,
+    json: Json = False,
 ) -> int:
     """Find a counterexample to a protocol for Byzantine agreement among three nodes.
 
