@@ -27,6 +27,7 @@ from support.workbench.labs.shortcuts import SHORTCUTS, solve_by_shortcut
 from support.workbench.labs.timer_lease import solve_lease_with_timers
 
 BREAKS_INSTEAD = {
+    "reliable_link.delivers_in_any_order": "delivery",  # it may acknowledge an item that was lost
     "reliable_link.mixes_links": "delivery",
     "failure_detector.takes_silence": "eventual strong accuracy",
     "failure_detector.takes_old_for_new": "eventual strong accuracy",
