@@ -6,6 +6,8 @@ from typing import assert_type
 
 import quorate
 
+Message = str | int  # mypy infers only the first member from a union in the call itself
+
 
 def blocking(client: quorate.Client) -> None:
     with client.join_group("chat", "ada", messages=str) as group:
@@ -20,7 +22,7 @@ def blocking(client: quorate.Client) -> None:
 
 async def asynchronous(client: quorate.AsyncClient) -> None:
     group: quorate.AsyncGroup[str | int]
-    async with client.join_group("chat", "ada", messages=str | int) as group:
+    async with client.join_group("chat", "ada", messages=Message) as group:
         await group.send("hello", 1)
         await group.send(b"hello")  # rejected
         assert_type(group.view, quorate.GroupView)
