@@ -18,6 +18,7 @@ import quorate
 from quorate import HealthReason, Item, Unavailable
 from quorate.cli import run
 from quorate.service.api.messages import STATUS_PREFIX
+from quorate.service.api.store_ids import fencing_token
 from quorate.service.health.registry import HealthRegistry
 from quorate.service.sql.status import decode_statuses
 from quorate.service.sql.two_phase import background_threads
@@ -196,7 +197,9 @@ def test_a_store_that_is_replaced_before_the_decision_commits_nothing(
     accounts: Accounts, coordinator: Coordinator, store: quorate.LocalCluster
 ) -> None:
     def replace() -> None:
-        assert run(["raise-tokens", str(2**52), "--endpoints", store.endpoints[0]]) == 0
+        # All cases share the store, which keeps its id unless the token is above its present ones.
+        token = fencing_token(accounts.client.info().store_id, 1 << 31)
+        assert run(["raise-tokens", str(token), "--endpoints", store.endpoints[0]]) == 0
 
     with after("_prepare", replace), pytest.raises(Aborted), coordinator.transaction() as tx:
         accounts.move(tx)
