@@ -7,26 +7,39 @@ dearer on purpose, or much cheaper, pin the new number.
 from __future__ import annotations
 
 import asyncio
+import zlib
 from collections.abc import Awaitable, Callable
 
 import pytest
 
 from quorate import AsyncClient
+from quorate.service.recipes.locks import lock_ownership
 from quorate.testing import World, run_seed, start_service
 from support.service.profiling import CallCounter
 
 ROUNDS = 20
 PINNED = {
-    ("write", 1): 1_165,
-    ("write", 64): 111,
-    ("read", 1): 633,
+    ("write", 1): 1_218,
+    ("write", 64): 114,
+    ("read", 1): 637,
     ("read", 64): 37,
-    ("lock", 1): 2_737,
-    ("lock", 64): 572,
+    ("lock", 1): 2_854,
+    ("lock", 64): 598,
 }
 """The calls for each operation under Python 3.11, by operation and number of callers."""
 ABOVE = 1.05
 BELOW = 0.8  # later versions of Python make fewer calls, because they inline comprehensions
+
+
+@pytest.fixture(autouse=True)
+def repeatable_lock_claims(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make the cost of recording a lock's owner the same in every process.
+
+    That cost depends on how many names share a bucket. The buckets follow from the hashes of
+    strings, which Python randomizes, and they still contain the names of earlier tests.
+    """
+    monkeypatch.setitem(vars(lock_ownership), "hash", lambda name: zlib.crc32(name.encode()))
+    monkeypatch.setattr(lock_ownership._of_tasks, "claims", lock_ownership._Claims())
 
 
 async def write(client: AsyncClient, key: str) -> None:
