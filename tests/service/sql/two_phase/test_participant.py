@@ -22,7 +22,6 @@ from examples import uploads as example
 from quorate import Client, LocalCluster, UsageError
 from quorate.cli import run
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.service.api.store_ids import fencing_token
 from quorate.service.sql.two_phase.databases import in_background
 from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog, log_prefix
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
@@ -41,6 +40,7 @@ from quorate.sql import (
 )
 from support.servers.server import Database
 from support.service.sql.two_phase.accounts import after
+from support.service.sql.two_phase.store_ids import change_store_id
 from support.waiting import HANG_S, eventually, wait_until
 
 Create = Callable[..., Coordinator]
@@ -460,22 +460,17 @@ def leave_prepared(coordinator: Coordinator, *ledgers: Ledger) -> str:
     return doubt.value.id
 
 
-def change_store_id(client: Client) -> None:
-    """Give the store a new id and keep its keys, as a promotion of PostgreSQL does."""
-    assert run(["raise-tokens", str(fencing_token(client.info().store_id, 1 << 31))]) == 0
-
-
 @pytest.mark.parametrize(
     ("outcome", "opposite"),
     [(Outcome.COMMITTED, Outcome.ABORTED), (Outcome.ABORTED, Outcome.COMMITTED)],
 )
 def test_the_decision_of_an_operator_outlasts_an_interrupted_command(
-    create: Create, client: Client, outcome: Outcome, opposite: Outcome
+    create: Create, store: LocalCluster, outcome: Outcome, opposite: Outcome
 ) -> None:
     one, other = Ledger(), Ledger("commit", "rollback")
     coordinator = create(one, other)
     id = leave_prepared(coordinator, one, other)
-    change_store_id(client)
+    change_store_id(store)
     with pytest.raises(ParticipantError):
         coordinator.resolve(id, outcome=outcome)
     other.failing.clear()
@@ -492,7 +487,7 @@ def test_the_decision_of_an_operator_outlasts_an_interrupted_command(
 
 @pytest.mark.parametrize("has_failed_over", [False, True])
 def test_an_operator_cannot_contradict_the_store(
-    create: Create, client: Client, has_failed_over: bool
+    create: Create, store: LocalCluster, has_failed_over: bool
 ) -> None:
     ledger = Ledger("commit")
     coordinator = create(ledger)
@@ -501,7 +496,7 @@ def test_an_operator_cannot_contradict_the_store(
         coordinator.resolve(aborted, outcome=Outcome.COMMITTED)
     assert coordinator.outcome(aborted) is Outcome.ABORTED
     if has_failed_over:
-        change_store_id(client)
+        change_store_id(store)
     for id, outcome in (committed, Outcome.ABORTED), (aborted, Outcome.COMMITTED):
         with pytest.raises(DatabaseUnsuitable, match="recorded as"):
             coordinator.resolve(id, outcome=outcome)

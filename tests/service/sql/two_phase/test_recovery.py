@@ -16,9 +16,7 @@ import pytest
 
 import quorate
 from quorate import HealthReason, Item, Unavailable
-from quorate.cli import run
 from quorate.service.api.messages import STATUS_PREFIX
-from quorate.service.api.store_ids import fencing_token
 from quorate.service.health.registry import HealthRegistry
 from quorate.service.sql.status import decode_statuses
 from quorate.service.sql.two_phase import background_threads
@@ -30,6 +28,7 @@ from quorate.service.sql.two_phase.recovery import Recovery
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, HeuristicMixed, Outcome
 from support.servers.server import Database
 from support.service.sql.two_phase.accounts import Accounts, after
+from support.service.sql.two_phase.store_ids import change_store_id
 from support.waiting import HANG_S, wait_until
 
 
@@ -197,9 +196,7 @@ def test_a_store_that_is_replaced_before_the_decision_commits_nothing(
     accounts: Accounts, coordinator: Coordinator, store: quorate.LocalCluster
 ) -> None:
     def replace() -> None:
-        # All cases share the store, which keeps its id unless the token is above its present ones.
-        token = fencing_token(accounts.client.info().store_id, 1 << 31)
-        assert run(["raise-tokens", str(token), "--endpoints", store.endpoints[0]]) == 0
+        change_store_id(store)
 
     with after("_prepare", replace), pytest.raises(Aborted), coordinator.transaction() as tx:
         accounts.move(tx)
