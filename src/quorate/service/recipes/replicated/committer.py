@@ -129,7 +129,7 @@ class Committer:
         self._entry_deadline = math.inf
         self._finished_at = -math.inf
         self._is_caller_busy = False
-        copy.spawn(self.run(), self.stop)
+        copy.spawn(self._run(), self._stop)
 
     def submit(
         self,
@@ -164,7 +164,7 @@ class Committer:
             self._timer = self._loop.call_later(self._copy.log.timeout, self._expire_calls)
         return outcome
 
-    def stop(self, error: QuorateError) -> None:
+    def _stop(self, error: QuorateError) -> None:
         """Fail all calls, because the copy is being closed."""
         if self._timer is not None:
             self._timer.cancel()
@@ -208,7 +208,7 @@ class Committer:
         error = Unavailable(f"the call of {self._copy.log} had no effect: {why}")
         call.finish(CommandOutcome(error=error))
 
-    async def run(self) -> None:
+    async def _run(self) -> None:
         """Commit calls until the task is cancelled."""
         while True:
             while self._queue and self._queue[0].outcome.done():
