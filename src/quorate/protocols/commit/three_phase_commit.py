@@ -10,9 +10,10 @@ that has restarted only asks for the outcome, unless all participants have faile
 Source: Skeen, Nonblocking Commit Protocols, SIGMOD 1981; termination and recovery: Bernstein,
 Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987, section 7.5.
 
-Differences: the first participant prepares without a request; one coordinator for each rank; after
-a total failure all participants must recover, not only the last that failed; the coordinator
-commits only if at least one participant has acknowledged, so that they need not wait for it.
+Differences: the first participant prepares without a request. Each rank has one coordinator. After
+a total failure, all participants must recover, and not only the last one that failed. The
+coordinator commits only after at least one participant has acknowledged, so that the participants
+can decide without waiting for the coordinator to recover.
 """
 
 from __future__ import annotations

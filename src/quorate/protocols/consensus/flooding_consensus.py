@@ -45,7 +45,7 @@ class Values(Message, frozen=True):
 
 
 class Back(Message, frozen=True):
-    """Node → nodes: the sender has restarted; if patient, it asks for their values again."""
+    """Node → nodes: the sender has restarted. `Patient` nodes then resend their values."""
 
     round: int
 
@@ -173,8 +173,10 @@ class Node(Actor):
 
 
 class Patient(Node):
-    """Decides after one round, in which it waits for all nodes, restarted ones included; or for as
-    many as its `group` requires."""
+    """Decides after one round, in which it waits for as many nodes as its `group` requires.
+
+    Unlike a plain `Node`, it also waits for the values of nodes that have restarted.
+    """
 
     def missing(self) -> frozenset[NodeId]:
         missing = Node.missing(self)

@@ -59,8 +59,8 @@ class Back(Message, frozen=True):
 
 
 class Outdated(Message, frozen=True):
-    """Node → suspected node: its messages are ignored, because this incarnation of it is known,
-    with this number of a heartbeat."""
+    """Node → suspected node: the sender ignores that node's messages, because it has seen newer
+    ones. The fields are the highest incarnation and heartbeat number that the sender has seen."""
 
     incarnation: int
     number: int = 0

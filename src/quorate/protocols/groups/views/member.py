@@ -616,6 +616,9 @@ class Member(Actor, Generic[P, S]):
             return
         self.pumping = True  # payloads sent from now on belong to the next view
         for sender, held in zip(self.view.members, change.rest, strict=True):
+            # The flush omits the first `base` multicasts, because all members have received them.
+            # A member that has lost them with its disk must stop here. Otherwise it would deliver
+            # the later ones, and enter the next view with a gap in its history.
             self.require_held(sender, held.base)
             for payload in held.without(self.passed.get(sender) or 0).messages:
                 self.handle_multicast(ctx, sender, payload)

@@ -223,7 +223,7 @@ class Wedge(Message, frozen=True):
 
 
 class Report(Message, Generic[P], frozen=True):
-    """Member → leader: it has stopped; its multicasts, and its vote (phase 1b)."""
+    """Member → leader: the member has stopped, and reports its multicasts and vote (phase 1b)."""
 
     view: int
     ballot: Ballot

@@ -42,8 +42,8 @@ class Got(Message, frozen=True):
 
 
 class Put(Message, frozen=True):
-    """Session → replica: a write with its dependency check and merge procedure. `reads`: how many
-    numbers just before this one the session has used for reads."""
+    """Session → replica: a write with its dependency check and merge procedure. `reads` counts
+    the completed reads that directly precede this write. They have the numbers below `number`."""
 
     number: int
     needs: Vector

@@ -28,8 +28,8 @@ BEHIND_MS = (20, 60)
 
 
 class Task(Message, frozen=True):
-    """Program → session, within the node: a read of `key`, or a write: the first of `changes`,
-    which is of that key, whose check succeeds."""
+    """Program → session, within the node: a read of `key`, or a write if there are `changes`. A
+    write applies the first change whose dependency check succeeds."""
 
     key: str
     changes: tuple[Change, ...] = ()

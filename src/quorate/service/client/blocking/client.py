@@ -85,12 +85,16 @@ class Client:
         endpoints: Where the service is. One of:
 
             - the connection string from `quorate init`, or the path of a file that has it;
-            - addresses on loopback, as a list or separated by commas: `"host1,host2:7001"`;
+            - addresses on loopback, as a list or separated by commas: `"host1,host2:7001"`.
+              The name of the cluster may come first, as in `"orders@host1,host2"`; otherwise the
+              client stays with the cluster that it reaches first;
             - the path of a cluster's `cluster.toml`;
             - the path of a folder, such as `"./state"`. This needs no cluster: a process on this
               machine is started on demand, and serves all clients that use the folder;
             - a PostgreSQL database, such as `"postgresql://db.example.com/shop"`, with the extra
-              `quorate[postgres]`;
+              `quorate[postgres]`; or a callable that returns such a URL. The callable is called
+              when the client is created, and again on another thread for each new connection, so it
+              can supply short-lived tokens;
             - an etcd cluster, such as `"etcd://host1,host2,host3"`, with the extra `quorate[etcd]`;
             - None, for the environment variable `QUORATE`, or `./.quorate` if that is not set.
         namespace: A name that separates this client's keys, locks, groups and jobs from those of
