@@ -35,6 +35,7 @@ ETCD = ("--etcd", "benchmarks/peers/bin")
 CHECKER = "tests/workbench/modelcheck"
 PROTOCOLS = ("tests/workbench/mutants", "tests/protocols")
 SIMULATOR = ("tests/workbench/sim", "tests/workbench/adversary")
+GRADER = "tests/workbench/labs"
 SERVICE = "tests/service"
 APPLICATIONS = "tests/service/server/etcd/applications"
 CONFORMANCE = "tests/service/conformance"
@@ -132,6 +133,12 @@ def nightly_simulator(session: Session) -> None:
 
 
 @part
+def nightly_grader(session: Session) -> None:
+    """After changing how labs are graded."""
+    pytest(session, GRADER)
+
+
+@part
 def nightly_service(session: Session) -> None:
     """After changing the service."""
     script(session, "mysql")
@@ -142,7 +149,7 @@ def nightly_service(session: Session) -> None:
 def nightly_rest(session: Session) -> None:
     """After changing commands, the runtime or an integration."""
     script(session, "mysql")
-    others = (CHECKER, *PROTOCOLS, *SIMULATOR, SERVICE, PACKAGE, FIRST_HOUR, UPGRADES)
+    others = (CHECKER, *PROTOCOLS, *SIMULATOR, GRADER, SERVICE, PACKAGE, FIRST_HOUR, UPGRADES)
     pytest(session, *ignoring(*others))
 
 
