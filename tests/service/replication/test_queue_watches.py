@@ -7,6 +7,7 @@ import math
 from typing import Any
 from unittest import mock
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -22,6 +23,7 @@ from service.replication.test_watchers import Client, Leader, in_loop, no_time_l
 from support.service.profiling import CallCounter
 
 __all__ = ["no_time_limits"]
+pytestmark = pytest.mark.usefixtures("no_time_limits")
 
 QUEUE = b"queue/"
 
