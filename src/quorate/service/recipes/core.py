@@ -170,6 +170,10 @@ class ClientCore:
         if transport.loop is asyncio.get_running_loop():
             self._transport = None
             self._transports.set(None)
+            # A stopped transport keeps the errors of its watches, and their tracebacks refer to
+            # this core. The entry would therefore keep its own key alive, and with the key the
+            # state of every object that the client had opened.
+            _in_use.pop(self, None)
             await transport.close()
 
     @property

@@ -12,6 +12,7 @@ import pytest
 import quorate
 from quorate import OutcomeUnknown, Unavailable
 from quorate.service.api import messages
+from quorate.service.client.async_client import core_of
 from quorate.service.recipes.replicated import control
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
@@ -417,6 +418,19 @@ async def test_a_closed_copy_is_freed_while_its_client_stays_open(site: Site) ->
     await asyncio.sleep(1)
     gc.collect()
     assert copy() is None
+
+
+@on_site
+async def test_an_open_copy_is_freed_with_its_closed_client(site: Site) -> None:
+    """Otherwise, a program that opens a client for each request would keep a state for each."""
+    async with quorate.AsyncClient(site.log.core.location()) as client:
+        copy = LocalCopy(MachineLog(core_of(client), "other", None), Document())
+        await copy.load()
+    state = weakref.ref(copy.follower.machine)
+    del client, copy
+    await asyncio.sleep(1)
+    gc.collect()
+    assert state() is None
 
 
 @on_site
