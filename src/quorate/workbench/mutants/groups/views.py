@@ -58,8 +58,11 @@ class DeliversBeforeStable(Talker):
     """A member delivers its own messages before all members have them."""
 
     def pass_next_up(self, ctx: Context) -> bool:
-        self.settled = self.settled.put(self.me, self.held_of(self.me).count)
-        return Talker.pass_next_up(self, ctx)
+        undelivered = self.held_of(self.me).without(self.passed.get(self.me) or 0).messages
+        if not undelivered:
+            return Talker.pass_next_up(self, ctx)
+        self.pass_up(ctx, self.me, undelivered[0])
+        return True
 
 
 @mutant(breaks="virtual synchrony", messages=1, uniform=False)
