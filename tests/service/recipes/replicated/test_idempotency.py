@@ -185,8 +185,13 @@ async def test_a_key_keeps_the_retention_of_its_first_call(site: Site) -> None:
     assert [await pay(long, "long"), await pay(short, "short")] == [1, 2]
     set_clock(site, NOON + 3599)
     assert [await pay(short), await pay(short, "long"), await pay(long, "short")] == [3, 1, 4]
-    with pytest.raises(quorate.InvalidValue, match="key_retention"):
-        await site.open(key_retention=0)
+
+
+@on_site
+async def test_the_shortest_retention_is_one_second(site: Site) -> None:
+    assert await pay(await site.open(key_retention=1)) == 1
+    with pytest.raises(quorate.InvalidValue, match="key_retention must be at least 1 second"):
+        await site.open(key_retention=0.999)
 
 
 @on_site
