@@ -6,12 +6,14 @@ Correct replicas execute the same operations in the same order, each operation o
 Source: Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999; Practical Byzantine Fault
 Tolerance and Proactive Recovery, TOCS 20(4) 2002, sections 4.1 to 4.6.
 
-Differences: quorums of ⌈(n + f + 1)/2⌉ for every n; with signatures, view changes need no
-acknowledgement, and only requests and view changes are signed; a view change may be shown to others
-by the MAC meant for them; replicas ask for messages that they miss; state transfer sends whole
-states of the built-in service, and leaves the state of a host's service to the host; tentative
-execution works for the built-in service only. It is off by default, as are read-only operations and
-the agreed clock, which differ as `reading`, `forwarding` and `clock` say.
+Differences: a quorum has ⌈(n + f + 1)/2⌉ replicas, so n need not be 3f + 1. If signatures are
+enabled, only requests and view changes are signed, and view changes need no acknowledgement. A
+new-view message contains the complete view changes, so each backup can verify the MACs that their
+authors have added for that backup. Replicas ask for the messages that they have missed. State
+transfer sends the whole state of the built-in service. A host that provides its own service must
+transfer that service's state itself, and cannot use tentative execution. Tentative execution,
+read-only operations and the agreed clock are off by default. The modules `reading`, `forwarding`
+and `clock` describe how the last two differ from the papers.
 
 Parts: `replica` and `client` are the roles, and `messages` and `state` hold what they exchange.
 `checkpoint_votes`, `view_changes` and `new_view` have the rules for checkpoints and view changes,
