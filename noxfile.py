@@ -37,6 +37,7 @@ PROTOCOLS = ("tests/workbench/mutants", "tests/protocols")
 SIMULATOR = ("tests/workbench/sim", "tests/workbench/adversary")
 GRADER = "tests/workbench/labs"
 SERVICE = "tests/service"
+RECIPES = ("tests/service/recipes", "tests/service/sql")
 APPLICATIONS = "tests/service/server/etcd/applications"
 CONFORMANCE = "tests/service/conformance"
 GUARDS = "tests/service/test_guards.py"
@@ -142,7 +143,14 @@ def nightly_grader(session: Session) -> None:
 def nightly_service(session: Session) -> None:
     """After changing the service."""
     script(session, "mysql")
-    pytest(session, SERVICE, *ignoring(APPLICATIONS, CONFORMANCE, GUARDS))
+    pytest(session, SERVICE, *ignoring(*RECIPES, APPLICATIONS, CONFORMANCE, GUARDS))
+
+
+@part
+def nightly_recipes(session: Session) -> None:
+    """After changing a recipe, the fence, the outbox or two-phase commit."""
+    script(session, "mysql")
+    pytest(session, *RECIPES)
 
 
 @part
