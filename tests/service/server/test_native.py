@@ -26,6 +26,7 @@ from quorate.testing import World, simulate
 def fake_handler() -> Any:
     handler = mock.Mock(cluster="c", node="n1", leads=True, generation=0)
     handler.leader_address.return_value = ""
+    handler.greeting.return_value = messages.Hello(cluster="c", node="n1", leads=True)
     return handler
 
 
@@ -297,3 +298,18 @@ def test_a_long_list_of_numbers_is_rejected_without_being_decoded() -> None:
         transport = port.connect("valid", messages.encode(["q", 1, numbers]))
     assert decoder.decode.call_count == 1  # the greeting
     transport.close.assert_not_called()
+
+
+def test_members_are_announced_only_after_the_greeting_and_never_into_a_relay() -> None:
+    handler = fake_handler()
+    handler.leader_address.return_value = "n2:7001"
+    connection = NativeConnection(handler, mock.Mock())
+    with mock.patch.object(connection, "send") as send:
+        connection.announce_members()
+        assert send.call_count == 0
+        connection.connection_made(mock.Mock())
+        connection.announce_members()
+        assert send.call_count == 2
+        connection._on_hello(messages.Hello(relay=True))
+        connection.announce_members()
+        assert send.call_count == 2

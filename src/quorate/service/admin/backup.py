@@ -35,7 +35,7 @@ async def back_up_from_leader(
             finally:
                 link.abort()
         await asyncio.sleep(RETRY_S)
-    raise Unavailable(": ".join(filter(None, ("timed out waiting for a leader", search.problem))))
+    raise Unavailable(f"{search.problem or 'no leader responded'} (the backup timed out)")
 
 
 def save_store(store: StateMachine, cluster: str, file: Path) -> BackupInfo:

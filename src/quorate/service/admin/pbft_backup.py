@@ -62,10 +62,10 @@ async def copy_store(
                 return link.cluster, await _fetch(link, digest, on_progress)
             except (TimeoutError, Abandoned):
                 await asyncio.sleep(RETRY_S)
+        problem = connector.problem or "too few replicas responded"
     finally:
         await connector.close()
-    problem = ("timed out waiting for the replicas", connector.problem)
-    raise Unavailable(": ".join(filter(None, problem)))
+    raise Unavailable(f"{problem} (the backup timed out)")
 
 
 async def _begin(connector: PbftConnector) -> tuple[QuorumConnection, bytes]:

@@ -182,7 +182,7 @@ class Rekeying:
         """Wait until the replica authenticates with its new key. Raises Unavailable on timeout."""
         async with await self._inspector() as inspector:
             if await inspector.wait_for_links({self._node}, timeout_s):
-                raise Unavailable(f"timed out waiting for {self._node} to start with its new key")
+                raise Unavailable(f"{self._node} did not start with its new key in time")
 
     async def pass_recovery_point(self, timeout_s: float) -> int:
         """Order no-op requests until the replica's old votes no longer matter.

@@ -137,7 +137,7 @@ class Rollout:
         deadline = time.monotonic() + self._timeout_s
         while problems := self._problems(await self._survey(), expected, is_done):
             if time.monotonic() >= deadline:
-                raise Unavailable(f"timed out after {self._timeout_s:g} s: {'; '.join(problems)}")
+                raise Unavailable(f"{'; '.join(problems)} (timed out after {self._timeout_s:g} s)")
             await asyncio.sleep(POLL_S)
 
     def _problems(

@@ -295,7 +295,7 @@ class Supervisor:
                 raise UsageError(f"the cluster in {self.directory} is not running; start it first")
             await asyncio.sleep(0.02)
         late = (
-            f"timed out after {LEADER_TIMEOUT_S:.0f} s waiting for a leader; see the logs in "
+            f"no leader was elected within {LEADER_TIMEOUT_S:.0f} s; see the logs in "
             f"{self.directory}"
         )
         raise UsageError("; ".join((late, *map(self.exit_reason, self.exited()))))

@@ -79,6 +79,7 @@ from quorate.service.recipes.transaction import (
     run_atomically,
     writable_key,
 )
+from quorate.service.transports.native.server_start import waits_for_start
 from quorate.service.transports.watch import AsyncChangeStream, WatchBuffer, WatchSpec
 
 if TYPE_CHECKING:
@@ -877,6 +878,7 @@ class AsyncClient:
         def begin() -> WatchBuffer:
             watch = core.begin_watch(spec)
             watch.deadline = asyncio.get_running_loop().time() + core.timeout
+            watch.waits_for_start = waits_for_start(core.timeout)
             return watch
 
         return AsyncChangeStream(begin, core.end_watch)

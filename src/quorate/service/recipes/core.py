@@ -37,7 +37,8 @@ from quorate.service.transports.namespaces import (
     checked_namespace,
     default_namespace,
 )
-from quorate.service.transports.native.dispatcher import TIMED_OUT
+from quorate.service.transports.native.dispatcher import timeout_message
+from quorate.service.transports.native.server_start import AFTER_START_S, waits_for_start
 from quorate.service.transports.transport import ClientTransport
 from quorate.service.transports.watch import WatchBuffer, WatchSpec
 
@@ -138,7 +139,7 @@ class ClientCore:
     @property
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
-        return TIMED_OUT if self._transport is None else self._transport.timeout_message
+        return timeout_message() if self._transport is None else self._transport.timeout_message
 
     # Opening and closing.
 
@@ -401,12 +402,39 @@ class ClientCore:
         is known to lag: see its `is_catching_up`."""
         await self._bind().catch_up(watch, self.timeout)
 
+    def time_limit(
+        self, timeout_s: float | None
+    ) -> contextlib.AbstractAsyncContextManager[asyncio.Timeout]:
+        """Return an `asyncio.timeout` that, like a request, waits for the start of a server."""
+        if timeout_s is None or self.is_connected or not waits_for_start(timeout_s):
+            return asyncio.timeout(timeout_s)
+        return self._extensible_limit(timeout_s)
+
+    @contextlib.asynccontextmanager
+    async def _extensible_limit(self, timeout_s: float) -> AsyncIterator[asyncio.Timeout]:
+        loop = asyncio.get_running_loop()
+        interval_s = AFTER_START_S / 5
+        timer: asyncio.TimerHandle
+
+        def extend() -> None:
+            nonlocal timer
+            if self._transport is not None and not (limit.expired() or self.is_connected):
+                limit.reschedule(max(limit.when() or 0.0, self._transport.start_deadline))
+                timer = loop.call_later(interval_s, extend)
+
+        async with asyncio.timeout(timeout_s) as limit:
+            timer = loop.call_later(interval_s, extend)
+            try:
+                yield limit
+            finally:
+                timer.cancel()
+
     @contextlib.asynccontextmanager
     async def unavailable_after(self, timeout: float | None) -> AsyncIterator[None]:
         """Cancel the `with` block and raise Unavailable if it takes more than `timeout` seconds."""
         require_asyncio()
         try:
-            async with asyncio.timeout(self.timeout_s(timeout)):
+            async with self.time_limit(self.timeout_s(timeout)):
                 yield
         except TimeoutError:
             raise Unavailable(self.timeout_message) from None

@@ -134,6 +134,7 @@ class Replicator(abc.ABC):
         statistics: Counters and latencies for status reports and metrics.
         on_users_changed: Called when users, roles or tokens have changed, before any later change
             to the store is sent to a client.
+        on_members_changed: Called when `members_version` has grown.
         invariants: Checks the whole store as entries are applied. None except in simulations.
     """
 
@@ -152,6 +153,7 @@ class Replicator(abc.ABC):
         self.statistics = Statistics()
         self._noted_leader: NodeId = ""
         self.on_users_changed: Callable[[], None] = lambda: None
+        self.on_members_changed: Callable[[], None] = lambda: None
         self.invariants: InvariantChecker | None = None
         self.node = make_node(self)
 
@@ -283,6 +285,15 @@ class Replicator(abc.ABC):
         if status.role is messages.ReplicaRole.JOINING:
             return "this replica cannot vote: it has not joined the cluster yet, or was removed"
         return None if status.leader else "this replica has no known leader"
+
+    def quorum_problem(self) -> str:
+        """Return why this replica has no leader; "" if it has one, or does not know why."""
+        return ""
+
+    @property
+    def members_version(self) -> int:
+        """A number that grows with each change of the members; 0 if they are only configured."""
+        return 0
 
     def scrub_status(self) -> messages.ScrubStatus:
         """Return the results of the checks for corrupted files."""

@@ -11,7 +11,7 @@ from __future__ import annotations
 import asyncio
 import sys
 from collections import Counter
-from collections.abc import Callable, Coroutine, Iterable
+from collections.abc import Callable, Coroutine, Iterable, Iterator
 from typing import Any, Protocol
 
 from quorate._util.scheduling import Scheduler
@@ -104,6 +104,9 @@ class Connections:
         self._relays = TaskSet()
         self._traffic_bytes = 0  # since the memory was last checked
 
+    def __iter__(self) -> Iterator[LimitedConnection]:
+        return iter((*self._clients, *self._unauthenticated))
+
     def __len__(self) -> int:
         return len(self._clients) + len(self._unauthenticated)
 
@@ -168,7 +171,7 @@ class Connections:
 
     def close(self) -> None:
         """Close all connections."""
-        for connection in (*self._clients, *self._unauthenticated):
+        for connection in self:
             connection.close()
 
     def _enforce_limits(self) -> None:

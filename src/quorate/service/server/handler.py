@@ -26,7 +26,7 @@ from quorate.service.api.errors import (
     error_for,
 )
 from quorate.service.replication.audit_log import AuditEvent, Origin
-from quorate.service.replication.replicator import Replicator, RequestServer
+from quorate.service.replication.replicator import Replicator, RequestServer, clock_ms
 from quorate.service.replication.requester import Requester, not_leader
 from quorate.service.server.auth import (
     Access,
@@ -73,6 +73,21 @@ class Handler:
     def leader_address(self) -> str:
         """The address to redirect clients to; "" if this replica leads or no leader is known."""
         return self._replicator.leader_address()
+
+    def greeting(self) -> messages.Hello:
+        """Return the Hello that describes this replica and its cluster to a client."""
+        replicator = self._replicator
+        return messages.Hello(
+            cluster=self.cluster,
+            node=self.node,
+            now_ms=clock_ms(),
+            leads=self.leads,
+            leader=self.leader_address(),
+            generation=self.generation,
+            problem=replicator.quorum_problem(),
+            members=replicator.endpoints() if replicator.members_version else {},
+            members_version=replicator.members_version,
+        )
 
     def knows(self, principal: Principal) -> bool:
         """Whether the credentials are valid in the local store, or authentication is disabled."""

@@ -108,19 +108,19 @@ class NativeConnection(asyncio.Protocol):
     def _greet(self) -> None:
         if self._handshake_timeout is not None:
             self._handshake_timeout.cancel()
-        handler = self._handler
-        self._greeting = messages.Hello(
-            cluster=handler.cluster,
-            node=handler.node,
-            now_ms=clock_ms(),
-            leads=handler.leads,
-            leader=handler.leader_address(),
-            generation=handler.generation,
-            release=() if self._make_way is None else RELEASE,
-        )
+        self._greeting = self._handler.greeting()
+        if self._make_way is not None:
+            self._greeting = msgspec.structs.replace(self._greeting, release=RELEASE)
         if self._keys is not None:
             self._greeting = self._keys.greeting(self._greeting, self._binding())
         self.send(self._greeting)
+
+    def announce_members(self) -> None:
+        """Send the current members, so that even an idle client can fail over to a new one."""
+        # A relayed connection carries the leader's bytes, which a frame from here would corrupt.
+        # The leader announces the members itself.
+        if self._greeting.node and not self._is_relayed:
+            self.send(self._handler.greeting())
 
     def _binding(self) -> bytes:
         return b"" if self._transport is None else channel_binding(self._transport)

@@ -153,12 +153,18 @@ class Server:
             self.node.transport.scheduler,
             self.replicator.memory_limit.size_bytes,
         )
+        self.replicator.on_members_changed = self._announce_members
         self.node.transport.on_failed_handshake = partial(self._log_failed_login, LoginPort.PEER)
         self._audited_certificates: tuple[messages.CredentialStatus, float] | None = None
         if self.tls is not None:
             self.tls.on_rejected = self._log_failed_login
             self.tls.on_reloaded = self._audit_certificates
         self.etcd = None if config.etcd is None else self._etcd_listener()
+
+    def _announce_members(self) -> None:
+        for connection in self.connections:
+            if isinstance(connection, NativeConnection):
+                connection.announce_members()
 
     def _log_failed_login(self, port: LoginPort, address: str, reason: str) -> None:
         self.replicator.log_failed_login(port, Origin(address=address), reason)

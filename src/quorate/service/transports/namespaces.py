@@ -176,6 +176,10 @@ class NamespacedTransport(ClientTransport):
     def timeout_message(self) -> str:
         return self._transport.timeout_message
 
+    @property
+    def start_deadline(self) -> float:
+        return self._transport.start_deadline
+
     def when_closed(self) -> asyncio.Future[None]:
         return self._transport.when_closed()
 

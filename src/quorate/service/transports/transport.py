@@ -40,6 +40,10 @@ class ClientTransport(Protocol):
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
 
+    @property
+    def start_deadline(self) -> float:
+        """Until when calls wait for a server that this client has started; otherwise -inf."""
+
     def when_closed(self) -> asyncio.Future[None]:
         """Return a future that is done after `stop`."""
 

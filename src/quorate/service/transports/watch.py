@@ -67,6 +67,7 @@ class WatchBuffer:
         changes: The unread changes.
         is_established: Whether a replica has responded to the watch.
         deadline: When the watch fails unless it is established, on the event loop's clock.
+        waits_for_start: Whether the deadline is extended while the client starts a server.
         is_catching_up: Whether earlier changes may still be in flight.
         resume: Set while the watch is suspended, and called once all changes have been read.
         translate: Applied to each event as it arrives, if the client has a namespace.
@@ -78,6 +79,7 @@ class WatchBuffer:
         self.changes: deque[Change] = deque()
         self.is_established = False
         self.deadline = math.inf
+        self.waits_for_start = False
         self.is_catching_up = True
         self.resume: Callable[[WatchBuffer], None] | None = None
         self.translate: Callable[[KeyEvent], KeyEvent] | None = None
@@ -202,6 +204,11 @@ class WatchTable:
 
     def __bool__(self) -> bool:
         return bool(self._watches)
+
+    @property
+    def unestablished(self) -> Iterable[WatchBuffer]:
+        """The watches that await their first response."""
+        return self._unestablished
 
     def begin(self, spec: WatchSpec) -> WatchBuffer:
         """Begin a watch, which is resumed on each new link."""

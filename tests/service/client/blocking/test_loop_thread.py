@@ -44,7 +44,8 @@ def test_a_forked_child_has_its_own_event_loop() -> None:
     writes. One would receive the results of the other."""
     command = [sys.executable, "-Wignore:This process:DeprecationWarning", "-c", FORKING]
     ran = subprocess.run(command, capture_output=True, text=True, timeout=60)
-    assert re.fullmatch(f"not retryable; ({TIMED_OUT}[^;]*; )+2\n", ran.stdout)
+    assert re.fullmatch(f"([^;]*{TIMED_OUT}[^;]*; )+2\n", ran.stdout.replace("not retryable; ", ""))
+    assert "not retryable; " in ran.stdout
     assert ran.stderr == ""
 
 

@@ -16,7 +16,7 @@ from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.transports.native.admin import status
 from quorate.service.transports.native.cluster_pin import ClusterPin
 from quorate.service.transports.native.connection import connect
-from quorate.service.transports.native.dispatcher import TIMED_OUT
+from quorate.service.transports.native.dispatcher import timeout_message
 from quorate.service.transports.native.leader import LeaderSearch
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
@@ -194,4 +194,4 @@ async def test_a_timeout_names_the_addresses_until_one_of_them_responds(world: W
             await client.get("a")
         start_replicas(world)
         await client.get("a")
-        assert core_of(client).timeout_message == TIMED_OUT
+        assert core_of(client).timeout_message == timeout_message()

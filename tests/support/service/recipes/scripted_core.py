@@ -46,6 +46,7 @@ class ScriptedCore:
 
     timeout = 5.0
     timeout_message = "timed out"
+    time_limit = staticmethod(asyncio.timeout)
     is_connected = True
     closed = False
     renewed_at = -math.inf

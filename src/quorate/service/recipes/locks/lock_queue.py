@@ -184,11 +184,14 @@ class Contender:
         is_limited = wait_s < FOREVER_S
         deadline = asyncio.get_running_loop().time() + wait_s if is_limited else None
         # Even with `wait=0`, finding out whether the lock is free takes one request.
-        limit = asyncio.timeout(max(wait_s, core.timeout) if is_limited else None)
+        time_limit = core.time_limit(max(wait_s, core.timeout) if is_limited else None)
         try:
-            async with limit:
+            async with time_limit as limit:
                 while not await self._attempt(deadline, own, limit):
                     await self.release()
+                    # Let the revocation of the expired lease be sent first. After a slow start of
+                    # the server, its key still exists, and would look like that of another holder.
+                    await asyncio.sleep(0)
         except BaseException as error:
             # Leave the queue on any failure, including cancellation. An abandoned key would be
             # renewed forever, would reach the head of the queue, and would block all others.

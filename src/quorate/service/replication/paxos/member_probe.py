@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import enum
 import itertools
 from collections.abc import Callable
 
@@ -16,17 +17,27 @@ TIMEOUT_S = 2.0
 RESEND_S = 0.25
 
 
+class DiskState(enum.StrEnum):
+    """Whether the cluster lets a replica vote with its disk. Only an admitted disk votes."""
+
+    ADMITTED = enum.auto()
+    EMPTY = enum.auto()
+    OUTDATED = enum.auto()
+    COPIED = enum.auto()
+
+
 class HealthPing(Message, frozen=True):
-    """Leader → other replicas: asks whether they are running and can vote."""
+    """Replica → other replicas: asks whether they are running and can vote."""
 
     number: int
 
 
 class HealthPong(Message, frozen=True):
-    """Replica → leader: the sender is running, can vote, and can apply `format`."""
+    """Replica → replica: the sender is running on such a `disk`, and can apply `format`."""
 
     number: int
     format: int
+    disk: DiskState = DiskState.ADMITTED
 
 
 class HealthCheck:

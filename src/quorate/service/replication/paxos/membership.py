@@ -47,6 +47,11 @@ class Membership:
         self._members = reconfigurable_paxos.Members()
         self._changed = asyncio.Event()
 
+    @property
+    def version(self) -> int:
+        """A number that grows with each change of the members; 0 until the log has members."""
+        return self._members.version
+
     def adopt(self, value: bytes) -> None:
         """Adopt the membership in a log value if it is newer, and connect to its members."""
         members = reconfigurable_paxos.members_in(value)
@@ -195,5 +200,5 @@ def _role_of(member: Member) -> MemberRole:
 
 def _timeout_error(request: Reconfigure) -> OutcomeUnknown:
     if request.action is MemberAction.LEAD:
-        return OutcomeUnknown(f"timed out waiting for {request.node} to become the leader")
-    return OutcomeUnknown("timed out waiting for a majority to accept the membership change")
+        return OutcomeUnknown(f"{request.node} did not become the leader in time")
+    return OutcomeUnknown("no majority accepted the membership change in time")

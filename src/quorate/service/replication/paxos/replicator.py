@@ -36,6 +36,7 @@ from quorate.service.replication.paxos.lease_clock import LeaseClock
 from quorate.service.replication.paxos.member_probe import HealthCheck, HealthPing, HealthPong
 from quorate.service.replication.paxos.membership import Membership
 from quorate.service.replication.paxos.proposals import Proposals
+from quorate.service.replication.paxos.quorum_monitor import SURVEY, QuorumMonitor
 from quorate.service.replication.paxos.read_index import PendingReads, Read, read_key
 from quorate.service.replication.paxos.scrubbing import Scrubber
 from quorate.service.replication.paxos.state_transfer import StateTransfer
@@ -95,6 +96,7 @@ class PaxosReplicator(Replicator, RequestServer):
         self._lease_clock = LeaseClock(me, machine, lambda: self.leads, self._tick)
         self._health_check = HealthCheck(me, node, lambda: self.replica.ready)
         self._membership = Membership(config, node, self._health_check, events)
+        self._quorum = QuorumMonitor(node, events, self._has_leader, self.endpoints)
 
         # These parts are used only while the replica is the leader.
         self._proposals = Proposals(
@@ -164,8 +166,10 @@ class PaxosReplicator(Replicator, RequestServer):
         self.submit(reconfigurable_paxos.Begin(secrets.token_hex(8), self.node.storage))
         self._compactor.start()
         self._scrubber.start()
+        self._quorum.start()
 
     async def stop(self) -> None:
+        self._quorum.stop()
         await self._format_gate.stop()
         await self._scrubber.stop()
         await self._compactor.stop()
@@ -231,6 +235,18 @@ class PaxosReplicator(Replicator, RequestServer):
         if self.replica.fetching:
             return "this replica is fetching a snapshot to catch up"
         return super().unready_reason()
+
+    def _has_leader(self) -> bool:
+        if self.leads:  # a sole voter whose round has stalled waits only for its own disk
+            return self.serves or not self.replica.others
+        return bool(self.replica.leader)
+
+    def quorum_problem(self) -> str:
+        return self._quorum.problem()
+
+    @property
+    def members_version(self) -> int:
+        return self._membership.version
 
     def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
         return self._transfer.progress
@@ -490,6 +506,7 @@ class PaxosReplicator(Replicator, RequestServer):
                 self._announce_memory()
                 self._forget_former_members()
             case multi_paxos.SteppedDown():
+                self._quorum.start()
                 self._proposals.drop_ordered()
                 self._abort_requests()
                 # The rounds of this term will never end, and must not count as stalled later.
@@ -497,14 +514,21 @@ class PaxosReplicator(Replicator, RequestServer):
                 self._reads.batcher = Batcher(self.statistics.read_latency)
             case reconfigurable_paxos.Following():
                 self.note_leader(output.leader)
+                self._quorum.start()
                 self._announce_memory()
             case reconfigurable_paxos.MembersChanged():
                 if output.slot > self.machine.slot or not self.machine.members:
                     self.machine.members = output.members
-                self._membership.adopt(output.members)
+                self._adopt_members(output.members)
                 self._forget_former_members()
             case reconfigurable_paxos.SnapshotNeeded():
                 self._transfer.fetch(output.source, output.slot)
+
+    def _adopt_members(self, value: bytes) -> None:
+        version = self.members_version
+        self._membership.adopt(value)
+        if self.members_version != version:
+            self.on_members_changed()
 
     def _apply(self, slot: int, value: bytes) -> None:
         machine = self.machine
@@ -590,7 +614,7 @@ class PaxosReplicator(Replicator, RequestServer):
         self.machine.install(fetched)
         self.check_installed_snapshot()
         self._lease_clock.synchronize()
-        self._membership.adopt(fetched.members)
+        self._adopt_members(fetched.members)
         # The snapshot replaces entries that this replica never applies. If one of them revoked
         # Alice's role, her cached permissions would stay valid here, and she could use them once
         # this replica becomes the leader.
@@ -601,7 +625,8 @@ class PaxosReplicator(Replicator, RequestServer):
         if isinstance(message, Digest):
             self._corruption.compare(peer, message)
         elif isinstance(message, HealthPing | HealthPong):
-            self._health_check.on_message(peer, message)
+            receiver = self._quorum if message.number == SURVEY else self._health_check
+            receiver.on_message(peer, message)
         elif isinstance(message, MemoryAnnouncement):
             self._record_memory(peer, message.memory_bytes)
         else:

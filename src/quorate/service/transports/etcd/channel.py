@@ -42,8 +42,8 @@ from quorate.service.transports.native.connection import CONNECT_ERRORS
 from quorate.service.transports.native.dispatcher import (
     PING_S,
     SILENCE_S,
-    TIMED_OUT,
     WATCH_ONLY_FACTOR,
+    timeout_message,
 )
 
 ATTEMPT_S = 1.0
@@ -178,7 +178,7 @@ class Channel:
         """The message for a call that timed out, with the reason if one is known."""
         if self._stopped_because:
             return self._stopped_because
-        return f"{TIMED_OUT}: {self._problem}" if self._problem else TIMED_OUT
+        return timeout_message(self._problem)
 
     def stop(self, why: str) -> None:
         """Close all connections, and fail pending and later calls."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 from collections.abc import Coroutine
 from typing import Any, TypeVar
 
@@ -65,6 +66,11 @@ class EtcdTransport:
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
         return self._keys.channel.timeout_message
+
+    @property
+    def start_deadline(self) -> float:
+        """Always -inf, because a client never starts etcd."""
+        return -math.inf
 
     def when_closed(self) -> asyncio.Future[None]:
         """Return a future that is done after `stop`."""

@@ -7,6 +7,7 @@ import contextlib
 from quorate.errors import UsageError
 from quorate.service.config.connection_string import NO_CREDENTIALS, Credentials
 from quorate.service.config.location import NativeWhere, resolve
+from quorate.service.transports.native.member_addresses import MemberAddresses
 
 
 class WrongCluster(UsageError):
@@ -30,10 +31,12 @@ class ClusterPin:
 
     Attributes:
         cluster: The name of the cluster; "" until the first check.
+        members: The members of that cluster, which outlast an event loop and a fork.
     """
 
     def __init__(self, location: NativeWhere = (), cluster: str = "") -> None:
         self.cluster = cluster
+        self.members = MemberAddresses()
         self._generation = 0
         self._location = location
         self._credentials = NO_CREDENTIALS

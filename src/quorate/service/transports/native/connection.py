@@ -31,6 +31,7 @@ from quorate.service.config.location import resolve
 from quorate.service.transports.native import folder_launcher, tls_verification
 from quorate.service.transports.native.cluster_pin import ClusterPin
 from quorate.service.transports.native.loss_notice import LossNotice
+from quorate.service.transports.native.server_start import ServerStart
 
 RESPONSE_BYTES_MAX = 64 << 20
 CONNECT_ERRORS = OSError, UnicodeError, RuntimeError
@@ -79,6 +80,7 @@ class ReplicaConnection(asyncio.Protocol):
         tls_error: Why TLS failed, if it did.
         members: The signed configuration that a PBFT replica presented, once it is verified.
         loss_notice: For a folder: rejects a request after the folder has been replaced.
+        on_members: Called with each later Hello, which announces a change of the members.
     """
 
     def __init__(
@@ -92,6 +94,7 @@ class ReplicaConnection(asyncio.Protocol):
         self.tls_error: TlsError | None = None
         self.members: Members | None = None
         self.loss_notice: LossNotice | None = None
+        self.on_members: Callable[[messages.Hello], None] = lambda _: None
         self._credentials = credentials
         self._address = address
         self._identity = identity
@@ -187,6 +190,8 @@ class ReplicaConnection(asyncio.Protocol):
                     self.hello = message
                     self.hello_at = self.heard_at
                     self.greeted.set_result(True)
+                else:
+                    self.on_members(message)
         except (BadMessage, *DECODE_ERRORS, UsageError, TlsError):
             self.close()
 
@@ -252,6 +257,7 @@ async def connect(
     was_silent: bool = False,
     pin: ClusterPin | None = None,
     credentials: Credentials = NO_CREDENTIALS,
+    start: ServerStart | None = None,
 ) -> ReplicaConnection:
     """Connect to a replica, and wait for its Hello.
 
@@ -263,6 +269,7 @@ async def connect(
         was_silent: Whether a process seems to serve the folder, but has stopped responding.
         pin: The cluster to which the replica must belong. None accepts any.
         credentials: How the replica is verified, and how the client logs in.
+        start: Records the start of a folder's process, so that calls can wait for it.
 
     Raises:
         OSError: If the connection fails. See CONNECT_ERRORS for the other possible types.
@@ -277,7 +284,7 @@ async def connect(
         if port:
             credentials = folder.credentials
         else:
-            await folder_launcher.ensure_server(host, was_silent)
+            await folder_launcher.ensure_server(host, was_silent, start)
     if port and tls_verification.lacks_authority(credentials):
         await _fetch_authorities(credentials, (host, port), timeout_s)
     link = ReplicaConnection(receiver, credentials, (host, port))

@@ -31,7 +31,8 @@ from quorate.service.api.users import Identity
 from quorate.service.api.values import prefix_end
 from quorate.service.transports.native.connection import Link
 from quorate.service.transports.native.leader import RETRY_S, ConnectionManager, Connector
-from quorate.service.transports.native.session import ClientSession
+from quorate.service.transports.native.server_start import waits_for_start
+from quorate.service.transports.native.session import ClientSession, PendingWrite
 from quorate.service.transports.watch import WatchBuffer, WatchSpec, WatchTable
 
 TICK_S = 0.01
@@ -48,13 +49,19 @@ CLOCK_READING_MAX_S = 1.0
 """The maximum age of a reading of the replica's clock. Frames expire by that clock, and clocks
 drift apart: with an old reading, the replica would eventually reject every write as expired."""
 READS_PER_FRAME_MAX = messages.FRAME_BYTES_MAX // (2 * messages.KEY_BYTES_MAX + 32)
-TIMED_OUT = "timed out waiting for a response"
+TIMED_OUT = "the call timed out"
+
+
+def timeout_message(problem: str | None = None) -> str:
+    """Return the message for a call that timed out. The message begins with the cause."""
+    return f"{problem or 'the store did not respond'} ({TIMED_OUT})"
 
 
 class _Read(msgspec.Struct, eq=False):
     request: messages.Read
     future: asyncio.Future[Any]
     deadline: float
+    waits_for_start: bool = False
 
     def fail(self, error: ServiceError) -> None:
         if not self.future.done():
@@ -158,8 +165,12 @@ class Dispatcher:
     @property
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
-        problem = self._connector.problem
-        return TIMED_OUT if problem is None else f"{TIMED_OUT}: {problem}"
+        return timeout_message(self._connector.problem)
+
+    @property
+    def start_deadline(self) -> float:
+        """Until when calls wait for a server that this client has started; otherwise -inf."""
+        return self._connector.server_start.deadline(self._time())
 
     @property
     def is_connected(self) -> bool:
@@ -189,11 +200,13 @@ class Dispatcher:
     def write(self, command: messages.Command, timeout_s: float) -> asyncio.Future[WriteResult]:
         """Queue a write, and return the future of its result."""
         deadline = self._schedule(timeout_s)
-        return self._session.submit(command, self.loop.create_future(), deadline)
+        future = self.loop.create_future()
+        return self._session.submit(command, future, deadline, waits_for_start(timeout_s))
 
     def read(self, request: messages.Read, timeout_s: float) -> asyncio.Future[Any]:
         """Queue a read, and return the future of its response."""
-        read = _Read(request, self.loop.create_future(), self._schedule(timeout_s))
+        deadline = self._schedule(timeout_s)
+        read = _Read(request, self.loop.create_future(), deadline, waits_for_start(timeout_s))
         self._reads.unsent.append(read)
         return read.future
 
@@ -284,6 +297,8 @@ class Dispatcher:
     def on_connected(self, link: Link) -> None:
         """Send everything that is pending over a new link."""
         self._waiting_since = link.hello_at
+        self._extend_deadlines()
+        self._connector.server_start.reset()
         if (why := self._connector.take_discontinuity()) is not None:
             self._session.restart(self._time(), why)
         self._resend(link)
@@ -402,6 +417,7 @@ class Dispatcher:
         now = self._time()
         why = self.timeout_message
         self.connections.revive()
+        self._extend_deadlines()
         due = min(self._session.expire(now, why), self._reads.expire(now, why))
         self._watches.expire(now, why, Unavailable)
 
@@ -418,6 +434,15 @@ class Dispatcher:
             self._timer = None
             self._next_check = math.inf
             self.connections.wanted.clear()
+
+    def _extend_deadlines(self) -> None:
+        """Let the unsent calls wait for a server that the connector has started."""
+        if (deadline := self.start_deadline) > self._time():
+            calls: list[PendingWrite | _Read | WatchBuffer]
+            calls = [*self._session.waiting, *self._reads.unsent, *self._watches.unestablished]
+            for call in calls:
+                if call.waits_for_start:
+                    call.deadline = max(call.deadline, deadline)
 
     def _check_silence(self, now: float, factor: float) -> float:
         """Ping a silent replica, or disconnect from it. Returns the time of the next check."""

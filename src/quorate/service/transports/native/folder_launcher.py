@@ -25,6 +25,7 @@ from quorate._util.threads import THREADS
 from quorate.errors import UsageError
 from quorate.service.api.folder_layout import REPLACE, SOCKET, data_directories, lock_directory
 from quorate.service.config.location import log_new_store
+from quorate.service.transports.native.server_start import ServerStart
 
 ATTEMPTS = 3
 """How many times to connect before starting a process: a killed one may be replaced at once."""
@@ -46,10 +47,13 @@ def check_can_launch(folder: str) -> None:
         )
 
 
-async def ensure_server(folder: str, was_silent: bool = False) -> None:
+async def ensure_server(
+    folder: str, was_silent: bool = False, start: ServerStart | None = None
+) -> None:
     """Return when a process serves the folder. Raises OSError if none can be started.
 
-    With `was_silent`, a new process is started even if the socket accepts connections.
+    With `was_silent`, a new process is started even if the socket accepts connections. Otherwise,
+    `start` lets the client's calls wait for a new process.
     """
     for _ in range(0 if was_silent else ATTEMPTS):
         try:
@@ -60,7 +64,8 @@ async def ensure_server(folder: str, was_silent: bool = False) -> None:
                     "a folder requires Unix sockets, which this system does not support"
                 ) from error
         await asyncio.sleep(RETRY_S)
-    await asyncio.get_running_loop().run_in_executor(THREADS, _start_server_once, folder)
+    with start.running() if start and not was_silent else contextlib.nullcontext():
+        await asyncio.get_running_loop().run_in_executor(THREADS, _start_server_once, folder)
 
 
 def _start_server_once(folder: str) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import functools
 import logging
 import math
 from collections.abc import AsyncGenerator, Sequence
@@ -27,6 +28,7 @@ from quorate.service.transports.native.connection import (
     version_mismatch,
 )
 from quorate.service.transports.native.folder_launcher import check_can_launch, replace_server
+from quorate.service.transports.native.server_start import ServerStart
 
 log = logging.getLogger("quorate")
 
@@ -61,6 +63,11 @@ class Connector:
     problem: str | None = None
     hint: Address | None = None
     _generations: tuple[int, ...] = ()  # of the links since `take_discontinuity` last returned
+
+    @functools.cached_property
+    def server_start(self) -> ServerStart:
+        """The start of a server by this connector, for which calls wait."""
+        return ServerStart()
 
     async def connect(self, receiver: Receiver) -> Link | None:
         """Make one attempt. Returns None if it fails, or raises RequestFailed if that will last."""
@@ -99,7 +106,10 @@ class Connector:
 
 
 class LeaderSearch(Connector):
-    """Tries the replicas of a folder or Paxos cluster one by one, and follows their redirects."""
+    """Tries the replicas of a folder or Paxos cluster one by one, and follows their redirects.
+
+    The search includes the members that replicas have reported, and always the given addresses.
+    """
 
     def __init__(self, addresses: Sequence[Address], pin: ClusterPin) -> None:
         for host, port in addresses:
@@ -108,11 +118,14 @@ class LeaderSearch(Connector):
         self._addresses = addresses
         self._pin = pin
         self._current = addresses[0]
+        self._chosen = addresses[0]  # by the latest attempt that had no hint
         self._timeout_s = CONNECT_S
         self._asked_at: dict[Address, float] = {}  # a time in the future means: avoid until then
         self._unreachable_until: dict[Address, float] = {}
         self._tls_failed: set[Address] = set()  # since the last connection to any replica
-        self._connect_failed: set[Address] = set()  # likewise
+        # What the latest attempt at each address has shown, since the last link to a leader.
+        self._failures: dict[Address, str | None] = {}
+        self._reported_problems: dict[Address, str] = {}
         self._replace_after = -math.inf
 
     def redirect(self, leader: str) -> None:
@@ -131,9 +144,7 @@ class LeaderSearch(Connector):
         loop = asyncio.get_running_loop()
         now = loop.time()
         hint = None if self.hint is None or self._is_avoided(self.hint, now) else self.hint
-        address = hint or min(
-            self._addresses, key=lambda candidate: self._asked_at.get(candidate, 0.0)
-        )
+        address = hint or self._choose_address()
         was_silent = self._is_avoided(address, now)
         self.hint = None
         self._current = address
@@ -141,13 +152,19 @@ class LeaderSearch(Connector):
         pin = self._pin
         try:
             link = await connect(
-                receiver, address, self._timeout_s, was_silent, pin, pin.credentials()
+                receiver,
+                address,
+                self._timeout_s,
+                was_silent,
+                pin,
+                pin.credentials(),
+                self.server_start,
             )
         except TlsError as error:
-            self.problem = str(error)
+            self._note_failure(address, str(error))
             self._tls_failed.add(address)
             # One replica with a bad certificate must not fail calls that the others can serve.
-            if 2 * len(self._tls_failed) > len(self._addresses):
+            if 2 * len(self._tls_failed) > len(self._known_addresses()):
                 self._tls_failed.clear()
                 raise
             return None
@@ -161,7 +178,10 @@ class LeaderSearch(Connector):
             self._note_failure(address, describe_failure(error, address))
             return None
         self._tls_failed.clear()
-        self._connect_failed.clear()
+        self._failures.pop(address, None)
+        if self._addresses[0][1]:  # a folder's own files say how it is reached
+            link.on_members = functools.partial(pin.members.learn, address)
+            link.on_members(link.hello)
         # A server with another protocol stays: its programs could not use its successor.
         is_older = link.hello.version == VERSION and () < link.hello.release < RELEASE
         if is_older and not address[1] and now > self._replace_after:
@@ -169,6 +189,20 @@ class LeaderSearch(Connector):
             await self._replace_server(address)
             return None
         return await self._keep_if_leader(link, address, now)
+
+    def _known_addresses(self) -> list[Address]:
+        return self._pin.members.added_to(self._addresses)
+
+    def _choose_address(self) -> Address:
+        """Return the address that has not been tried for the longest time."""
+        candidates = self._known_addresses()
+        # A firewall may hide all members but the given ones. A client that waited for each hidden
+        # member in turn would need several seconds to return to the address that works.
+        working = [address for address in self._addresses if address not in self._failures]
+        if working and self._chosen in self._failures and self._chosen not in self._addresses:
+            candidates = working
+        self._chosen = min(candidates, key=lambda address: self._asked_at.get(address, 0.0))
+        return self._chosen
 
     async def _replace_server(self, folder: Address) -> None:
         """Replace a folder's server by one of this release, and connect again at once."""
@@ -180,12 +214,20 @@ class LeaderSearch(Connector):
         self.hint = folder
 
     def _note_failure(self, address: Address, problem: str | None) -> None:
-        """Update `problem`. One replica that is down explains no timeout, but all of them do."""
-        self._connect_failed.add(address)
-        self.problem = problem or self.problem
-        if self.problem is None and self._connect_failed.issuperset(self._addresses):
-            names = (f"{host}:{port}" if port else host for host, port in self._addresses)
-            self.problem = f"cannot connect to {' or '.join(names)}"
+        self._failures[address] = problem or self._failures.get(address)
+        self._reported_problems.pop(address, None)
+        self._update_problem()
+
+    def _update_problem(self) -> None:
+        """Combine the latest explanation by a replica with the reasons for failed connections."""
+        causes = [*self._reported_problems.values()][-1:]
+        causes += dict.fromkeys(filter(None, self._failures.values()))
+        # One replica that is down explains no timeout, but all of them do.
+        if not causes and self._failures.keys() >= {*self._addresses}:
+            failed = (address for address in self._known_addresses() if address in self._failures)
+            names = (f"{host}:{port}" if port else host for host, port in failed)
+            causes.append(f"cannot connect to {' or '.join(names)}")
+        self.problem = "; ".join(causes) or None
 
     async def _keep_if_leader(
         self, link: ReplicaConnection, address: Address, now: float
@@ -195,11 +237,23 @@ class LeaderSearch(Connector):
         leads = link.hello.leads or (needs_relay and await link.request_relay(self._timeout_s))
         # A follower with another version is harmless, because it only redirects the client.
         mismatch = version_mismatch(link.hello, address) if leads or needs_relay else None
-        self.problem = None if mismatch is None else str(mismatch)
         if leads and mismatch is None:
+            self.problem = None
+            self._failures.clear()
+            self._reported_problems.clear()
             self._timeout_s = CONNECT_S
             self.note_generation(link.hello.generation)
             return link
+
+        self._reported_problems.pop(address, None)
+        if mismatch is not None:
+            self._reported_problems[address] = str(mismatch)
+        elif link.hello.problem:
+            self._reported_problems[address] = link.hello.problem
+        elif leader in self._failures:
+            self._reported_problems[address] = f"the leader at {link.hello.leader} does not respond"
+        self._update_problem()
+
         if self._asked_at.get(leader, 0.0) + RETRY_S < now:  # neither avoided nor just asked
             self.hint = leader
         link.abort()

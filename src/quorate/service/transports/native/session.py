@@ -82,6 +82,7 @@ class PendingWrite(msgspec.Struct, eq=False):
         last_error: The code with which the leader last declined to execute the command.
         is_withdrawn: Whether the NoOp has been sent in place of the abandoned command.
         is_ordered: Whether the call is a release that has returned, but may not be durable yet.
+        waits_for_start: Whether the deadline is extended while the client starts a server.
     """
 
     command: messages.Command
@@ -94,6 +95,7 @@ class PendingWrite(msgspec.Struct, eq=False):
     last_error: Code | None = None
     is_withdrawn: bool = False
     is_ordered: bool = False
+    waits_for_start: bool = False
 
     def __post_init__(self) -> None:
         self.size = messages.encoded_size(self.command)
@@ -186,10 +188,14 @@ class ClientSession:
         self.last_contact = now
 
     def submit(
-        self, command: messages.Command, future: asyncio.Future[WriteResult], deadline: float
+        self,
+        command: messages.Command,
+        future: asyncio.Future[WriteResult],
+        deadline: float,
+        waits_for_start: bool = False,
     ) -> asyncio.Future[WriteResult]:
         """Queue a command. Lease renewals jump the queue; all other commands keep their order."""
-        call = PendingWrite(command, future, deadline)
+        call = PendingWrite(command, future, deadline, waits_for_start=waits_for_start)
         if type(command) is messages.KeepAlive:
             self.waiting.appendleft(call)
         else:
@@ -421,8 +427,7 @@ class ClientSession:
         earliest = math.inf
         for call in calls:
             if call.deadline <= now or call.is_cancelled:
-                known = "the request was not sent" if self._sent else "the store was not reached"
-                call.fail(failure(f"{known}: {why}"))
+                call.fail(failure(f"{why}; the request was not sent"))
             else:
                 self.waiting.append(call)
                 earliest = min(earliest, call.deadline)

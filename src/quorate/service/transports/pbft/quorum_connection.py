@@ -89,6 +89,7 @@ class QuorumConnection:
         self.hello_at = 0.0
         self.heard_at = math.inf  # PBFT itself deals with silent replicas
         self.cluster = members.cluster
+        self._endpoints = members.clients()
         self.on_pieces: Callable[[NodeId, Pieces], None] = lambda *_: None  # set by a backup
         self._fetched_at = -math.inf
         self._identity = identity
@@ -127,6 +128,22 @@ class QuorumConnection:
     def is_stuck(self) -> bool:
         """Whether an operation has waited too long."""
         return self._submitted_at is not None and time.monotonic() > self._submitted_at + SILENCE_S
+
+    def quorum_problem(self) -> str | None:
+        """Return which replicas cannot be reached, if the others are too few for a quorum."""
+        linked = self._node.transport.linked
+        count = len(self.group.nodes)
+        needed = count - self.group.strong.faults
+        if self.lost.is_set():
+            return None
+        if len(linked) >= needed:  # a paused replica stays connected
+            stuck = "no quorum of replicas has responded; `quorate status` shows which ones are up"
+            return stuck if self.is_stuck else None
+        silent = (f"{node} ({at})" for node, at in self._endpoints.items() if node not in linked)
+        return (
+            f"no quorum ({needed} of {count} replicas must respond): there is no response from "
+            f"{' or '.join(silent)}"
+        )
 
     async def start(self) -> None:
         """Connect to all but f replicas. Waiting for more could block forever on faulty ones."""
@@ -292,6 +309,11 @@ class PbftConnector(Connector):
         self._auth = ClientAuth(members, endpoints, pin)
         self._identity = _Identity()
         self._link: QuorumConnection | None = None
+        self._problem: str | None = None
+
+    @property
+    def problem(self) -> str | None:  # type: ignore[override]
+        return self._problem or (self._link.quorum_problem() if self._link else None)
 
     async def connect(self, receiver: Receiver) -> Link | None:
         await self.close()
@@ -300,9 +322,9 @@ class PbftConnector(Connector):
         except TlsError:
             raise
         except (Unavailable, UsageError) as error:
-            self.problem = str(error)
+            self._problem = str(error)
             return None
-        self.problem = None
+        self._problem = None
         self.note_generation(self._auth.members.generation)
         self._link = QuorumConnection(self._auth, self._identity, receiver)
         await self._link.start()
