@@ -75,13 +75,12 @@ class _ChangesByKey:
         self._positions: Any = SortedKeyList(range(len(changes)), key=lambda at: changes[at][0])
 
     def extend(self, changes: list[Change]) -> None:
-        """Add later changes."""
-        first = len(self._changes)
+        """Add later changes. They are sorted only if another watch resumes."""
         self._changes += changes
-        self._positions.update(range(first, len(self._changes)))
 
     def select(self, start: bytes, end: bytes, since: int) -> list[Change]:
         """Return the changes to a range after revision `since`, in their original order."""
+        self._positions.update(range(len(self._positions), len(self._changes)))
         positions = sorted(self._positions.irange_key(start, end or None, (True, False)))
         return [self._changes[at] for at in positions if self._changes[at][2] > since]
 
@@ -207,7 +206,7 @@ class Watchers:
     # Watches that are in sync.
 
     def notify(self) -> None:
-        """Send the changes since the last call. Call this after each entry of the log."""
+        """Send the changes since the last call. Call this after each batch of log entries."""
         if self._watches and self._machine.is_retired:
             self._end_all_as_retired()
         if not self._watches or self._notified == self._machine.revision:

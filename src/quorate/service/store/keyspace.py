@@ -205,6 +205,13 @@ class Keyspace:
             return [start] if start in self._items else []
         return list(islice(self._items.irange(start, end or None, (True, False)), limit))
 
+    def stored_items(self, start: bytes, end: bytes | None, limit: int) -> list[StoredItem]:
+        """Return the items of the keys that `keys` selects."""
+        if end is None:
+            item = self._items.get(start)
+            return [] if item is None else [item]
+        return list(map(self._items.get, self.keys(start, end, limit)))
+
     def key_before(self, key: bytes, distance: int) -> bytes | None:
         """Return the key that is `distance` places before `key`, or None if there are too few.
 

@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections import Counter, OrderedDict
 from collections.abc import Callable, Iterable
 from itertools import islice, takewhile
-from typing import NamedTuple, Protocol, TypeVar
+from typing import Protocol, TypeVar
 
 import msgspec
 
@@ -95,7 +95,7 @@ class SessionQuota(Protocol):
         """Return whether the user's sessions may use more memory."""
 
 
-class _KeptDetails(NamedTuple):
+class _KeptDetails(msgspec.Struct, gc=False):
     result: WriteResult
     size: int  # when encoded
     owner: str  # of the session
@@ -169,7 +169,8 @@ class Sessions:
             if number in known:
                 result = known[number]
                 if type(result) is WriteResult and result.truncated:
-                    result = self._details.get((batch.session, number), (result,))[0]
+                    details = self._details.get((batch.session, number))
+                    result = result if details is None else details.result
             elif number < session.floor:
                 # This is a delayed copy of a command whose result has been discarded. The client
                 # may have sent put(k, 1) twice, received a response, and gone on to put(k, 2).
@@ -358,7 +359,7 @@ class Sessions:
         """
         keys = self._changed_details or {}
         changed = {
-            key: (*key, self._details[key][0]) if key in self._details else None for key in keys
+            key: (*key, self._details[key].result) if key in self._details else None for key in keys
         }
         keys.clear()
         return changed
@@ -390,7 +391,10 @@ def _count_parts(result: WriteResult | RangeResult) -> int:
     """Return the number of items and nested results in a result."""
     if isinstance(result, RangeResult):
         return len(result.items)
-    return len(result.previous) + len(result.results) + sum(map(_count_parts, result.results))
+    count = len(result.previous)
+    for nested in result.results:
+        count += 1 + _count_parts(nested)
+    return count
 
 
 def _copy(session: Session) -> Session:

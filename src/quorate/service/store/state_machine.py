@@ -271,14 +271,8 @@ class StateMachine:
             # before they were sent. The replica that read it must not go on counting from that
             # reading, or it would deduct those seconds from the renewed leases.
             self.stamp = Stamp()
-        if entry.kind is EntryKind.RESTORED:
-            self._change_store_id(entry.origin)
-        elif entry.kind is EntryKind.PURGE_SESSIONS:
-            self.sessions.purge_closed(self.now_ms)
-        elif entry.kind is EntryKind.DROP_HISTORY:
-            self.keyspace.history.compact(self.revision)
-        elif entry.kind is EntryKind.MEMORY_LIMITS:
-            self.set_memory_limits(entry.memory_limits)
+        if entry.kind is not EntryKind.WRITES:
+            self._apply_maintenance(entry)
         self.expire_leases()
         budget = WorkLimit()
         outcomes: list[list[Result] | RequestFailed] = []
@@ -293,6 +287,17 @@ class StateMachine:
             except RequestFailed as error:
                 outcomes.append(error)
         return outcomes
+
+    def _apply_maintenance(self, entry: Entry) -> None:
+        """Do what the kind of an entry requires, besides applying its writes."""
+        if entry.kind is EntryKind.RESTORED:
+            self._change_store_id(entry.origin)
+        elif entry.kind is EntryKind.PURGE_SESSIONS:
+            self.sessions.purge_closed(self.now_ms)
+        elif entry.kind is EntryKind.DROP_HISTORY:
+            self.keyspace.history.compact(self.revision)
+        elif entry.kind is EntryKind.MEMORY_LIMITS:
+            self.set_memory_limits(entry.memory_limits)
 
     def expire_leases(self, margin_ms: int = 0) -> None:
         """Expire the leases that have been due for at least `margin_ms`, and delete their keys.

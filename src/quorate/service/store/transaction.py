@@ -9,7 +9,9 @@ stay, although the client is told that the transaction failed.
 from __future__ import annotations
 
 import operator
-from typing import NamedTuple, Protocol
+from typing import Protocol
+
+import msgspec
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, ServiceError, error_for
@@ -47,7 +49,7 @@ _RELATIONS = {
 }
 
 
-class _Branch(NamedTuple):
+class _Branch(msgspec.Struct):
     """The branch of a transaction that its comparisons have selected."""
 
     succeeded: bool
@@ -109,6 +111,7 @@ class TxnExecution:
         self._keyspace = machine.keyspace
         self._leases = machine.leases
         self._planned_keys: dict[int, int] = {}  # how many keys each lease gains
+        self._has_room = False  # whether a put has found room without using a reserve
         self._longest_put = 0  # of the values planned so far, in bytes
         self._room = messages.PAGE_BYTES  # for items in the result
         self._truncated = False
@@ -130,46 +133,48 @@ class TxnExecution:
     # The planning phase.
 
     def _plan(self, operation: messages.Operation) -> _Step:
-        store_id = self._machine.store_id
+        if isinstance(operation, Range):
+            self._plan_range(operation)
+            return operation
         # Revisions are only meaningful within one store. After a restore from a backup, revision 90
         # may name a different write than the one that the client read, and a comparison with it
         # could succeed by coincidence.
-        if not isinstance(operation, Range) and operation.store_id not in (0, store_id):
+        if operation.store_id not in (0, self._machine.store_id):
             raise error_for(Code.WRONG_STORE)
-        match operation:
-            case Put():
-                self._plan_put(operation)
-            case Delete():
-                self._plan_delete(operation)
-            case Range():
-                self._plan_range(operation)
-            case Txn():
-                return self._plan_txn(operation)
+        if isinstance(operation, Put):
+            self._plan_put(operation)
+        elif isinstance(operation, Txn):
+            return self._plan_txn(operation)
+        else:
+            self._plan_delete(operation)
         return operation
 
     def _plan_txn(self, txn: Txn) -> _Branch:
         if not txn.compares:
             self._spend(1)
-        succeeded = all(map(self._holds, txn.compares))
+        succeeded = self._holds(txn.compares)
         return _Branch(succeeded, list(map(self._plan, txn.success if succeeded else txn.failure)))
 
-    def _holds(self, compare: Comparison) -> bool:
-        keys = self._keyspace.keys(compare.key, compare.end, KEYS_MAX + 1)
-        operand = compare.operand
-        work_per_key = 1 + len(operand) // BYTES_PER_UNIT if isinstance(operand, bytes) else 1
-        self._spend(max(len(keys) * work_per_key, 1))
-        if not keys and compare.target is messages.Target.VALUE:
-            return False
-        items = [self._keyspace.get(key) or _ABSENT for key in keys] or [_ABSENT]
-        relation = _RELATIONS[compare.relation]
-        return all(relation(item[compare.target], operand) for item in items)
+    def _holds(self, compares: list[Comparison]) -> bool:
+        """Evaluate comparisons until one fails. Returns whether all of them hold."""
+        for compare in compares:
+            items = self._keyspace.stored_items(compare.key, compare.end, KEYS_MAX + 1)
+            target, operand = compare.target, compare.operand
+            work_per_key = 1 + len(operand) // BYTES_PER_UNIT if isinstance(operand, bytes) else 1
+            self._spend(len(items) * work_per_key or 1)
+            if not items and target is messages.Target.VALUE:
+                return False
+            relation = _RELATIONS[compare.relation]
+            for item in items or (_ABSENT,):
+                if not relation(item[target], operand):
+                    return False
+        return True
 
     def _plan_put(self, put: Put) -> None:
         self._spend(1)
-        code = self._machine.check_room(Tier.DATA)
-        if code is not None:
-            code = self._machine.check_room(tier_of(put))
-        if code is not None:
+        # Planning changes nothing, so the room that one put has found is there for all the others.
+        self._has_room = self._has_room or self._machine.check_room(Tier.DATA) is None
+        if not self._has_room and (code := self._machine.check_room(tier_of(put))) is not None:
             raise error_for(code)
         if put.lease:
             self._plan_attachment(put)
@@ -216,15 +221,12 @@ class TxnExecution:
     # The execution phase.
 
     def _perform(self, step: _Step) -> WriteResult | RangeResult:
-        match step:
-            case Put():
-                return self._put(step)
-            case Delete():
-                return self._delete(step)
-            case Range():
-                return self._read(step)
-        results = tuple(map(self._perform, step.steps))
-        return self._result(step.succeeded, lease=self._granted, results=results)
+        if isinstance(step, Put):
+            return self._put(step)
+        if isinstance(step, _Branch):
+            results = tuple(map(self._perform, step.steps))
+            return self._result(step.succeeded, lease=self._granted, results=results)
+        return self._delete(step) if isinstance(step, Delete) else self._read(step)
 
     def _put(self, put: Put) -> WriteResult:
         machine = self._machine

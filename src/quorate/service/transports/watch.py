@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import math
+from bisect import bisect_right
 from collections import deque
 from collections.abc import AsyncGenerator, Callable, Iterable, Iterator
 from itertools import groupby
@@ -22,6 +23,8 @@ UNREAD_BYTES_MAX = 64 << 20
 """A watch is suspended while its unread changes use more memory than this."""
 EVENT_BYTES = 500
 """The approximate memory of an event, excluding its key and values."""
+
+_revision_of = itemgetter(2)
 
 
 class WatchSpec(msgspec.Struct, frozen=True):
@@ -85,6 +88,7 @@ class WatchBuffer:
         self.translate: Callable[[KeyEvent], KeyEvent] | None = None
         self._position = Position(spec.since, spec.store_id)
         self._progress = LinkProgress()
+        self._sizes: deque[int] = deque()  # the memory of each of the `changes`
         self._unread_bytes = 0
         self._fragments: list[messages.WatchEvent] = []  # of a revision or snapshot
         self._wakeup = asyncio.Event()
@@ -133,24 +137,41 @@ class WatchBuffer:
             if message.more:
                 return
             self._fragments = []
-            self._append(Change(message.revision, _events(events), True, message.store_id))
-        elif events and events[0][2] <= message.revision:
-            self._fragments = []
-            for revision, group in groupby(events, itemgetter(2)):
-                if revision <= message.revision:
-                    self._append(Change(revision, _events(group), False, message.store_id))
-                else:
-                    self._fragments += group
+            self._append([(message.revision, events)], message)
+        elif complete := bisect_right(events, message.revision, key=_revision_of):
+            self._fragments = events[complete:]
+            self._append(groupby(events[:complete], _revision_of), message)
         self._position = Position(message.revision, message.store_id)
         self.is_established = True
         # A backlog may end before the revision of a Progress that has overtaken it.
         self.is_catching_up = message.more or message.revision < self._progress.position.revision
 
-    def _append(self, change: Change) -> None:
-        if self.translate is not None:
-            change = change._replace(events=tuple(map(self.translate, change.events)))
-        self.changes.append(change)
-        self._unread_bytes += _size_bytes(change)
+    def _append(
+        self, revisions: Iterable[tuple[int, Iterable[messages.WatchEvent]]], page: messages.Changes
+    ) -> None:
+        """Add a change for each revision that a page has completed."""
+        # The constructor of a NamedTuple is a Python function, which is slow for every event.
+        new, translate = tuple.__new__, self.translate
+        for revision, group in revisions:
+            events = []
+            size = 0
+            for key, stored, _, replaced in group:
+                item = previous = None
+                size += EVENT_BYTES + len(key)
+                if stored:
+                    value, created, modified, version, lease = stored
+                    item = new(Item, (key, value, created, modified, version, lease))
+                    size += len(value)
+                if replaced:
+                    previous = Item(key, *replaced)
+                    size += len(previous.value)
+                event = new(KeyEvent, (key, item, previous))
+                events.append(event if translate is None else translate(event))
+
+            change = new(Change, (revision, tuple(events), page.is_snapshot, page.store_id))
+            self.changes.append(change)
+            self._sizes.append(size)
+            self._unread_bytes += size
         self._wakeup.set()
 
     def fail(self, error: Exception) -> None:
@@ -165,26 +186,17 @@ class WatchBuffer:
                 raise self._error
             self._wakeup.clear()
             await self._wakeup.wait()
-        change = self.changes.popleft()
-        self._unread_bytes -= _size_bytes(change)
+        return self.pop(1)[0]
+
+    def pop(self, count: int) -> list[Change]:
+        """Remove and return the first `count` of the unread changes, without waiting."""
+        changes = []
+        for _ in range(count):
+            changes.append(self.changes.popleft())
+            self._unread_bytes -= self._sizes.popleft()
         if self.resume is not None and not self.changes:
             self.resume(self)
-        return change
-
-
-def _events(events: Iterable[messages.WatchEvent]) -> tuple[KeyEvent, ...]:
-    return tuple(
-        KeyEvent(key, item and Item(key, *item), previous and Item(key, *previous))
-        for key, item, _, previous in events
-    )
-
-
-def _size_bytes(change: Change) -> int:
-    size = 0
-    for key, item, previous in change.events:
-        size += EVENT_BYTES + len(key)
-        size += (len(item.value) if item else 0) + (len(previous.value) if previous else 0)
-    return size
+        return changes
 
 
 class WatchTable:

@@ -12,6 +12,7 @@ from msgspec import msgpack
 import quorate
 from quorate import IncompatibleVersion, Unavailable, WritesLost
 from quorate.service.api.items import Change
+from quorate.service.api.messages import Changes
 from quorate.service.recipes.prefix_snapshot import snapshot
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.journal import CallJournal
@@ -95,7 +96,10 @@ async def test_a_listing_from_a_replica_that_lags_is_not_adopted(site: Site) -> 
     bank = await site.open()
     stale = await listing(site)
     await deposit(bank)
-    copy_of(bank).follower._watch._append(stale)
+    events = [(key, item[1:], item.mod_revision, None) for key, item, _ in stale.events]
+    copy_of(bank).follower._watch.take(
+        Changes(0, stale.revision, True, events, False, stale.store_id)
+    )
     await asyncio.sleep(0.01)
     assert await bank.read_local(balance) == 1
     await asyncio.sleep(0.5)
@@ -131,9 +135,9 @@ async def test_a_read_that_waits_for_an_entry_does_not_list_the_log(site: Site) 
     follower = copy_of(bank).follower
     listings = follower._listings
 
-    async def advance_late(change: Change) -> None:
+    async def advance_late(changes: list[Change]) -> None:
         await asyncio.sleep(1)
-        await MachineFollower._advance(follower, change)
+        await MachineFollower._advance(follower, changes)
 
     site.patch(follower, "_advance", advance_late)
     await deposit(other)
@@ -295,7 +299,7 @@ async def test_the_deletion_of_a_head_that_a_copy_has_not_adopted_does_not_stop_
         await watch.next()
         await site.log.delete()
         deletion = await watch.next()
-    assert MachineFollower(site.log, Document(), None)._parse(deletion) == (None, None, [])
+    assert MachineFollower(site.log, Document(), None)._parse([deletion]) == (None, None, [])
 
 
 # The user's code.
@@ -468,10 +472,10 @@ async def test_a_copy_that_lags_reports_that_and_skips_to_a_snapshot(site: Site)
             self.applied += 1
             return super().apply(command)
 
-    async def advance_slowly(change: Change) -> None:
+    async def advance_slowly(changes: list[Change]) -> None:
         await asyncio.sleep(1)
         reasons.update(problem.reason for problem in site.client.health().problems)
-        await MachineFollower._advance(follower, change)
+        await MachineFollower._advance(follower, changes)
 
     reasons: set[str] = set()
     writer, slow = await site.open_machine(Counter()), await site.open_machine(Slow(), site.client)
@@ -491,9 +495,9 @@ async def test_a_copy_that_lags_reports_that_and_skips_to_a_snapshot(site: Site)
 
 @on_site
 async def test_a_copy_that_lags_waits_for_its_own_entry(site: Site) -> None:
-    async def advance_slowly(change: Change) -> None:
+    async def advance_slowly(changes: list[Change]) -> None:
         await asyncio.sleep(0.5)
-        await MachineFollower._advance(follower, change)
+        await MachineFollower._advance(follower, changes)
 
     writer, slow = await site.open_machine(Counter()), await site.open_machine(Counter())
     follower = copy_of(slow).follower
@@ -567,9 +571,9 @@ async def test_a_new_listing_is_not_appended_to_the_one_that_a_copy_is_loading(s
 
 @on_site
 async def test_closing_a_copy_ends_the_report_of_its_lag(site: Site) -> None:
-    async def advance_slowly(change: Change) -> None:
+    async def advance_slowly(changes: list[Change]) -> None:
         await asyncio.sleep(1.5)
-        await MachineFollower._advance(follower, change)
+        await MachineFollower._advance(follower, changes)
 
     writer = await site.open_machine(Counter())
     slow = await site.open_machine(Counter(), site.client)

@@ -440,3 +440,13 @@ async def test_requests_that_wake_the_follower_leave_no_timers_behind(world: Wor
         setup.submit(QUERY)
         await setup.responses()
     assert count_timers(setup.follower) == 1
+
+
+@simulate(seeds=1)
+async def test_the_changes_of_a_write_precede_its_response(world: World) -> None:
+    setup = await started()
+    setup.submit(WATCH)
+    await setup.responses()
+    setup.write(PUT)
+    sent = [type(each) for each in await setup.responses() if type(each) is not messages.Progress]
+    assert sent == [messages.Changes, messages.Written]

@@ -364,7 +364,7 @@ def _updated_table(old: StoredField | None, write: UpdateTable, version: int) ->
     for key, delta in write.items.items():
         before = table.get(key)
         after = table[key] = apply_delta(before, delta)
-        size += item_size(key, after) - item_size(key, before)
+        size += item_size(key, after) if before is None else len(after) - len(before)
     return StoredField(table, version, size)
 
 

@@ -1,16 +1,17 @@
 """Applies the log of a state machine to the copy of one process.
 
 The follower watches the keys of the log. A watch begins with a *listing* of all those keys, which
-`_adopt` compares with the state of the copy. `_advance` then applies each later change.
+`_adopt` compares with the state of the copy. `_advance` then applies the later changes, in
+batches of those that have already arrived.
 """
 
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import logging
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable
+from itertools import islice
 from typing import NamedTuple, Protocol, TypeVar
 
 import msgspec
@@ -56,6 +57,8 @@ logger = logging.getLogger("quorate")
 
 SLICE_S = 0.02
 """How long the follower applies commands before it lets the event loop run and renew leases."""
+BATCH_MAX = 100
+"""The maximum number of changes that are applied as one batch."""
 LARGE_ENTRY_BYTES = 500
 """The size above which an entry counts as large. Entries of the open segment cannot be deleted yet,
 so the writer of a snapshot instead empties the large entries that the snapshot covers."""
@@ -162,6 +165,7 @@ class MachineFollower:
         self._unreported_loss: WritesLost | None = None
         self._now = asyncio.get_running_loop().time
         self._slice_ends_at = 0.0
+        self._batch_size = 1
 
     # For callers.
 
@@ -273,8 +277,7 @@ class MachineFollower:
         try:
             if local_log is not None and (saved := local_log.saved_log()) is not None:
                 await self._install(saved.manifest, saved.snapshot)
-                for entry in saved.entries:
-                    await self._apply(entry)
+                await self._apply(saved.entries)
                 self.store_id, self.is_loaded = saved.store_id, True
                 self.waiters.notify()
         except BadMessage as error:
@@ -296,7 +299,7 @@ class MachineFollower:
                 if change.is_snapshot:
                     await self._adopt(change, watch)
                 else:
-                    await self._advance(change)
+                    await self._advance_batch(change, watch)
                 self._watch = watch
                 self.waiters.notify()
                 # A new listing begins at the latest snapshot, so a copy that lags skips what that
@@ -311,27 +314,41 @@ class MachineFollower:
                 if is_idle:  # the event loop has just run
                     self._slice_ends_at = self._now() + SLICE_S
 
-    async def _advance(self, change: Change) -> None:
-        """Apply the entries and the manifest that a change has added to the log."""
-        contents = self._parse(change)
+    async def _advance_batch(self, first: Change, watch: WatchBuffer) -> None:
+        """Apply a change together with the new entries that are waiting behind it."""
+        # Any other change must begin a batch, because it depends on the entries before it. A
+        # manifest is compared with the state at its checkpoint. And if a deletion overtook an entry
+        # of this process, the caller would never get the result of a call that has been applied.
+        count = self._log.count_appends(islice(watch.changes, self._batch_size - 1))
+        began_at = self._now()
+        await self._advance([first, *watch.pop(count)])
+
+        # The revision and the lag are updated only between batches, so slow commands get batches
+        # that take about one time slice.
+        change_s = (self._now() - began_at) / (1 + count)
+        self._batch_size = max(round(SLICE_S / max(change_s, SLICE_S / BATCH_MAX)), 1)
+
+    async def _advance(self, changes: list[Change]) -> None:
+        """Apply the manifest and the entries that a batch of changes has added to the log."""
+        contents = self._parse(changes)
         if self.manifest is None:
             if contents.head is not None:  # the log has been created
                 raise _Resynchronize
             return
         if contents.manifest is not None:
             self._compare(contents.manifest)
-        for entry in contents.entries:
-            await self._apply(entry)
-        self.revision = change.revision
+        await self._apply(contents.entries)
+        self.revision = changes[-1].revision
 
-    def _parse(self, change: Change) -> LogContents:
-        """Return what a revision has added to the log. Raises ObjectDeleted."""
+    def _parse(self, changes: list[Change]) -> LogContents:
+        """Return what some revisions have added to the log. Raises ObjectDeleted."""
         items = []
-        for key, item, _ in change.events:
-            if item is None and key == self._log.head_key and self.manifest is not None:
-                raise self._deleted()
-            if item is not None and item.value:  # otherwise a snapshot has emptied an old entry
-                items.append(item)
+        for change in changes:
+            for key, item, _ in change.events:
+                if item is None and key == self._log.head_key and self.manifest is not None:
+                    raise self._deleted()
+                if item is not None and item.value:  # otherwise a snapshot has emptied an old entry
+                    items.append(item)
         return self._log.parse(items)
 
     async def _adopt(self, change: Change, watch: WatchBuffer) -> None:
@@ -370,8 +387,7 @@ class MachineFollower:
             self._report_loss()
 
         self._set_origin(change.store_id, contents.head, manifest)
-        for entry in entries:
-            await self._apply(entry)
+        await self._apply(entries)
         self._start_serving(revision)
 
     @property
@@ -441,7 +457,7 @@ class MachineFollower:
             change = await self._log.first_change(watch)
             if change.is_snapshot:
                 raise _Resynchronize
-            entries += self._parse(change).entries
+            entries += self._parse([change]).entries
             revision = change.revision
         if not listed.position.leads_to(manifest.position, entries):
             raise Unavailable(f"the snapshot and the log of {self._log} do not belong together")
@@ -474,10 +490,41 @@ class MachineFollower:
 
     # Applying entries.
 
-    async def _apply(self, stored: StoredEntry) -> None:
-        """Apply the next entry. If this process has sent it, deliver the results."""
-        entry = decode_entry(stored, self.position)
-        results = await self._apply_commands(entry.commands)
+    async def _apply(self, entries: list[StoredEntry]) -> None:
+        """Apply the next entries, and deliver the results of those that this process has sent.
+
+        Commands are applied in time slices, between which the event loop runs.
+        """
+        apply, now = self.machine.apply, self._now
+        self._expect_progress()
+        try:
+            for stored in entries:
+                entry = decode_entry(stored, self.position)
+                results = []
+                for command in entry.commands:
+                    if now() > self._slice_ends_at:
+                        await self._outside_slice(asyncio.sleep(0))
+                        self._slice_ends_at = now() + SLICE_S
+                    results.append(apply(command))
+                self._record(stored, entry)
+
+                own = self.submissions.get(stored.id)
+                if entry.is_checkpoint:
+                    await self._outside_slice(self._begin_checkpoint(stored.id, entry, own))
+                elif self.checkpoint is not None and entry.reports_full_store:
+                    self.checkpoint = self.checkpoint._replace(did_not_fit=True)
+
+                if entry.ends_segment:
+                    self.submissions.end_segment(stored.segment)
+                if own is not None:
+                    own.is_settled = True
+                    if own.on_applied is not None:
+                        own.on_applied(results)
+        finally:
+            self._progress.close()
+
+    def _record(self, stored: StoredEntry, entry: MachineEntry) -> None:
+        """Move the position past an entry whose commands have been applied."""
         if self._local_log is not None:
             self._local_log.save_entry(stored)
         self.position = self.position.after(stored, entry)
@@ -487,46 +534,22 @@ class MachineFollower:
             self.segment_began_at = self.segment_began_at or entry.timestamp
             if len(stored.value) > LARGE_ENTRY_BYTES:
                 self._large_entries[stored.id] = self.position.entries
-        own = self.submissions.get(stored.id)
-        if entry.is_checkpoint:
-            await self._begin_checkpoint(stored.id, entry, own)
-        elif entry.reports_full_store and self.checkpoint is not None:
-            self.checkpoint = self.checkpoint._replace(did_not_fit=True)
-        if entry.ends_segment:
-            self.submissions.end_segment(stored.segment)
-        if own is not None:
-            own.is_settled = True
-            if own.on_applied is not None:
-                own.on_applied(results)
 
-    async def _apply_commands(self, commands: list[bytes]) -> list[object]:
-        """Apply commands in time slices, between which the event loop runs. Returns the results."""
-        apply, now = self.machine.apply, self._now
-        results: list[object] = []
-        while len(results) < len(commands):
-            if now() > self._slice_ends_at:
-                await asyncio.sleep(0)
-                self._slice_ends_at = now() + SLICE_S
-            with self._stall_report():
-                for command in commands[len(results) :]:
-                    results.append(apply(command))
-                    if now() > self._slice_ends_at:
-                        break
-        return results
+    async def _outside_slice(self, work: Awaitable[None]) -> None:
+        """Wait in the middle of a batch, without counting that time as a stall of `apply`."""
+        self._progress.close()
+        self.waiters.notify()  # nobody who waits for an earlier entry must wait for the whole batch
+        await work
+        self._expect_progress()
 
-    def _stall_report(self) -> contextlib.AbstractContextManager[object]:
-        """Return a context manager to wrap around calls of the user's `apply` method.
-
-        If `apply` hangs, a health problem is reported.
-        """
-        if self.machine.kind is ObjectKind.OBJECT:  # its machine runs no code of the user
-            return contextlib.nullcontext()
-        self._progress.expect_progress(
-            HealthReason.STALLED,
-            "apply() has not returned",
-            "correct the state machine, and restart this process",
-        )
-        return contextlib.closing(self._progress)
+    def _expect_progress(self) -> None:
+        """Have a health problem reported if the user's `apply` method hangs from now on."""
+        if self.machine.kind is not ObjectKind.OBJECT:  # an object's machine runs no user code
+            self._progress.expect_progress(
+                HealthReason.STALLED,
+                "apply() has not returned",
+                "correct the state machine, and restart this process",
+            )
 
     async def _begin_checkpoint(
         self, entry_id: str, entry: MachineEntry, own: Submission | None

@@ -22,6 +22,7 @@ import enum
 import hashlib
 import secrets
 from collections.abc import Iterable, Iterator, Sequence
+from operator import attrgetter
 from typing import Annotated, Any, NamedTuple, TypeVar
 
 import msgspec
@@ -206,7 +207,7 @@ class Manifest(msgspec.Struct, frozen=True):
 class LogContents(NamedTuple):
     """The head, manifest and entries of a log, parsed from the keys below `log/`.
 
-    An instance covers either the whole log, or only the keys that were written in one revision.
+    An instance covers either the whole log, or only the keys that were written in some revisions.
     The entries are sorted from oldest to newest.
     """
 
@@ -282,7 +283,7 @@ class MachineKeys:
     def parse(self, items: Iterable[Item]) -> LogContents:
         """Split the items below `watched` into head, manifest and entries. Raises BadMessage."""
         head, manifest, entries = None, None, []
-        for item in sorted(items, key=lambda item: item.create_revision):
+        for item in sorted(items, key=attrgetter("create_revision")):
             if item.key == self.head_key:
                 head = item
             elif item.key == self._manifest_key:
@@ -294,6 +295,16 @@ class MachineKeys:
                 except ValueError:
                     raise BadMessage(f"its log has the unknown key {item.key!r}") from None
         return LogContents(head, manifest, entries)
+
+    def count_appends(self, changes: Iterable[Change]) -> int:
+        """Return how many of the first changes do nothing but append an entry to the log."""
+        count = 0
+        for _, events, is_snapshot, _ in changes:
+            # Once a log exists, only `append` writes its head, and does so after the entry.
+            if is_snapshot or events[-1].key != self.head_key or events[-1].item is None:
+                break
+            count += 1
+        return count
 
     def parse_snapshot(self, items: Iterable[Item]) -> tuple[Manifest, bytes]:
         """Find the latest snapshot among the machine's items. Raises BadMessage."""

@@ -197,6 +197,7 @@ class LogFollower:
     ) -> None:
         self.reader = LogReader(name, copy, access=access)
         self.reader.on_entry = self._on_entry
+        self.reader.on_batch = self._notify_watchers
         self.reader.on_interruption = self._interrupt
         self.problem: str | None = None
         self._open_table = open_table
@@ -555,11 +556,14 @@ class LogFollower:
         for client, write, _ in queued:
             client.send(messages.ErrorResponse.of(write, error))
 
-    def _on_entry(self, entry: bytes, outcomes: Outcomes, revision_before: int) -> None:
+    def _notify_watchers(self) -> None:
         if self._service is not None:
             self._service.watchers.notify()
+
+    def _on_entry(self, entry: bytes, outcomes: Outcomes, revision_before: int) -> None:
         if (queued := self._own.pop(entry, None)) is None:
             return
+        self._notify_watchers()  # as on a replica, a write's changes precede its response
         copy, head = self.reader.copy, self.reader.head
         assert copy is not None
         assert head is not None

@@ -52,6 +52,7 @@ class LogReader:
         clock: The time in the database.
         losses: How often entries that this process had applied have disappeared from the log.
         on_entry: Called after each entry, with its bytes, its outcomes and the revision before it.
+        on_batch: Called after the entries that were read together have been applied.
         on_interruption: Called before the copy is replaced or enters another epoch. Watches and
             sessions cannot simply continue across either.
     """
@@ -70,6 +71,7 @@ class LogReader:
         self.clock = StoreClock()
         self.losses = 0
         self.on_entry: Callable[[bytes, Outcomes, int], None] = lambda *_: None
+        self.on_batch: Callable[[], None] = lambda: None
         self.on_interruption: Callable[[], None] = lambda: None
         self._name = name
         self._is_passive = is_passive
@@ -204,12 +206,13 @@ class LogReader:
             self.on_interruption()
         try:
             for row in tail.rows:
-                revision = machine.revision
+                revision = machine.keyspace.revision
                 outcomes = copy.apply(row)
                 self.on_entry(row.entry, outcomes, revision)
         except CopyDamaged:
             self.discard_copy()
             return False
+        self.on_batch()
         return machine.slot == head.slot
 
     async def _load(self, table: LogTable, head: Head) -> None:
