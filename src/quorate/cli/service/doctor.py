@@ -42,8 +42,8 @@ def doctor_command(
 
     The command detects unreachable replicas, a missing leader and its cause, broken links between
     replicas, diverged data, mismatched versions, full disks, a full store, clock skew, certificates
-    and CAs that expire soon, and a low limit on open files. Each replica also verifies its files
-    and repairs corrupt ones.
+    and CAs that expire soon, a low limit on open files, and an outdated connection string. Each
+    replica also verifies its files and repairs corrupt ones.
 
     In a Byzantine cluster, the command reports each replica whose responses or checkpoints differ
     from those of the other replicas.

@@ -14,12 +14,21 @@ from quorate._util.parameters import Argument, Option
 from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN, exit_on_service_error
 from quorate.cli.service.options import Endpoints, require_store
 from quorate.errors import UsageError
+from quorate.service.admin.connection_update import ConnectionUpdate
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, ReplicaRole, Report
 from quorate.service.config.addresses import client_address
 from quorate.service.config.connection_string import ConnectionString, Credentials
-from quorate.service.config.files import DEFAULT_FOLDER, Config, Replica, load_config, read_config
+from quorate.service.config.files import (
+    CONNECTION_FILE,
+    DEFAULT_FOLDER,
+    Config,
+    Replica,
+    load_config,
+    read_config,
+)
+from quorate.service.config.location import locate
 from quorate.service.transports.kinds import find_target
 
 DEFAULT_DIRECTORY = Path("quorate-data")
@@ -43,6 +52,9 @@ def add_command(
     """Add a member to a cluster.
 
     You can start the new member before or after this command. It votes once it has caught up.
+
+    The command prints the new connection string, and saves it in the file that QUORATE names and
+    in the cluster's file `connection`. Running programs learn of the new member by themselves.
     """
     from quorate.service.admin.cluster_init import checked_name
     from quorate.service.admin.member_change_files import authority_beside, create_config_file
@@ -52,7 +64,8 @@ def add_command(
     authority = None if like is None else authority_beside(like)
     if like is not None:
         checked_name(node)  # it becomes the name of files
-    code = _change(endpoints, Reconfigure(MemberAction.ADD, node, peer, client))
+    request = Reconfigure(MemberAction.ADD, node, peer, client)
+    code = _change(endpoints, request)
     if code == 0 and like is not None and template is not None:
         replicas: dict[str, Replica] = {}
         for report in _reports(endpoints).values():
@@ -65,15 +78,22 @@ def add_command(
                 f"quorate: cannot issue a certificate for {node}: ca.key not found next to {like}; "
                 f"put a certificate and its private key in {node}.pem"
             )
+    if code == 0:
+        _update_connection(endpoints, request, like)
     return code
 
 
 def remove_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
     """Remove a member, even the leader. Stop its process afterwards.
 
-    The command fails unless a majority of the remaining members responds.
+    The command fails unless a majority of the remaining members responds. Like `member add`, it
+    prints and saves the new connection string.
     """
-    return _change(endpoints, Reconfigure(MemberAction.REMOVE, node))
+    request = Reconfigure(MemberAction.REMOVE, node)
+    code = _change(endpoints, request)
+    if code == 0:
+        _update_connection(endpoints, request)
+    return code
 
 
 def lead_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
@@ -177,6 +197,39 @@ def _change(endpoints: str, request: Reconfigure) -> int:
         terminal.warn(f"quorate: {error}; nothing was changed")
         return UNAVAILABLE
     return 0
+
+
+def _update_connection(endpoints: str, change: Reconfigure, like: Path | None = None) -> None:
+    """Print and save the new connection string. A failure only warns: the change has been made."""
+    target = require_store(endpoints)
+    statuses = asyncio.run(target.replicas())
+    if not any(status.report for status in statuses):
+        terminal.warn(
+            "quorate: the change was made, but no replica responds now; update the hosts in the "
+            "connection string yourself"
+        )
+        return
+
+    update = ConnectionUpdate(target.connection_string(), change, statuses)
+    terminal.warn("Programs that start from now on need the hosts in this connection string:")
+    print(update.applied_to(target.connection_string()).reveal(), flush=True)
+    for file in _connection_files(endpoints, like):
+        try:
+            if update.save(file):
+                terminal.warn(f"Updated {file}")
+        except UsageError as error:
+            terminal.warn(f"quorate: the change was made, but {error}")
+
+
+def _connection_files(endpoints: str, like: Path | None) -> list[Path]:
+    """Return the paths at which this machine may keep the cluster's connection string."""
+    files = [Path(CONNECTION_FILE), Path("cluster", CONNECTION_FILE)]  # as `quorate init` writes
+    if like is not None:
+        files.append(like.with_name(CONNECTION_FILE))
+    if isinstance(location := locate(endpoints), str):
+        named = Path(location)
+        files += [named, named / CONNECTION_FILE, named.parent / CONNECTION_FILE]
+    return list(dict.fromkeys(file.absolute() for file in files))
 
 
 def _reports(endpoints: str) -> dict[str, Report]:

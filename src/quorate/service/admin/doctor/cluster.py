@@ -6,10 +6,13 @@ from collections.abc import Iterator, Sequence
 from itertools import permutations
 from statistics import median_low
 
+from quorate.service.admin.connection_update import listed_members
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.api.messages import MemberRole, ReplicaRole, Report
 from quorate.service.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
+from quorate.service.config.addresses import is_path
+from quorate.service.config.connection_string import ConnectionString
 from quorate.service.transports.native.admin import reports_in
 from quorate.service.transports.replica_status import ReplicaStatus
 
@@ -83,6 +86,32 @@ def diagnose(
     yield from _differences(reports)
     yield from _clocks([status for status in statuses if status.report])
     yield from diagnose_each_replica(reports)
+
+
+def diagnose_connection(
+    connection: ConnectionString, statuses: Sequence[ReplicaStatus]
+) -> Iterator[Finding]:
+    """Report the voters that a connection string does not list."""
+    leader = next((report for report in reports_in(statuses) if report.leads), None)
+    if leader is None or any(map(is_path, connection.endpoints)):
+        return
+    listed = listed_members(connection, leader.endpoints, statuses)
+    missing = [
+        f"{node} ({endpoint})"
+        for node, endpoint in leader.endpoints.items()
+        if node not in listed and leader.members.get(node) == MemberRole.VOTER
+    ]
+    if missing:
+        # A user may name one replica for a single command, or a load balancer in front of all.
+        has_other_address = listed != listed_members(connection, leader.endpoints, ())
+        yield Finding(
+            FindingCode.OUTDATED_CONNECTION_STRING,
+            f"the connection string is outdated or incomplete: it lacks {', '.join(missing)}, so a "
+            "program that starts while the listed hosts are down cannot find the cluster",
+            f"change its hosts to {','.join((leader.endpoints | listed).values())}, also in "
+            "QUORATE where your programs run",
+            is_warning=has_other_address or not connection.cluster,
+        )
 
 
 def _diagnose_replica(report: Report) -> Iterator[Finding]:

@@ -6,7 +6,7 @@ import asyncio
 import contextlib
 import time
 
-from quorate.service.admin.doctor.cluster import diagnose
+from quorate.service.admin.doctor.cluster import diagnose, diagnose_connection
 from quorate.service.admin.doctor.findings import Examination, Finding, FindingCode
 from quorate.service.admin.doctor.pbft import diagnose_byzantine
 from quorate.service.api.errors import RequestFailed
@@ -47,7 +47,8 @@ async def examine_replicas(target: ConnectionString) -> Examination:
     if any(finding.code is FindingCode.BROKEN_LINKS for finding in diagnose(earlier)):
         await asyncio.sleep(RECONNECT_S)
     statuses = await survey_cluster(target)
-    return _examination(list(diagnose(statuses, earlier)), reports_in(statuses))
+    findings = [*diagnose(statuses, earlier), *diagnose_connection(target, statuses)]
+    return _examination(findings, reports_in(statuses))
 
 
 async def examine_pbft(target: ConnectionString) -> Examination:

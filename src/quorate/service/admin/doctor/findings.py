@@ -17,6 +17,7 @@ class FindingCode(enum.StrEnum):
     UNREACHABLE = enum.auto()
     MISSING_REPLICA = enum.auto()
     UNUSED_ADDRESS = enum.auto()
+    OUTDATED_CONNECTION_STRING = enum.auto()
     INCOMPATIBLE_VERSION = enum.auto()
     AUTHENTICATION_FAILED = enum.auto()
     # Reasons for having no leader.
