@@ -31,6 +31,7 @@ async def write() -> None:
     await asyncio.sleep(1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["crash", "pause", "isolate"])
 @pytest.mark.parametrize("leader_survives", [True, False])
 @simulate(seeds=3)
@@ -80,6 +81,7 @@ async def test_a_first_start_says_that_it_needs_all_replicas(world: World) -> No
     on_message.assert_not_called()
 
 
+@pytest.mark.slow("True")
 @pytest.mark.parametrize("restarts", [False, True])
 @simulate(seeds=2)
 async def test_a_wiped_replica_is_not_counted_and_is_no_first_start(

@@ -54,7 +54,7 @@ TIMED_OUT = "the call timed out"
 
 def timeout_message(problem: str | None = None) -> str:
     """Return the message for a call that timed out. The message begins with the cause."""
-    return f"{problem or 'the store did not respond'} ({TIMED_OUT})"
+    return f"{problem or 'the store has not responded'} ({TIMED_OUT})"
 
 
 class _Read(msgspec.Struct, eq=False):
