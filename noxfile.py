@@ -519,6 +519,18 @@ def bench_lookups(session: Session) -> None:
 
 
 @part
+def bench_network(session: Session) -> None:
+    """After changing how many round trips a call or a read of a replicated object needs."""
+    same_job(session, "network")
+
+
+@part
+def bench_fixed_load(session: Session) -> None:
+    """After changing how the copies of a replicated object receive or apply changes."""
+    record(session, "objects-fixed-load", "-m", "benchmarks.fixed_load", *session.posargs)
+
+
+@part
 def bench_searches(session: Session) -> None:
     """After changing how a replicated object iterates over its items."""
     same_job(session, "searches")

@@ -1,10 +1,11 @@
 """Runs the same job on a replicated object, on a table of PostgreSQL, and on ZODB.
 
 The job is a scoreboard of 5,000 records. In the part `lookups`, each operation uses one record. In
-the part `searches`, operations look at all records. Each process has one blocking caller. The run
-is aborted unless the points have grown by exactly the number of changes.
+the part `searches`, operations look at all records. The part `network` repeats `lookups` through a
+proxy that delays all data. Each process has one blocking caller. The run is aborted unless the
+points have grown by exactly the number of changes.
 
-To run it: `make bench PART=lookups` or `make bench PART=searches`. ARGS=--help lists the options.
+To run a part: `make bench PART=lookups`. ARGS=--help lists the options.
 """
 
 from __future__ import annotations
@@ -18,14 +19,19 @@ import statistics
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from importlib.metadata import version
+from itertools import product
 from pathlib import Path
 from typing import NamedTuple
+from urllib.parse import urlsplit
+
+import psutil
 
 from benchmarks import lock_services, scoreboards
 from benchmarks.counters import Place
+from benchmarks.delay_proxy import DelayedNetwork
 from benchmarks.machine import describe_machine
 from benchmarks.objects import Barrier, Load, Row, System, in_processes
 from benchmarks.scoreboards import Scoreboard
@@ -81,25 +87,40 @@ def searches(board: Scoreboard) -> dict[str, Mix]:
 
 
 class Part(NamedTuple):
-    """The mixes of a part, its numbers of processes, and the usual duration of its rounds."""
+    """The mixes of a part, its numbers of processes, and the usual duration of its rounds.
+
+    A part without `round_trips_ms` connects to the servers directly.
+    """
 
     mixes: Callable[[Scoreboard], dict[str, Mix]]
     processes: list[int]
     seconds: float
+    round_trips_ms: tuple[int, ...] = ()
 
 
-PARTS = {"lookups": Part(lookups, [1, 12], 3.0), "searches": Part(searches, [1], 2.0)}
+PARTS = {
+    "lookups": Part(lookups, [1, 12], 3.0),
+    "searches": Part(searches, [1], 2.0),
+    "network": Part(lookups, [1, 12], 2.0, round_trips_ms=(1, 5)),
+}
 
 
 @contextlib.contextmanager
-def running_systems() -> Iterator[list[System]]:
-    """Start the servers, and yield the systems that use them."""
+def running_systems(network: DelayedNetwork | None) -> Iterator[list[System]]:
+    """Start the servers, perhaps behind proxies, and yield the systems that use them."""
     with contextlib.ExitStack() as stack:
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="same-job-")))
         url = stack.enter_context(lock_services.postgresql(directory)).places[0]
         port = stack.enter_context(scoreboards.zeo_server(directory / "data.fs"))
+        local = [System("Quorate", "a folder", scoreboards.replicated, str(directory / "store"))]
+        if network is not None:
+            local = []  # a folder serves only its own machine
+            direct = urlsplit(url).port
+            url = url.replace(f":{direct}/", f":{stack.enter_context(network.proxy(direct))}/")
+            port = str(stack.enter_context(network.proxy(int(port))))
+
         yield [
-            System("Quorate", "a folder", scoreboards.replicated, str(directory / "store")),
+            *local,
             System("Quorate", "PostgreSQL", scoreboards.replicated, url),
             System("one UPDATE", "", partial(scoreboards.sql, in_one_statement=True), url),
             System("a transaction", "", partial(scoreboards.sql, in_one_statement=False), url),
@@ -122,51 +143,81 @@ def run_round(mix: Mix, seconds: float) -> Round:
     return Round(writes, reads, time.monotonic() - began_at)
 
 
-class Report(NamedTuple):
-    """One process's rounds for each mix, all its writes, and the growth of the points."""
+def rate_of(together: Sequence[Round]) -> float:
+    """Return the operations per second of all processes in one round."""
+    operations = sum(each.writes + each.reads for each in together)
+    return operations / max(each.seconds for each in together)
 
-    rounds: dict[str, list[Round]]
+
+class Report(NamedTuple):
+    """One process's rounds by round trip and mix, all its writes, and the growth of the points."""
+
+    rounds: dict[tuple[int, str], list[Round]]
     writes: int
     increase: int | None
 
 
 def run_rounds(
-    part: Part, rounds: int, board: Scoreboard, place: Place, barrier: Barrier
+    part: Part,
+    rounds: int,
+    network: DelayedNetwork | None,
+    board: Scoreboard,
+    place: Place,
+    barrier: Barrier,
 ) -> Report:
     """Run the mixes in turn, in step with the other processes."""
     mixes = part.mixes(board)
     before = board.total()  # this also fills the cache of each process
     barrier()
     writes = sum(run_round(mix, 0).writes for mix in mixes.values())  # warms up
-    measured: dict[str, list[Round]] = {name: [] for name in mixes}
-    for _ in range(rounds):
-        for name, mix in mixes.items():
-            barrier()
-            measured[name].append(run_round(mix, part.seconds))
-            writes += measured[name][-1].writes
+
+    measured: dict[tuple[int, str], list[Round]] = {}
+    for _, round_trip_ms, name in product(range(rounds), part.round_trips_ms or [0], mixes):
+        barrier()
+        if network is not None:
+            network.set_round_trip(round_trip_ms)
+        done = run_round(mixes[name], part.seconds)
+        measured.setdefault((round_trip_ms, name), []).append(done)
+        writes += done.writes
     barrier()
+    if network is not None:
+        network.remove_delay()  # the check and the start of the next system are not measured
     return Report(measured, writes, board.total() - before if place.index == 0 else None)
 
 
-def measure(system: System, part: Part, processes: int, rounds: int) -> Iterator[Row]:
-    """Yield a row for each mix. Exits if the system has miscounted."""
+def measure(
+    system: System, part: Part, processes: int, rounds: int, network: DelayedNetwork | None
+) -> Iterator[Row]:
+    """Yield a row for each round trip and mix. Exits if the system has miscounted."""
     load = Load(processes, 1, RECORDS, is_blocking=True)
-    reports: list[Report] = in_processes(system, load, partial(run_rounds, part, rounds))
+    reports: list[Report] = in_processes(system, load, partial(run_rounds, part, rounds, network))
     if reports[0].increase != sum(report.writes for report in reports):
         sys.exit(f"{system.name} has lost or doubled a change under {load}")
-    for mix in reports[0].rounds:
-        rates = []
-        for together in zip(*(report.rounds[mix] for report in reports), strict=True):
-            operations = sum(each.writes + each.reads for each in together)
-            rates.append(operations / max(each.seconds for each in together))
+
+    for round_trip_ms, mix in reports[0].rounds:
+        by_process = (report.rounds[round_trip_ms, mix] for report in reports)
+        rates = list(map(rate_of, zip(*by_process, strict=True)))
         yield {
             "system": system.name,
             "store": system.store,
+            "round_trip_ms": round_trip_ms,
             "processes": processes,
             "mix": mix,
             "per_s": round(statistics.mean(rates), 1),
             "rounds": [round(rate, 1) for rate in rates],
         }
+
+
+def describe_run(*peers: str) -> Row:
+    """Return the machine, how busy it is, and the versions of some packages."""
+    return {
+        "machine": describe_machine(),
+        "load_before": round(os.getloadavg()[0], 1),
+        # The load average still includes a benchmark that has just ended, and this figure does not.
+        "busy_percent_before": round(psutil.cpu_percent(interval=1)),
+        "records": RECORDS,
+        "peers": {name: version(name) for name in peers},
+    }
 
 
 def main() -> None:
@@ -178,20 +229,25 @@ def main() -> None:
     parser.add_argument("--seconds", type=float, help="the duration of a round")
     options, began_at = parser.parse_args(), time.monotonic()
     usual = PARTS[options.part]
-    part = Part(usual.mixes, options.processes or usual.processes, options.seconds or usual.seconds)
-    output = {
-        "machine": describe_machine(),
-        "load_before": round(os.getloadavg()[0], 1),
-        "rounds": options.rounds,
-        "seconds": part.seconds,
-        "records": RECORDS,
-        "peers": {name: version(name) for name in PEERS},
-    }
+    part = usual._replace(
+        processes=options.processes or usual.processes, seconds=options.seconds or usual.seconds
+    )
+    output = describe_run(*PEERS) | {"rounds": options.rounds, "seconds": part.seconds}
+    scoreboards.preload()
+
+    network = None
+    if part.round_trips_ms:
+        network = DelayedNetwork()
+        output["measured_round_trips_ms"] = {
+            wanted: round(network.calibrate(wanted), 2) for wanted in part.round_trips_ms
+        }
+        network.remove_delay()
+
     rows = []
-    with running_systems() as systems:
+    with running_systems(network) as systems:
         for processes in part.processes:
             for system in systems:
-                for row in measure(system, part, processes, options.rounds):
+                for row in measure(system, part, processes, options.rounds, network):
                     print(f"{time.monotonic() - began_at:3.0f} s", *row.values(), file=sys.stderr)
                     rows.append(row)
     output |= {"rows": rows, "total_s": round(time.monotonic() - began_at)}

@@ -51,6 +51,18 @@ class Scoreboard(NamedTuple):
     local: Reads | None = None
 
 
+def preload() -> None:
+    """Import the lazy parts of the systems, so that each forked process need not do so again."""
+    import django.db.models
+    import django.urls
+    import django.utils.log  # noqa: F401
+
+    import quorate.service.recipes.replicated.object_copy
+    import quorate.service.transports.native.folder
+    import quorate.service.transports.postgres.sharing  # noqa: F401
+    from quorate import Client, Replicated  # noqa: F401
+
+
 def _first_players(count: int) -> Iterable[tuple[int, str, int]]:
     return ((key, f"Player {key}", key % 97) for key in range(count))
 
