@@ -100,7 +100,7 @@ def test_a_listing_is_not_part_of_a_batch() -> None:
 
 
 @on_site
-async def test_a_caller_does_not_wait_for_the_slow_commands_after_its_own(site: Site) -> None:
+async def test_a_waiter_does_not_wait_for_the_slow_commands_after_its_entry(site: Site) -> None:
     class Slow(Counter):
         def apply(self, command: bytes) -> bytes:
             time.sleep(2 * SLICE_S if command == b"100" else 0)
@@ -108,10 +108,10 @@ async def test_a_caller_does_not_wait_for_the_slow_commands_after_its_own(site: 
 
     slow, writer = await site.open_machine(Slow()), await site.open_machine(Counter())
     await slow.submit(b"1")
+    follower = copy_of(slow).follower
     async with arriving_together(site, slow):
-        call = asyncio.create_task(slow.submit(b"1"))
-        await asyncio.sleep(0.1)
+        waiter = asyncio.create_task(follower.waiters.wait(lambda: follower.position.entries > 1))
         for _ in range(20):
             await writer.submit(b"100")
-    assert await call == b"2"
-    assert copy_of(slow).follower.machine.instance.total < 1000
+    await waiter
+    assert follower.position.entries < 10
