@@ -37,10 +37,10 @@ from msgspec.structs import replace
 from quorate import AsyncClient
 from quorate._util import tls
 from quorate.runtime.disk import used_mark
-from quorate.service.admin.certificates import CA_FILE, Authority
 from quorate.service.admin.cluster_init import with_certificate
 from quorate.service.api.messages import PAGE_BYTES
 from quorate.service.config.addresses import address
+from quorate.service.config.certificates import CA_FILE, Authority
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.transports.etcd.url import EtcdUrl
 from quorate.testing import FaultyCluster

@@ -35,7 +35,7 @@ PORT = re.compile(r"\b73\d\d\b")
 ETCD_URL = "etcd://127.0.0.1:2379"
 POSTGRES_URL = "postgresql://db.example.com/shop"
 VARIES = (
-    (re.compile(r"\b(qrt_|sha256:)[0-9a-f]{64}|\b(qrt_|sha256:)…"), "#"),  # of a new cluster
+    (re.compile(r"\b(qrt_|sha256:)[0-9a-f]{64,}|\b(qrt_|sha256:)…"), "#"),  # of a new cluster
     (re.compile(r"(?<=operator=1:)([0-9a-f]{64}|…)"), "#"),
     (re.compile(r"(?<=QUORATE=)/\S+(?=/cluster/connection)"), "#"),  # the current directory
     (re.compile(r"/(folder|quorate)-\w+\?"), "/#?"),
@@ -159,5 +159,5 @@ def printed(command: str, capsys: pytest.CaptureFixture[str]) -> str:
     capsys.readouterr()
     run(words)
     out, err = capsys.readouterr()
-    assert not err, err
+    assert not err or "--embedded" in command, err  # that command gives its advice on stderr
     return f"$ {command}\n{out}"

@@ -41,7 +41,7 @@ ALLOWED = {
     "cli/service/serve.py": 1,
     "service/admin/directory_rebuild.py": 1,
     "service/admin/local_cluster_configs.py": 3,
-    "service/admin/cluster_init.py": 4,
+    "service/admin/cluster_init.py": 5,
     "service/admin/local_cluster.py": 1,
     "service/admin/pbft_rekey.py": 1,
     "service/admin/restore.py": 1,

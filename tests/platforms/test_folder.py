@@ -83,7 +83,7 @@ def test_a_server_accepts_more_clients_than_select_can_watch_on_windows(director
     with Client(directory, timeout=HANG_S) as client, contextlib.ExitStack() as connections:
         client.put("colour", "green")
         for _ in range(600):
-            connection = local_sockets._connect(directory / SOCKET, HANG_S)
+            connection = local_sockets.connect_blocking(directory / SOCKET, HANG_S)
             assert connections.enter_context(connection).recv(1)  # the server's greeting
         assert client.get("colour").value == b"green"
 

@@ -35,7 +35,6 @@ from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.runtime.message_codec import MessageCodec
 from quorate.runtime.send_queue import ARRAY_OF_1, Reassembler
 from quorate.runtime.wal import Wal
-from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import replicas_on, with_keys
 from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.api import messages, store_format, values
@@ -44,6 +43,7 @@ from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.watch_messages import Push
 from quorate.service.api.users import Role, User
+from quorate.service.config.certificates import Authority
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import Members, Tls, load_config
 from quorate.service.etcd import grpc, schema
@@ -410,7 +410,7 @@ CA_PEM = PEM[PEM.rindex(b"-----BEGIN CERTIFICATE") :]
 
 
 @fuzzed(
-    "service/server/tls.py service/admin/certificates.py",
+    "service/server/tls.py service/config/certificates.py",
     lambda _: [ssl.PEM_cert_to_DER_cert(CA_PEM.decode())],
     UsageError,
 )

@@ -20,10 +20,10 @@ from quorate._util import tls
 from quorate._util.files import write_file
 from quorate.cli import run
 from quorate.errors import UsageError
-from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.api import messages
 from quorate.service.config.addresses import address
+from quorate.service.config.certificates import Authority
 from quorate.service.config.connection_string import ConnectionString, Credentials
 from quorate.service.config.files import Tls, load_config, save_config
 from quorate.service.server.auth import Principal

@@ -270,3 +270,9 @@ def release_pages(content: mmap.mmap | UnmappedFile) -> None:
     """Let the pages of a `view` that were read no longer count as the memory of this process."""
     if sys.platform != "win32" and not isinstance(content, UnmappedFile):
         content.madvise(mmap.MADV_DONTNEED)
+
+
+def state_directory(application: str) -> str:
+    """Return where an application keeps this user's lasting data. The path may begin with ~."""
+    variable = "LOCALAPPDATA" if sys.platform == "win32" else "XDG_STATE_HOME"
+    return os.path.join(os.environ.get(variable) or "~/.local/state", application)

@@ -53,7 +53,9 @@ async def connect(protocol: asyncio.Protocol, path: Path) -> asyncio.Transport:
     if sys.platform == "win32":
         return await loopback_sockets.connect(protocol, path)
     loop = asyncio.get_running_loop()
-    transport, _ = await loop.create_unix_connection(lambda: protocol, sock=_connect(path, 0))
+    transport, _ = await loop.create_unix_connection(
+        lambda: protocol, sock=connect_blocking(path, 0)
+    )
     return transport
 
 
@@ -62,7 +64,7 @@ def check_listening(path: Path) -> None:
     if sys.platform == "win32":
         loopback_sockets.read_endpoint(path)
     else:
-        _connect(path, 0).close()
+        connect_blocking(path, 0).close()
 
 
 def ping(path: Path, timeout_s: float) -> bytes:
@@ -70,11 +72,12 @@ def ping(path: Path, timeout_s: float) -> bytes:
 
     Raises TimeoutError if it does neither.
     """
-    with _connect(path, timeout_s) as connection:
+    with connect_blocking(path, timeout_s) as connection:
         return connection.recv(1)
 
 
-def _connect(path: Path, timeout_s: float) -> socket.socket:
+def connect_blocking(path: Path, timeout_s: float) -> socket.socket:
+    """Connect to the process that listens at a path, and return a socket with that timeout."""
     if sys.platform == "win32":
         return loopback_sockets.connect_blocking(path, timeout_s)
     connection = socket.socket(socket.AF_UNIX)

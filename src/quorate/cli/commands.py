@@ -238,6 +238,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
             f"{SERVICE}.init:init_command",
             "Create the configuration and certificates of a cluster.",
             [
+                "quorate init host1 host2 host3 --embedded",
                 "quorate init host1 host2 host3",
                 "quorate init host1 host2 host3 host4 --protocol pbft",
             ],
@@ -250,7 +251,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         "serve": Command(
             f"{SERVICE}.serve:serve_command",
             "Run one replica until SIGTERM or Ctrl-C.",
-            ["quorate serve --config /etc/quorate/n1.toml"],
+            ["quorate serve --config /etc/quorate/n1.toml", "quorate serve"],
         ),
         "raise-format": Command(
             f"{SERVICE}.status:raise_format_command",
@@ -260,7 +261,10 @@ SECTIONS: dict[str, dict[str, Command]] = {
         "member add": Command(
             f"{SERVICE}.members:add_command",
             "Add a member to a cluster.",
-            ["quorate member add n4 --peer host4:7101 --client host4:7001 --like n1.toml"],
+            [
+                "quorate member add n4 --peer host4:7101 --client host4:7001 --like n1.toml",
+                "quorate member add host4",
+            ],
         ),
         "member remove": Command(
             f"{SERVICE}.members:remove_command", "Remove a member.", ["quorate member remove n4"]
@@ -299,6 +303,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
                 "quorate restore monday.backup ./restored",
                 "quorate restore monday.backup postgresql://db.example.com/shop",
                 "quorate restore monday.backup ./new host1 host2 host3",
+                "quorate restore monday.backup host1 host2 host3 --embedded",
             ],
         ),
         "verify-backup": Command(

@@ -21,8 +21,7 @@ from quorate import AsyncClient, TlsError, Unavailable
 from quorate._util import tls
 from quorate.errors import BadMessage, UsageError
 from quorate.runtime.handshake import AuthenticatedLink, Cluster
-from quorate.service.admin import certificates, revocation
-from quorate.service.admin.certificates import Authority, record_issued
+from quorate.service.admin import revocation
 from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.admin.member_change_files import authority_beside, create_config_file
 from quorate.service.admin.pbft_rekey import OperatorFiles
@@ -31,6 +30,8 @@ from quorate.service.admin.rollout import Rollout
 from quorate.service.admin.rotation import PLAN_FILE, Rotation, Step
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Unsupported
+from quorate.service.config import certificates
+from quorate.service.config.certificates import Authority, record_issued
 from quorate.service.config.files import Protocol, Replica, Tls, load_config, read_config
 from quorate.service.server.auth import Principal
 from quorate.service.server.main import serve

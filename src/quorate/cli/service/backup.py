@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import os
 import secrets
+import sys
 import time
 from pathlib import Path
 from typing import Annotated
@@ -18,16 +20,24 @@ from quorate._util.progress import progress_on_stderr
 from quorate._util.sizes import format_count
 from quorate.cli.service.databases import read_url
 from quorate.cli.service.failures import exit_on_service_error
-from quorate.cli.service.init import Insecure, print_next_steps, print_replicas
+from quorate.cli.service.init import Insecure, print_embedded, print_next_steps, print_replicas
 from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.admin.backup import save_store
+from quorate.service.admin.cluster_init import init_embedded
 from quorate.service.admin.force_new_cluster import salvage
-from quorate.service.admin.restore import ClusterRestore, lock_wait_s, restore, restore_new_cluster
+from quorate.service.admin.restore import (
+    ClusterRestore,
+    lock_wait_s,
+    restore,
+    restore_embedded,
+    restore_new_cluster,
+)
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import RaiseTokens
 from quorate.service.config.addresses import URL, redact
+from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
 from quorate.service.config.location import split_endpoints
 from quorate.service.recipes.core import ClientCore
@@ -167,6 +177,14 @@ def restore_command(
         Protocol, Option(help="The new cluster's protocol. pbft requires at least 4 hosts.")
     ] = "multi_paxos",
     insecure: Insecure = False,
+    embedded: Annotated[
+        bool,
+        Option(
+            "--embedded",
+            help="Create an embedded cluster, and print its connection string. List the hosts "
+            "without a folder, and run the command on one of them.",
+        ),
+    ] = False,
     wait: Annotated[
         float | None,
         time_option(
@@ -197,7 +215,7 @@ def restore_command(
     Locks and group memberships are not restored.
     """
     folder = Path(destination)
-    if not hosts and (folder / CLUSTER_FILE).exists():
+    if not hosts and not embedded and (folder / CLUSTER_FILE).exists():
         if insecure or protocol != "multi_paxos":
             raise UsageError(
                 f"--protocol and --insecure are for a new cluster, but {folder} has its settings"
@@ -208,6 +226,9 @@ def restore_command(
             "--wait and --without require the directory of `quorate init`, and no hosts; got "
             f"{redact(destination)}"
         )
+    if embedded:
+        hosts = split_endpoints(" ".join([destination, *(hosts or [])]))
+        return _restore_embedded(file, init_embedded(hosts, insecure=insecure, protocol=protocol))
     if URL.match(destination) or destination.startswith("env:"):  # a typo must not become a folder
         if hosts or protocol != "multi_paxos":
             raise UsageError("hosts and --protocol are for a cluster; pass a folder, not a URL")
@@ -256,6 +277,17 @@ def _restore_new_cluster(
     _print_restored(folder, info)
     print(_where_the_data_is(ClusterRestore(folder).restore_file))
     print_next_steps(folder, connection, reveal=False)
+
+
+def _restore_embedded(file: Path, connection: ConnectionString) -> None:
+    # If the programs run as another user than this command, no replica finds the restored data.
+    # They must then report an error, and not continue with an empty store.
+    connection = replace(connection, bootstrap=False)
+    with progress_on_stderr() as on_progress:
+        info, folder = asyncio.run(restore_embedded(file, connection, on_progress=on_progress))
+    with contextlib.redirect_stdout(sys.stderr):
+        _print_restored(folder, info)
+    print_embedded(connection)
 
 
 def _where_the_data_is(file: Path) -> str:

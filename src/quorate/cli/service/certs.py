@@ -38,7 +38,7 @@ def renew_command(
 
     A running replica reloads the file within seconds, without dropping its connections.
     """
-    from quorate.service.admin.certificates import Authority  # --help needs no extra
+    from quorate.service.config.certificates import Authority  # --help needs no extra
 
     authority = Authority.load(directory)
     known = [file.stem for file in sorted(directory.glob("*.toml")) if file.name != CLUSTER_FILE]
@@ -69,7 +69,7 @@ def issue_command(
     The command prints a connection string that uses the certificate. The PEM file also contains the
     private key.
     """
-    from quorate.service.admin.certificates import Authority
+    from quorate.service.config.certificates import Authority
 
     authority = Authority.load(directory)
     members = load_members(directory / CLUSTER_FILE)
@@ -89,8 +89,8 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
 
     The command reads only the cluster's directory, and does not contact the replicas.
     """
-    from quorate.service.admin.certificates import read_issued
     from quorate.service.admin.rollout import Rollout
+    from quorate.service.config.certificates import read_issued
 
     rollout = Rollout(directory, lambda: None, 0)
     config = rollout.configs()[0]
@@ -121,7 +121,7 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
 
 
 def _write(file: Path, pem: bytes, directory: Path) -> None:
-    from quorate.service.admin.certificates import read_issued, record_issued
+    from quorate.service.config.certificates import read_issued, record_issued
 
     with explain_os_errors(f"cannot write to {directory}"):
         record_issued(directory, pem)

@@ -8,8 +8,10 @@ from typing import Annotated
 from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
-from quorate.service.admin.cluster_init import init_cluster, is_local
+from quorate.errors import UsageError
+from quorate.service.admin.cluster_init import init_cluster, init_embedded, is_local
 from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.embedded import replicas_of
 from quorate.service.config.files import (
     CLUSTER_FILE,
     CONNECTION_FILE,
@@ -20,6 +22,7 @@ from quorate.service.config.files import (
 from quorate.service.config.location import resolve, split_endpoints
 
 DEFAULT_DIRECTORY = Path("cluster")
+TWO_REPLICAS = "With two replicas, the cluster is unavailable if either fails. Three tolerate one."
 Insecure = Annotated[
     bool,
     Option(
@@ -32,6 +35,14 @@ Etcd = Annotated[bool, Option("--etcd", help="Also serve the etcd API, on the cl
 
 def init_command(
     hosts: Annotated[list[str], Argument(metavar="HOST…", help="The host of each replica.")],
+    embedded: Annotated[
+        bool,
+        Option(
+            "--embedded",
+            help="Write no files, and print one connection string with which your programs start "
+            "the replicas themselves.",
+        ),
+    ] = False,
     directory: Annotated[
         Path, Option("--dir", help="The directory to create for the files.")
     ] = DEFAULT_DIRECTORY,
@@ -53,11 +64,22 @@ def init_command(
     and probes. If you write HOST:PORT, the ports are PORT, PORT + 100 and PORT + 200. With pbft,
     clients use both 7001 and 7101.
 
-    The replicas are named n1, n2, and so on, unless you write NAME=HOST.
+    The replicas are named n1, n2, and so on, unless you write NAME=HOST. Embedded replicas are
+    named after their hosts, and serve no metrics by default.
     """
+    hosts = split_endpoints(" ".join(hosts))
+    if embedded:
+        if etcd or directory != DEFAULT_DIRECTORY:
+            raise UsageError(
+                "--embedded cannot be combined with --etcd or --dir; to choose where the replicas "
+                "keep their data, set QUORATE_DIRECTORY on each host"
+            )
+        connection = init_embedded(hosts, name=name, insecure=insecure, protocol=protocol)
+        return print_embedded(connection, json=json)
+
     connection = init_cluster(
         directory,
-        split_endpoints(" ".join(hosts)),
+        hosts,
         name=name,
         insecure=insecure,
         etcd=etcd,
@@ -68,6 +90,20 @@ def init_command(
         terminal.print_json({"connection": connection.reveal(), "replicas": replicas})
     else:
         print_next_steps(directory, connection, reveal=True)
+
+
+def print_embedded(connection: ConnectionString, *, json: bool = False) -> None:
+    """Print the string of an embedded cluster on stdout, and the next steps on stderr."""
+    if json:
+        replicas = {node: replica.client for node, replica in replicas_of(connection).items()}
+        return terminal.print_json({"connection": connection.reveal(), "replicas": replicas})
+
+    print(connection.reveal(), flush=True)
+    terminal.warn("Set QUORATE to this string on each host, and start your program there.")
+    terminal.warn("The first start needs all hosts. After that, a majority is enough.")
+    terminal.warn("Save the string, and keep it secret: it gives full control of the cluster.")
+    if len(connection.endpoints) == 2:
+        terminal.warn(TWO_REPLICAS)
 
 
 def print_replicas(directory: Path) -> None:
@@ -83,7 +119,7 @@ def print_replicas(directory: Path) -> None:
         files = f"{shell.quote(str(directory / node))}.{'*' if is_secure else 'toml'}"
         print(f"  {endpoint}  {files}  quorate serve --config {node}.toml")
     if len(replicas) == 2:
-        print("With two replicas, the cluster is unavailable if either fails. Three tolerate one.")
+        print(TWO_REPLICAS)
 
 
 def print_next_steps(directory: Path, connection: ConnectionString, *, reveal: bool) -> None:

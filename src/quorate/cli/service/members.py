@@ -12,7 +12,7 @@ from typing import Annotated
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Option
 from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN, exit_on_service_error
-from quorate.cli.service.options import Endpoints, require_store
+from quorate.cli.service.options import Endpoints, embedded_cluster, require_store
 from quorate.errors import UsageError
 from quorate.service.admin.connection_update import ConnectionUpdate
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
@@ -20,6 +20,7 @@ from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, ReplicaRole, Report
 from quorate.service.config.addresses import client_address
 from quorate.service.config.connection_string import ConnectionString, Credentials
+from quorate.service.config.embedded import node_name, replica_folder
 from quorate.service.config.files import (
     CONNECTION_FILE,
     DEFAULT_FOLDER,
@@ -37,8 +38,8 @@ Name = Annotated[str, Argument(metavar="NODE", help="The name of the member.")]
 
 def add_command(
     node: Name,
-    peer: Annotated[str, Option(metavar="HOST:PORT", help="The address for other replicas.")],
-    client: Annotated[str, Option(metavar="HOST:PORT", help="The address for clients.")],
+    peer: Annotated[str, Option(metavar="HOST:PORT", help="The address for other replicas.")] = "",
+    client: Annotated[str, Option(metavar="HOST:PORT", help="The address for clients.")] = "",
     like: Annotated[
         Path | None,
         Option(
@@ -52,6 +53,7 @@ def add_command(
     """Add a member to a cluster.
 
     You can start the new member before or after this command. It votes once it has caught up.
+    For an embedded cluster, pass HOST[:PORT] as the name, without --peer, --client and --like.
 
     The command prints the new connection string, and saves it in the file that QUORATE names and
     in the cluster's file `connection`. Running programs learn of the new member by themselves.
@@ -60,6 +62,16 @@ def add_command(
     from quorate.service.admin.member_change_files import authority_beside, create_config_file
 
     # Validate the arguments before changing the membership.
+    if require_store(endpoints).connection_string().secret is not None:
+        if peer or client or like:
+            raise UsageError(
+                "an embedded replica is named after its address; run `quorate member add "
+                "HOST[:PORT]` without --peer, --client and --like"
+            )
+        replica = Replica.at(node)
+        node, peer, client = node_name(node), replica.peer, replica.client
+    elif not (peer and client):
+        raise UsageError("--peer and --client are required, unless the cluster is embedded")
     template = None if like is None else read_config(like)
     authority = None if like is None else authority_beside(like)
     if like is not None:
@@ -89,7 +101,7 @@ def remove_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
     The command fails unless a majority of the remaining members responds. Like `member add`, it
     prints and saves the new connection string.
     """
-    request = Reconfigure(MemberAction.REMOVE, node)
+    request = Reconfigure(MemberAction.REMOVE, _member_name(node))
     code = _change(endpoints, request)
     if code == 0:
         _update_connection(endpoints, request)
@@ -98,7 +110,7 @@ def remove_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
 
 def lead_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
     """Transfer leadership to a member, for example before maintenance on the current leader."""
-    return _change(endpoints, Reconfigure(MemberAction.LEAD, node))
+    return _change(endpoints, Reconfigure(MemberAction.LEAD, _member_name(node)))
 
 
 def replace_command(
@@ -134,6 +146,13 @@ def replace_command(
         find_config_file,
     )
     from quorate.service.server.data_directory import has_data, move_data_aside
+
+    if directory is None and (connection := embedded_cluster()) is not None:
+        raise UsageError(
+            "an embedded replica is replaced without this command: check that `quorate status` "
+            "shows a leader on another host, and then move "
+            f"{replica_folder(connection.cluster, _member_name(node))} away"
+        )
 
     file: Path | None = find_config_file(node, directory or DEFAULT_DIRECTORY)
     if directory is None and (named := os.environ.get("QUORATE_CONFIG")):
@@ -178,6 +197,11 @@ def replace_command(
         ) from error
     print(f"restart {node}: it will vote once it has caught up")
     return 0
+
+
+def _member_name(text: str) -> str:
+    """Accept HOST:PORT for an embedded replica. No member has a colon in its name."""
+    return node_name(text) if ":" in text else text
 
 
 def _change(endpoints: str, request: Reconfigure) -> int:

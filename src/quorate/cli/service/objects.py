@@ -58,7 +58,7 @@ def objects_command(
     subcommands show, export, import and delete act on a single object. The subcommand check
     compares objects with a new release of your class.
     """
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(endpoints, timeout, namespace, writes=False) as client:
         core = core_of(async_client_of(client))
         objects = loop_of(client).call(control.list_with_current_classes(core))
     if json:
@@ -88,7 +88,7 @@ def show_command(
     json: Json = False,
 ) -> None:
     """Verify an object, and show its class, its size and the beginning of its current state."""
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(endpoints, timeout, namespace, writes=False) as client:
         if state:
             terminal.print_json(_run(client, name, control.current_state))
             return

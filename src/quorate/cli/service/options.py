@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import os
 from typing import Annotated
 
 from quorate._util.parameters import Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
+from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.config.location import STRAY_CHARACTERS, default_location
 from quorate.service.transports.kinds import find_target
@@ -47,3 +49,11 @@ def require_store(endpoints: str, may_create: bool = False) -> StoreTarget:
         target.check_client()  # it has a better message if a connection file was meant
         raise UsageError(target.explain_absence(endpoints))
     return target
+
+
+def embedded_cluster() -> ConnectionString | None:
+    """Return $QUORATE if it names an embedded cluster, and no variable configures a replica."""
+    if not os.environ.get("QUORATE") or os.environ.keys() & {"QUORATE_CONFIG", "QUORATE_REPLICAS"}:
+        return None
+    connection = find_target(None).connection_string()
+    return None if connection.secret is None else connection

@@ -20,6 +20,7 @@ from quorate._platform import shell
 from quorate._platform.signals import STOP_SIGNALS, existing
 from quorate._util.parameters import Option
 from quorate.cli.service.init import Etcd
+from quorate.cli.service.options import embedded_cluster
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId
 from quorate.service.admin.local_cluster_configs import prepare
@@ -150,9 +151,21 @@ def serve_command(
     Environment variables override the settings in the configuration file. For example,
     QUORATE_DIRECTORY overrides `directory`, and QUORATE_TLS_CERT overrides `cert` in the table
     `tls`. If the environment provides all settings, you do not need a file.
+
+    Without a file, if QUORATE is the string from `quorate init --embedded`, the command runs this
+    machine's replica of that cluster. Use this on a host that has no permanent program.
     """
+    if config is None and (connection := embedded_cluster()) is not None:
+        from quorate.service.server.permanent_replica import run_permanent
+
+        if record or adversary:
+            raise UsageError("--record and --adversary require --config")
+        return run_permanent(connection, log_format)
     if config is None and "QUORATE_NODE" not in os.environ:
-        raise UsageError("--config is required; `quorate init` creates the configuration files")
+        raise UsageError(
+            "--config is required, unless QUORATE is the string from `quorate init --embedded`; "
+            "`quorate init` creates the configuration files"
+        )
     if not adversary:
         run_replica(config, record, with_parent=with_parent, log_format=log_format)
         return

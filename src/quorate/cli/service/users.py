@@ -27,7 +27,7 @@ def whoami_command(
     endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: Json = False
 ) -> None:
     """Print the authenticated user and its permissions."""
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, writes=False) as client:
         me = client.users.whoami()
     if json:
         terminal.print_json({"user": me.user, "admin": me.admin, **_permissions(me)})
@@ -126,7 +126,7 @@ def list_roles_command(
 
     The built-in role admin has all permissions, and is not listed.
     """
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, writes=False) as client:
         roles = client.users.roles()
     if json:
         terminal.print_json([{"name": role.name, **_permissions(role)} for role in roles])
@@ -171,7 +171,7 @@ def list_users_command(
     endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: Json = False
 ) -> None:
     """List the users with their roles."""
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, writes=False) as client:
         found = client.users.list()
     if json:
         terminal.print_json([asdict(user) for user in found])
@@ -188,7 +188,7 @@ def usage_command(
 
     The first 2 MiB of a user's sessions do not count as used.
     """
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, writes=False) as client:
         found = client.users.usage()
     if json:
         terminal.print_json([asdict(usage) for usage in found])
@@ -226,9 +226,10 @@ def create_token_command(
     with connect(endpoints, timeout) as client:
         token = client.users.create_token(user, ttl=ttl)
     target = find_target(endpoints).connection_string()
-    # The administrator's own certificate, if there is one, is not passed on.
+    # Neither the administrator's own certificate nor the secret of an embedded cluster is passed
+    # on. With either, the new user could act as the administrator.
     credentials = replace(target.credentials, token=token.secret, cert="", key="")
-    connection = replace(target, credentials=credentials).reveal()
+    connection = replace(target, credentials=credentials, secret=None).reveal()
     if json:
         terminal.print_json({"id": token.id, "token": token.secret, "connection": connection})
     else:
@@ -255,7 +256,7 @@ def list_tokens_command(
     endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: Json = False
 ) -> None:
     """List the IDs of the tokens, grouped by user, oldest first."""
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, writes=False) as client:
         tokens = client.users.tokens()
     if json:
         terminal.print_json([asdict(token) for token in tokens])

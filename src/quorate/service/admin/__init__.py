@@ -1,6 +1,6 @@
 """The procedures behind the commands for operators.
 
-- Creating a cluster: `cluster_init` writes its files, with `certificates`. `local_cluster_configs`
+- Creating a cluster: `cluster_init` writes its files. `local_cluster_configs`
   does the same for a cluster on this machine, which `supervisor` and `local_cluster` run.
 - Changing a cluster: `reconfigure` changes the members, and `member_change_files` updates their
   files. `pbft_rekey` gives a PBFT replica new keys.

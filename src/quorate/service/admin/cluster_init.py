@@ -19,6 +19,7 @@ from quorate.service.api.errors import Unsupported
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.signed_config import new_private_key, signed_by
 from quorate.service.config.addresses import address, client_address, is_loopback
+from quorate.service.config.cluster_secret import ClusterSecret
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import (
     ALL_INTERFACES,
@@ -27,7 +28,6 @@ from quorate.service.config.files import (
     HTTP_PORT_OFFSET,
     KEY_BYTES,
     OPERATOR_KEY_FILE,
-    PEER_PORT_OFFSET,
     Auth,
     Config,
     Etcd,
@@ -40,7 +40,7 @@ from quorate.service.config.files import (
 )
 
 if TYPE_CHECKING:
-    from quorate.service.admin.certificates import Authority
+    from quorate.service.config.certificates import Authority
 
 NAME = re.compile(r"\w[\w.-]{0,62}", re.ASCII)
 """The valid names of a replica or a cluster. They are also used as file names."""
@@ -70,7 +70,7 @@ class NewCluster(Redacted, msgspec.Struct):
         if self.operator_key:
             write_file(directory / OPERATOR_KEY_FILE, f"{self.operator_key}\n".encode())
         if secure:
-            from quorate.service.admin.certificates import Authority  # needs the extra "server"
+            from quorate.service.config.certificates import Authority  # needs the extra "server"
 
             ca = Authority.create(self.members.cluster)
             credentials = replace(connection.credentials, token=new_token(), ca=(ca.fingerprint,))
@@ -122,7 +122,7 @@ def init_cluster(
         UsageError: If a host or the name is invalid, or the directory is in use or not writable.
     """
     members = Members(
-        cluster=checked_name(name or f"quorate-{secrets.token_hex(4)}"),
+        cluster=_cluster_name(name),
         protocol=protocol,
         signed=protocol == "pbft",  # with MACs, any client can depose the primary
         insecure=insecure,
@@ -142,6 +142,41 @@ def init_cluster(
         return cluster.save(directory, secure=not insecure)
 
 
+def init_embedded(
+    hosts: Sequence[str],
+    *,
+    name: str = "",
+    insecure: bool = False,
+    protocol: Protocol = "multi_paxos",
+) -> ConnectionString:
+    """Return the connection string of a new embedded cluster. Raises UsageError."""
+    if protocol == "pbft":
+        raise UsageError(
+            "an embedded cluster cannot use pbft, because its secret gives every host full "
+            "control; leave out --embedded to create a Byzantine cluster"
+        )
+    if insecure:
+        raise UsageError("an embedded cluster always uses TLS; leave out --insecure")
+    if invalid := [host for host in hosts if "=" in host or not client_address(host)[1]]:
+        raise UsageError(f"with --embedded, each host must be HOST[:PORT], got {invalid[0]}")
+
+    endpoints = tuple(replica.client for replica in replicas_on(hosts).values())
+    # Each machine would take a loopback address for its own, and run that replica.
+    if len({is_loopback(address(endpoint)[0]) for endpoint in endpoints}) > 1:
+        raise UsageError(
+            f"either all hosts or none must be loopback addresses, got {' '.join(hosts)}; use "
+            "the names by which the machines reach each other"
+        )
+
+    name = _cluster_name(name)
+    secret = ClusterSecret.generate(name, endpoints)
+    return ConnectionString.embedded(endpoints, name, secret, bootstrap=True)
+
+
+def _cluster_name(given: str) -> str:
+    return checked_name(given or f"quorate-{secrets.token_hex(4)}")
+
+
 def save_connection(connection: ConnectionString, directory: Path) -> None:
     """Write root's connection string into the directory of a cluster. Raises OSError."""
     write_file(directory / CONNECTION_FILE, f"{connection.reveal()}\n".encode())
@@ -149,7 +184,7 @@ def save_connection(connection: ConnectionString, directory: Path) -> None:
 
 def save_certificate(config: Config, authority: Authority, directory: Path) -> Path:
     """Issue a replica's certificate, and return the file that has it. Raises OSError."""
-    from quorate.service.admin.certificates import record_issued  # needs the extra "server"
+    from quorate.service.config.certificates import record_issued  # needs the extra "server"
 
     file = directory / f"{config.node}.pem"
     is_byzantine = config.protocol == "pbft"
@@ -206,10 +241,7 @@ def replicas_on(hosts: Sequence[str]) -> dict[str, Replica]:
     replicas = {}
     for number, text in enumerate(hosts, 1):
         name, _, endpoint = text.rpartition("=")
-        host, port = client_address(endpoint)
-        host = f"[{host}]" if ":" in host else host
-        replica = Replica(f"{host}:{port + PEER_PORT_OFFSET}", f"{host}:{port}")
-        replicas[checked_name(name or f"n{number}")] = replica
+        replicas[checked_name(name or f"n{number}")] = Replica.at(endpoint)
     used = [address(at) for replica in replicas.values() for at in (replica.peer, replica.client)]
     if len(replicas) < len(hosts):
         raise UsageError(f"replica names must be unique, got {' '.join(hosts)}")

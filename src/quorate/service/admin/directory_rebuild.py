@@ -9,11 +9,11 @@ from msgspec.structs import replace
 from quorate._util import tls
 from quorate._util.files import explain_os_errors, write_file
 from quorate.errors import UsageError
-from quorate.service.admin.certificates import CA_FILE, CA_KEY_FILE, CHAIN_FILE
 from quorate.service.admin.cluster_init import save_connection
 from quorate.service.admin.rollout import replica_files
 from quorate.service.api.auth_tokens import hash_token, new_token
 from quorate.service.api.errors import Unsupported
+from quorate.service.config.certificates import CA_FILE, CA_KEY_FILE, CHAIN_FILE
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import (
     CLUSTER_FILE,

@@ -23,14 +23,14 @@ from quorate.service.config.files import (
 )
 
 if TYPE_CHECKING:
-    from quorate.service.admin.certificates import Authority
+    from quorate.service.config.certificates import Authority
 
 
 def authority_beside(template: Path) -> Authority | None:
     """Return the CA of `quorate init` if it is next to a member's file. Raises UsageError."""
     if read_config(template).tls is None:
         return None
-    from quorate.service.admin.certificates import CA_KEY_FILE, Authority
+    from quorate.service.config.certificates import CA_KEY_FILE, Authority
 
     return Authority.load(template.parent) if (template.parent / CA_KEY_FILE).exists() else None
 

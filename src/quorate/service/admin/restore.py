@@ -12,7 +12,13 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from quorate._platform.files import make_private_directory
-from quorate._util.files import check_links, explain_os_errors, temporary_beside, write_file
+from quorate._util.files import (
+    check_links,
+    explain_os_errors,
+    make_directory,
+    temporary_beside,
+    write_file,
+)
 from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk
@@ -25,9 +31,11 @@ from quorate.service.api.messages import LEASED_PREFIXES, RevokeToken
 from quorate.service.api.pbft import size_limits
 from quorate.service.api.values import prefix_end
 from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.embedded import own_nodes, replica_folder
 from quorate.service.config.files import (
     CLUSTER_FILE,
     RESTORE_SUFFIX,
+    Config,
     Protocol,
     load_members,
     read_config,
@@ -35,6 +43,7 @@ from quorate.service.config.files import (
 )
 from quorate.service.config.location import resolve
 from quorate.service.server.data_directory import write_data_directory
+from quorate.service.server.embedded_replica import replica_config
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.store.backup_file import BackupInfo, read_backup
 from quorate.service.store.cursor import LEASE, VALUE
@@ -89,6 +98,31 @@ async def restore_new_cluster(
         info, store = read_backup(file, on_progress=on_progress)
         cluster.write(store)
         return info, resolve(staging)
+
+
+async def restore_embedded(
+    file: Path, connection: ConnectionString, *, on_progress: OnProgress = no_progress
+) -> tuple[BackupInfo, Path]:
+    """Give this machine's replica of a new embedded cluster the store of a backup.
+
+    Returns:
+        The description of the backup, and the replica's folder.
+
+    Raises:
+        UsageError: If the backup is unusable, this machine is none of the hosts, or the folder
+            cannot be written.
+    """
+    node = own_nodes(connection)[0]
+    folder = replica_folder(connection.cluster, node)
+    info, store = read_backup(file, on_progress=on_progress)
+
+    with explain_os_errors(f"cannot create {folder}"):
+        make_directory(folder.parent)
+    with _staged(folder) as staging:
+        config = replica_config(connection, node, staging)
+        _revoke_former_root(store, config)
+        await write_data_directory(store, config, on_progress=on_progress)
+    return info, folder
 
 
 class ClusterRestore:
@@ -173,12 +207,7 @@ class ClusterRestore:
         store.detach_from_original(new_origin())
         store.slot = 0
         store.members = b""
-        # Revoke a former token of root now. The one in the settings replaces it only on first use,
-        # and until then anyone with the former connection string would be root.
-        auth = self._configs[0].auth
-        known = store.users.root_hashes
-        if known and auth is not None and auth.root_token_hash not in known:
-            store.users.apply(RevokeToken(token_id(known[-1])))
+        _revoke_former_root(store, self._configs[0])
         if self._operator is not None:
             store.set_clock(int(1000 * time.time()))  # PBFT's agreed clock follows wall-clock time
         save_store(store, members.instance, self.restore_file)
@@ -205,6 +234,14 @@ def lock_wait_s(info: BackupInfo, store: StateMachine) -> float:
         for _, item in store.keyspace.items(prefix, prefix_end(prefix))
     )
     return max([LOCK_WAIT_MIN_S, *(store.leases[item[LEASE]].ttl_ms / 1000 for item in held)])
+
+
+def _revoke_former_root(store: StateMachine, config: Config) -> None:
+    # The token in the settings replaces a former token of root only on first use, and until then
+    # anyone with the former connection string would be root.
+    known = store.users.root_hashes
+    if known and config.auth is not None and config.auth.root_token_hash not in known:
+        store.users.apply(RevokeToken(token_id(known[-1])))
 
 
 def _check_fits_pbft(store: StateMachine) -> None:

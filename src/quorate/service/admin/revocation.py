@@ -10,9 +10,9 @@ from msgspec.structs import replace
 
 from quorate._util.files import explain_os_errors
 from quorate.errors import UsageError
-from quorate.service.admin.certificates import Authority, read_issued
 from quorate.service.admin.cluster_init import save_certificate
 from quorate.service.admin.rollout import Rollout
+from quorate.service.config.certificates import Authority, read_issued
 from quorate.service.config.files import KEY_ID_PATTERN
 from quorate.service.config.trust import CERTIFICATE_ERRORS, is_ca, key_id, read_certificates
 

@@ -11,9 +11,9 @@ from msgspec.structs import replace
 
 from quorate._util.files import explain_os_errors
 from quorate.errors import UsageError
-from quorate.service.admin.certificates import CA_FILE
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import CredentialStatus
+from quorate.service.config.certificates import CA_FILE
 from quorate.service.config.files import (
     CLUSTER_FILE,
     Config,

@@ -21,11 +21,11 @@ from quorate._util.files import explain_os_errors, read_file, write_file
 from quorate._util.redaction import Redacted
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
-from quorate.service.admin import certificates
-from quorate.service.admin.certificates import CA_FILE, CA_KEY_FILE, CHAIN_FILE, Authority
 from quorate.service.admin.cluster_init import save_certificate, save_connection
 from quorate.service.admin.rollout import Rollout
 from quorate.service.api.errors import Unsupported
+from quorate.service.config import certificates
+from quorate.service.config.certificates import CA_FILE, CA_KEY_FILE, CHAIN_FILE, Authority
 from quorate.service.config.files import CONNECTION_FILE, KEY_BYTES, Config
 from quorate.service.config.location import read_connection_string
 from quorate.service.config.trust import has_signed, key_id, read_certificates, to_der, to_pem

@@ -28,6 +28,7 @@ from quorate.service.api.messages import RaiseFormat
 from quorate.service.api.store_format import check_members
 from quorate.service.transports.etcd.target import EtcdCluster
 from quorate.service.transports.native.admin import reports_in
+from quorate.service.transports.native.embedded import EmbeddedCluster
 from quorate.service.transports.native.folder import Folder
 from quorate.service.transports.native.paxos import PaxosCluster
 from quorate.service.transports.native.target import NativeTarget
@@ -282,6 +283,7 @@ class EtcdAdmin(StoreAdmin[EtcdCluster]):
 ADMINS: dict[type[StoreTarget], type[StoreAdmin[Any]]] = {
     Folder: FolderAdmin,
     PaxosCluster: NativeAdmin,
+    EmbeddedCluster: NativeAdmin,
     PbftCluster: PbftAdmin,
     PostgresDatabase: PostgresAdmin,
     EtcdCluster: EtcdAdmin,

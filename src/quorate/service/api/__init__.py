@@ -8,6 +8,7 @@
 - `name_patterns` and `permitted_keys`: the names in a permission, and the keys that they cover.
 - `codec`: the encoding of a program's values as JSON.
 - `folder_layout`: the files through which a folder's clients find its server.
+- `attachment`: the messages between an embedded replica and the programs on its machine.
 - `pbft`: the additional messages and credentials of a PBFT cluster.
 
 Invariants:

@@ -3,13 +3,18 @@
     quorate://TOKEN@host1:7001,host2:7001/CLUSTER?ca=sha256:FINGERPRINT
 
 Every part except the hosts is optional. The string for a Byzantine cluster also has
-`operator=EPOCH:KEY`.
+`operator=EPOCH:KEY`. The string for a cluster whose replicas are started by programs has a secret,
+from which the token and the CA are derived; see `cluster_secret`:
+
+    quorate+embedded://SECRET@host1:7001,host2:7001,host3:7001/CLUSTER?bootstrap=false
 """
 
 from __future__ import annotations
 
+import functools
 import os
 import re
+from typing import Any
 from urllib.parse import parse_qsl, quote, unquote
 
 import msgspec
@@ -17,9 +22,12 @@ import msgspec
 from quorate._util.redaction import Redacted
 from quorate.errors import UsageError
 from quorate.service.config.addresses import client_address, redact
+from quorate.service.config.cluster_secret import ClusterSecret
 from quorate.service.config.files import Members
 
 SCHEME = "quorate://"
+EMBEDDED_SCHEME = "quorate+embedded://"
+NO_BOOTSTRAP = "bootstrap=false"
 FILE_OPTIONS = "ca_file", "cert", "key"
 NO_CLIENT_CERTIFICATES = (
     "client certificates are not supported by a Byzantine cluster, because a replica cannot prove "
@@ -47,6 +55,7 @@ class Credentials(Redacted, msgspec.Struct, frozen=True, kw_only=True):
         operator: For a Byzantine cluster, the public key that signs its configuration. The token is
             then never sent.
         epoch: The oldest version of that configuration that is accepted.
+        is_derived: Whether `token` and `ca` come from the secret of an embedded cluster.
     """
 
     token: str = ""
@@ -57,6 +66,7 @@ class Credentials(Redacted, msgspec.Struct, frozen=True, kw_only=True):
     insecure: bool = False
     operator: str = ""
     epoch: int = 0
+    is_derived: bool = False
 
     @property
     def uses_tls(self) -> bool:
@@ -74,11 +84,25 @@ class ConnectionString(msgspec.Struct, frozen=True):
         endpoints: The addresses of replicas, or the path of a folder.
         cluster: The name of the cluster; "" accepts any.
         credentials: The token and the options.
+        secret: The secret of an embedded cluster, with which a client can start a replica.
+        bootstrap: False if such a replica must not create an empty store.
     """
 
     endpoints: tuple[str, ...]
     cluster: str = ""
     credentials: Credentials = NO_CREDENTIALS
+    secret: ClusterSecret | None = None
+    bootstrap: bool = True
+
+    @classmethod
+    def embedded(
+        cls, endpoints: tuple[str, ...], cluster: str, secret: ClusterSecret, *, bootstrap: bool
+    ) -> ConnectionString:
+        """Build the string of an embedded cluster. Raises UsageError without `cryptography`."""
+        credentials = Credentials(
+            token=secret.root_token(), ca=(secret.authority().fingerprint,), is_derived=True
+        )
+        return cls(endpoints, cluster, credentials, secret, bootstrap)
 
     @classmethod
     def of(cls, members: Members) -> ConnectionString:
@@ -91,20 +115,25 @@ class ConnectionString(msgspec.Struct, frozen=True):
     @classmethod
     def parse(cls, text: str) -> ConnectionString:
         """Parse a connection string. Raises UsageError, whose message never contains the token."""
+        if text.startswith(EMBEDDED_SCHEME):
+            return _parse_embedded(text)
         parts = _PARTS.fullmatch(text)
         if parts is None:
             raise UsageError(
                 f"invalid connection string; expected {SCHEME}TOKEN@host1:7001,host2:7001/"
                 "CLUSTER?ca=sha256:FINGERPRINT, as printed by `quorate init`"
             )
-        endpoints = tuple(host.strip() for host in parts["hosts"].split(","))
-        for endpoint in endpoints:
-            client_address(endpoint)  # raises UsageError
+        endpoints = _endpoints(parts["hosts"])
         credentials = _credentials(unquote(parts["token"] or ""), parts["options"] or "")
         return cls(endpoints, unquote(parts["cluster"] or ""), credentials)
 
     def reveal(self) -> str:
-        """Return the whole string, including the token."""
+        """Return the whole string, including the token or the secret."""
+        if self.secret is not None:
+            hosts = ",".join(self.endpoints)
+            query = "" if self.bootstrap else f"?{NO_BOOTSTRAP}"
+            return f"{EMBEDDED_SCHEME}{self.secret.reveal()}@{hosts}/{self.cluster}{query}"
+
         credentials = self.credentials
         options = [f"ca={authority}" for authority in credentials.ca]
         files = {name: getattr(credentials, name) for name in FILE_OPTIONS}
@@ -125,9 +154,36 @@ class ConnectionString(msgspec.Struct, frozen=True):
         return f"ConnectionString({str(self)!r})"
 
 
+def _endpoints(hosts: str) -> tuple[str, ...]:
+    endpoints = tuple(host.strip() for host in hosts.split(","))
+    for endpoint in endpoints:
+        client_address(endpoint)  # raises UsageError
+    return endpoints
+
+
+@functools.lru_cache(maxsize=4)  # a client reads its file again for each connection
+def _parse_embedded(text: str) -> ConnectionString:
+    parts = _PARTS.fullmatch(SCHEME + text.removeprefix(EMBEDDED_SCHEME))
+    if parts is None or not parts["token"] or not parts["cluster"]:
+        raise UsageError(
+            f"invalid connection string; expected {EMBEDDED_SCHEME}SECRET@host1:7001,host2:7001,"
+            "host3:7001/CLUSTER, as printed by `quorate init --embedded`"
+        )
+    if parts["options"] not in (None, NO_BOOTSTRAP):
+        raise UsageError(
+            f"the only option of an embedded cluster is {NO_BOOTSTRAP}, got "
+            f"{redact(parts['options'])!r}"
+        )
+
+    secret = ClusterSecret.parse(parts["token"], parts["cluster"])
+    return ConnectionString.embedded(
+        _endpoints(parts["hosts"]), parts["cluster"], secret, bootstrap=not parts["options"]
+    )
+
+
 def _credentials(token: str, query: str) -> Credentials:
     pins = []
-    files = {}
+    files: dict[str, Any] = {}
     insecure = False
     operator = ""
     epoch = 0

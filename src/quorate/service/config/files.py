@@ -100,6 +100,13 @@ class Replica(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defa
     client: str
     key: str = ""
 
+    @classmethod
+    def at(cls, endpoint: str) -> Replica:
+        """Return the addresses for HOST[:PORT], with the default peer port. Raises UsageError."""
+        host, port = client_address(endpoint)
+        host = f"[{host}]" if ":" in host else host
+        return cls(f"{host}:{port + PEER_PORT_OFFSET}", f"{host}:{port}")
+
 
 class Auth(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The table [auth], which turns authentication on."""

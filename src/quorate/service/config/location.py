@@ -19,7 +19,7 @@ from msgspec.structs import replace
 from quorate._util.files import explain_os_errors, read_file
 from quorate.errors import InvalidType, UsageError
 from quorate.service.config.addresses import is_path, redact
-from quorate.service.config.connection_string import SCHEME, ConnectionString
+from quorate.service.config.connection_string import EMBEDDED_SCHEME, SCHEME, ConnectionString
 from quorate.service.config.files import (
     CLUSTER_FILE,
     CONNECTION_FILE,
@@ -41,7 +41,7 @@ CONTAINER_VARIABLES = (
 """Variables that are set by Kubernetes, Amazon ECS, Cloud Run and Heroku."""
 STRAY_CHARACTERS = " \t\r\n,;'\""
 """Characters that environment files and some shells leave around an argument."""
-CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/\\]*\?|.*\?ca=")
+CONNECTION_STRING = re.compile(rf"{SCHEME}|quorate\+|{TOKEN_PREFIX}|[^/\\]*\?|.*\?ca=")
 """Text that is meant as a connection string, and must never be mistaken for a new folder."""
 MISTYPED_POSTGRES = re.compile(
     r"postgres(ql)?//|[\w.-]+:[^/]*@[^/]+/|(\w+=\S*\s+)*(host|hostaddr|dbname|password)="
@@ -196,7 +196,7 @@ def read_connection_string(path: str) -> ConnectionString | None:
     text = read_location_file(path)
     if text is None:
         return None
-    if not text.startswith(SCHEME):
+    if not text.startswith((SCHEME, EMBEDDED_SCHEME)):
         raise UsageError(f"{path} must be a folder or a file that contains a connection string")
     return ConnectionString.parse(text)
 

@@ -100,6 +100,7 @@ class ClientCore:
         """Find the store, and check that a client can use it. Raises UsageError."""
         target = find_target(os.environ.get(TEST_STORE_VARIABLE) or endpoints)
         target.check_client()
+        target.attach()
         self.target = target
         self.health.store_name = redact(",".join(target.endpoints))
         self.health.remedies = target.remedies
@@ -165,6 +166,7 @@ class ClientCore:
         """End the session and the connection, and fail pending and later calls."""
         self.closed = True
         self._open_blocks = 0
+        self.target.detach()
         transport = self._transport
         if transport is None or not transport.process.is_current:
             return
@@ -226,6 +228,7 @@ class ClientCore:
                 warn_about_default_folder()
         self._open_blocks = 0  # those on an earlier event loop will never end
         self._namespace = self.namespace
+        self.target.attach()  # again, after a fork or `close`
         self._transport = self.target.transport()
         if self._namespace:
             self._transport = NamespacedTransport(self._transport, self._namespace)

@@ -2,6 +2,8 @@
 
 - `main` runs a replica of a cluster, and `folder_daemon` runs the one that serves a folder. Both
   use `replica`, which assembles the parts.
+- `embedded_replica` runs a replica for its `attached_programs`, as a child of `folder_daemon`.
+  `permanent_replica` runs the same replica for `quorate serve`.
 - `native` and the package `etcd` are the adapters for the two wire protocols. `relay` forwards the
   connections of clients that cannot reach the leader.
 - `handler` receives the requests of both adapters, and uses `auth` to identify their users.

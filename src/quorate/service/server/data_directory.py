@@ -109,7 +109,7 @@ async def _load_restore_file(config: Config, directory: Path) -> None:
     name = config.node + RESTORE_SUFFIX
     places = directory.absolute().parent / name, directory / name
     file = next((place for place in places if place.exists()), None)
-    if not _has_joined(config, directory):
+    if not has_joined(config, directory):
         if file is None:
             log.warning(
                 "%s has no data. If the cluster has just been restored, copy %s to %s, and restart "
@@ -130,7 +130,7 @@ async def _load_restore_file(config: Config, directory: Path) -> None:
         file.unlink()
 
 
-def _has_joined(config: Config, directory: Path) -> bool:
+def has_joined(config: Config, directory: Path) -> bool:
     """Return whether a replica has anything of its generation that must be kept."""
     if has_data(directory, (".state", ".changes")):
         return True

@@ -14,6 +14,9 @@ A client that finds a server of an older release starts a process with the argum
 process asks the server to stop, and takes over. Clients reconnect as after a crash, and keep their
 locks. Without this, a folder that is always in use could never be upgraded.
 
+With the argument `embedded`, the server is a replica of a larger cluster instead; see
+`embedded_replica`. The lock, the health checks and the supervisor are the same.
+
 The server is the child of a supervisor, which has imported all modules in advance so that it can
 replace the child quickly. A system without `fork` has no supervisor, and only clients replace it.
 """
@@ -34,6 +37,7 @@ from quorate._platform.files import protect_entries
 from quorate._util.files import open_file
 from quorate.service.api.folder_layout import (
     DATA_PREFIX,
+    EMBEDDED,
     HEALTH_SOCKET,
     LOCK_FILE,
     LOG_FILE,
@@ -47,6 +51,7 @@ from quorate.service.api.folder_layout import (
 if TYPE_CHECKING:
     from quorate.service.config.files import Config
 
+STDOUT, STDERR = 1, 2
 HANG_TIMEOUT_S = 2.0
 """How long a server may miss health checks before it is killed. The health thread cannot run while
 the server sorts the keys that it has loaded, which takes 0.8 s for 5 million keys."""
@@ -211,11 +216,11 @@ async def serve(folder: Path, lock: int) -> None:
     await server.stop()
 
 
-def _redirect_output(folder: Path) -> None:
+def _redirect_output(folder: Path, descriptors: tuple[int, ...] = (STDOUT, STDERR)) -> None:
     """Redirect output to the log file. The client that started this process waits for EOF."""
     log = open_file(folder / LOG_FILE, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
-    os.dup2(log, 1)
-    os.dup2(log, 2)
+    for descriptor in descriptors:
+        os.dup2(log, descriptor)
     os.close(log)
 
 
@@ -249,6 +254,24 @@ def _run_server(folder: Path, lock: int) -> None:
         sys.exit(str(error))
 
 
+def _run_embedded(folder: Path, lock: int) -> None:
+    """Run the embedded replica that the environment describes, unless another process does."""
+    from quorate.service.config.embedded import NODE_VARIABLE
+    from quorate.service.config.location import resolve
+    from quorate.service.server.embedded_replica import EmbeddedReplica
+
+    if not acquire_folder(folder, lock):
+        return
+    try:
+        _redirect_output(folder, (STDERR,))  # the client would take a log message for an error
+        start_health_thread(folder)
+        replica = EmbeddedReplica(resolve(None), os.environ[NODE_VARIABLE], folder)
+        replica.run(on_settled=lambda: _redirect_output(folder))
+    except Exception as error:
+        print(str(error) or repr(error), flush=True)  # for the client; the log gets the traceback
+        raise
+
+
 def _displace_older_server(folder: Path) -> None:
     import asyncio
 
@@ -259,15 +282,20 @@ def _displace_older_server(folder: Path) -> None:
     asyncio.run(ask_to_make_way(folder))
 
 
-def main(path: Path, *, replaces: bool = False) -> None:
-    """Serve a folder in a child process, and replace the child if it is killed."""
+def enter_folder(path: Path) -> tuple[Path, int]:
+    """Prepare this process to serve a folder. Returns the path to use, and the open lock file."""
     # A socket gets its mode from the umask, and whoever can connect to it can use the whole store.
     # The folder itself may be an existing directory that everybody can enter.
     os.umask(0o077)
+    folder = processes.enter_directory(path)
+    protect_entries(folder, open_file)
+    return folder, open_file(folder / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
+
+
+def main(path: Path, *, replaces: bool = False, is_embedded: bool = False) -> None:
+    """Serve a folder in a child process, and replace the child if it is killed."""
     try:
-        folder = processes.enter_directory(path)
-        protect_entries(folder, open_file)
-        lock = open_file(folder / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
+        folder, lock = enter_folder(path)
         if replaces:
             _displace_older_server(folder)
         if not acquire_folder(folder, lock):
@@ -275,17 +303,24 @@ def main(path: Path, *, replaces: bool = False) -> None:
         file_locks.unlock_for_process(lock)
     except OSError as error:
         sys.exit(f"cannot use the folder {path}: {error.strerror or error}")
-    import quorate.service.server.replica  # noqa: F401  (loaded once, so that children start at once)
+
+    # Load the modules once, so that each child starts at once.
+    if is_embedded:
+        import quorate.service.server.embedded_replica
+        import quorate.service.server.tls
+    else:
+        import quorate.service.server.replica  # noqa: F401
+    run_server = _run_embedded if is_embedded else _run_server
 
     if not processes.CAN_FORK:
-        return _run_server(folder, lock)
+        return run_server(folder, lock)
     while True:
         started_at = time.monotonic()
         ended, held_by_child = os.pipe()  # readable once the child has ended
         server = os.fork()
         if not server:
             os.close(ended)
-            _run_server(folder, lock)
+            run_server(folder, lock)
             return
         os.close(held_by_child)
         _redirect_output(folder)
@@ -310,4 +345,4 @@ def supervise(server: int, folder: Path, lock: int, ended: int) -> int:
 
 if __name__ == "__main__":
     processes.detach()  # so that the caller has no child that keeps running
-    main(Path(sys.argv[1]), replaces=REPLACE in sys.argv[2:])
+    main(Path(sys.argv[1]), replaces=REPLACE in sys.argv[2:], is_embedded=EMBEDDED in sys.argv[2:])

@@ -66,6 +66,7 @@ async def serve(
     check_invariants: bool = False,
     file: Path | None = None,
     check_generation: bool = False,
+    on_started: Callable[[Server], None] | None = None,
 ) -> None:
     """Run one replica until SIGTERM or SIGINT, and raise its error if it fails.
 
@@ -78,6 +79,7 @@ async def serve(
         check_invariants: Whether to check the whole store as entries are applied; see `Server`.
         file: The file that `config` came from. Changes to the credentials in it are applied.
         check_generation: Whether to stop if the cluster is restored without this replica.
+        on_started: Like `ready`, but called with the server.
     """
     loop = asyncio.get_running_loop()
     ended: asyncio.Future[None] = loop.create_future()
@@ -108,6 +110,8 @@ async def serve(
         async with http:
             if ready is not None:
                 ready()
+            if on_started is not None:
+                on_started(server)
             await ended
     finally:
         ended.cancel()

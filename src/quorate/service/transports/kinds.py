@@ -21,6 +21,7 @@ from quorate.service.config.location import (
 )
 from quorate.service.transports.etcd.target import EtcdCluster
 from quorate.service.transports.etcd.url import EtcdUrl
+from quorate.service.transports.native.embedded import EmbeddedCluster
 from quorate.service.transports.native.folder import Folder
 from quorate.service.transports.native.paxos import PaxosCluster
 from quorate.service.transports.pbft.target import PbftCluster
@@ -79,6 +80,8 @@ def _native(
 ) -> StoreTarget:
     if connection.credentials.operator or (members is not None and members.protocol == "pbft"):
         return PbftCluster(location, connection, members)
+    if connection.secret is not None:
+        return EmbeddedCluster(location, connection, members)
     if len(connection.endpoints) == 1 and is_path(connection.endpoints[0]):
         return Folder(location, connection, members)
     return PaxosCluster(location, connection, members)

@@ -74,6 +74,12 @@ class StoreTarget(ABC):
     def check_client(self) -> None:  # noqa: B027 (most kinds have nothing to check)
         """Raise an error now if no client could work, for example because a library is missing."""
 
+    def attach(self) -> None:  # noqa: B027 (most kinds run on their own)
+        """Keep this machine's replica running, if programs start the replicas of this store."""
+
+    def detach(self) -> None:  # noqa: B027
+        """Undo `attach`, because the client has been closed."""
+
     async def clocks(self, timeout_s: float) -> list[float]:
         """Return the wall-clock time of each server that reports it, in seconds since 1970."""
         return []

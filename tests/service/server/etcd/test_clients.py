@@ -23,7 +23,7 @@ from urllib.parse import urlsplit
 import pytest
 
 import quorate
-from quorate.service.admin.certificates import CA_FILE, Authority
+from quorate.service.config.certificates import CA_FILE, Authority
 from support.prerequisites import program
 
 pytestmark = pytest.mark.slow

@@ -16,8 +16,8 @@ from msgspec.structs import replace
 from quorate import LocalCluster
 from quorate.cli import run
 from quorate.errors import UsageError
-from quorate.service.admin.certificates import Authority
 from quorate.service.admin.local_cluster_configs import prepare
+from quorate.service.config.certificates import Authority
 from quorate.service.config.files import Etcd, Listen, load_config, read_config, save_config
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import StatusCode

@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 
 import quorate
-from quorate.service.admin.certificates import Authority
 from quorate.service.client.async_client import core_of
 from quorate.service.config.addresses import redact
+from quorate.service.config.certificates import Authority
 from quorate.service.transports.etcd.url import EtcdUrl
 from support.servers.etcd import Etcd
 from support.service.transports.etcd.tools import connect, run

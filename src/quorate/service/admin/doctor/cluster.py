@@ -24,8 +24,8 @@ SALVAGE_ADVICE = (
 )
 TLS_ADVICE = f"check the connection string; if a certificate has expired, {CERTIFICATE_ADVICE}"
 MISSING_ADVICE = (
-    "start the replica with `quorate serve`; if it is running, read its log and check for a "
-    "firewall; if its data is lost, run"
+    "start the replica with `quorate serve`, or the program that embeds it; if it is running, "
+    "read its log and check for a firewall; if its data is lost, run"
 )
 DIVERGENCE_ADVICE = (
     "a volume may have been rolled back, and the replica that differs may hold writes that the "
@@ -56,8 +56,8 @@ def diagnose(
         yield Finding(
             FindingCode.UNREACHABLE,
             f"no replica responds: {'; '.join(reasons)}",
-            "start the cluster with `quorate up`, or with `quorate serve` on each host; or correct "
-            "--endpoints",
+            "start the cluster with `quorate up`, or with `quorate serve` or the program that "
+            "embeds a replica on each host; or correct --endpoints",
         )
         return
     yield from _leadership(reports)

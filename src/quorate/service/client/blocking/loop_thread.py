@@ -177,6 +177,7 @@ class LoopThread:
         thread = self._live_thread()
         if thread is None:
             self._closed = True
+            core_of(self._client).target.detach()
             return
         with self.mutex:
             if self._closed:

@@ -8,7 +8,7 @@ import time
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from msgspec.structs import astuple, replace
+from msgspec.structs import replace
 
 from quorate.errors import UsageError
 from quorate.service.api import messages
@@ -65,10 +65,10 @@ async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
     This trusts each replica; see `survey_members` for PBFT. If `connection` names a cluster, a
     replica of another cluster gets the error WrongCluster.
     """
-    endpoints, cluster, credentials = astuple(connection)
+    cluster, credentials = connection.cluster, connection.credentials
     found: dict[Address, ReplicaStatus] = {}
     reports: list[messages.Report] = []
-    unasked = list(endpoints)
+    unasked = list(connection.endpoints)
     while unasked:
         statuses = await asyncio.gather(
             *(_probe(endpoint, cluster, credentials) for endpoint in unasked)

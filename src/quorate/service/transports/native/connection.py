@@ -163,7 +163,7 @@ class ReplicaConnection(asyncio.Protocol):
         host, port = address
 
         def on_error(error: ssl.SSLError) -> None:
-            self.tls_error = tls_verification.failure(error, f"{host}:{port}")
+            self.tls_error = tls_verification.failure(error, f"{host}:{port}", self._credentials)
 
         name = tls_verification.expected_name(self._credentials, host)
         return TlsLayer(

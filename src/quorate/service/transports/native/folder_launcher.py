@@ -14,16 +14,25 @@ import os
 import subprocess
 import sys
 import threading
+from collections.abc import Callable
 from pathlib import Path
 
 from quorate._platform import local_sockets
 from quorate._platform.files import make_private_directory
 from quorate._platform.processes import NO_CONSOLE, python
-from quorate._util.files import check_links
+from quorate._util.files import check_links, make_directory
 from quorate._util.fork import PerProcess
 from quorate._util.threads import THREADS
 from quorate.errors import UsageError
-from quorate.service.api.folder_layout import REPLACE, SOCKET, data_directories, lock_directory
+from quorate.service.api.folder_layout import (
+    EMBEDDED,
+    REPLACE,
+    SOCKET,
+    data_directories,
+    lock_directory,
+)
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.embedded import DIRECTORY_VARIABLE, NODE_VARIABLE
 from quorate.service.config.location import log_new_store
 from quorate.service.transports.native.server_start import ServerStart
 
@@ -68,8 +77,23 @@ async def ensure_server(
         await asyncio.get_running_loop().run_in_executor(THREADS, _start_server_once, folder)
 
 
-def _start_server_once(folder: str) -> None:
+def start_embedded(folder: Path, connection: ConnectionString, node: str) -> None:
+    """Start an embedded replica, unless another client has just done so. Raises OSError."""
+    try:
+        make_directory(folder)
+    except OSError as error:
+        raise OSError(
+            f"cannot create {folder}: {error.strerror}; set {DIRECTORY_VARIABLE} to a directory "
+            "in which this user may write"
+        ) from error
+    # The secret must not be an argument, which every user could read in the list of processes.
+    variables = {"QUORATE": connection.reveal(), NODE_VARIABLE: node}
+    _start_server_once(str(folder), lambda path: start_server(path, EMBEDDED, **variables))
+
+
+def _start_server_once(folder: str, start: Callable[[str], None] | None = None) -> None:
     """Start a process for the folder, unless another client has just done so. Raises OSError."""
+    start = start or _start_and_log
     try:
         check_links(Path(folder))
         with contextlib.suppress(FileExistsError):
@@ -80,7 +104,7 @@ def _start_server_once(folder: str) -> None:
         raise OSError(f"cannot use the folder {folder}: {error.strerror}") from error
     with lock:
         if not lock.contended:
-            _start_and_log(folder)
+            start(folder)
         elif not lock.acquired:
             # The client that has the lock hangs, or its process is slow to start. If each waiting
             # client then started a process, 50 of them would slow each other down so much that
@@ -89,7 +113,7 @@ def _start_server_once(folder: str) -> None:
             bypass = _bypass.get_or_create(threading.Lock)
             if bypass.acquire(blocking=False):
                 try:
-                    _start_and_log(folder)
+                    start(folder)
                 finally:
                     bypass.release()
 
@@ -125,10 +149,11 @@ def module_command(module: str) -> tuple[list[str], dict[str, str]]:
     return [executable, "-P", "-m", module], environment
 
 
-def start_server(folder: str, *arguments: str) -> None:
+def start_server(folder: str, *arguments: str, **variables: str) -> None:
     """Start a process that serves the folder, unless one does. Raises OSError."""
     command, environment = module_command("quorate.service.server.folder_daemon")
     command += [folder, *arguments]
+    environment |= variables
     try:
         started = subprocess.Popen(
             command, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,

@@ -15,6 +15,8 @@ from quorate.service.config.addresses import needs_tls
 from quorate.service.config.connection_string import Credentials
 
 USE_CONNECTION_STRING = "use the connection string printed by `quorate init`"
+UNTRUSTED_CA = 19
+"""OpenSSL's code for a chain that ends at a self-signed certificate that is not trusted."""
 
 _authorities: dict[str, bytes] = {}
 """The certificates of the pinned CAs that this process has seen, by fingerprint."""
@@ -28,8 +30,10 @@ def lacks_authority(credentials: Credentials) -> bool:
 def learn_authorities(credentials: Credentials, offered: list[bytes], endpoint: str) -> None:
     """Store the offered CA certificates that are pinned. Raises TlsError if none of them is."""
     if not offered:
-        raise failure(tls.PlaintextError(), endpoint)
+        raise failure(tls.PlaintextError(), endpoint, credentials)
     pinned = {pin: der for der in offered if (pin := tls.fingerprint(der)) in credentials.ca}
+    if not pinned and credentials.is_derived:
+        raise _other_secret(endpoint)
     if not pinned:
         raise TlsError(
             f"the CA of the replica at {endpoint} does not match the connection string, so the "
@@ -86,8 +90,10 @@ def check_plaintext(credentials: Credentials, ip: str, endpoint: str) -> None:
         )
 
 
-def failure(error: ssl.SSLError, endpoint: str) -> TlsError:
+def failure(error: ssl.SSLError, endpoint: str, credentials: Credentials) -> TlsError:
     """Return the error for a failed handshake."""
+    if credentials.is_derived and getattr(error, "verify_code", 0) == UNTRUSTED_CA:
+        return _other_secret(endpoint)
     why = tls.describe(error)
     if tls.REPLICA_NAME in why:  # `operator` is missing for a Byzantine cluster, or the reverse
         why = (
@@ -95,3 +101,10 @@ def failure(error: ssl.SSLError, endpoint: str) -> TlsError:
             "options"
         )
     return TlsError(f"the TLS handshake with the replica at {endpoint} failed: {why}")
+
+
+def _other_secret(endpoint: str) -> TlsError:
+    return TlsError(
+        f"the replica at {endpoint} has another secret than this program; set QUORATE to the "
+        "same connection string on all hosts, and restart the programs whose string has changed"
+    )

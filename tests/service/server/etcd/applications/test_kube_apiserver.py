@@ -14,7 +14,7 @@ from urllib.error import HTTPError
 import pytest
 
 from quorate import Compacted, LocalCluster
-from quorate.service.admin.certificates import CA_FILE, Authority
+from quorate.service.config.certificates import CA_FILE, Authority
 from support.servers.kube_apiserver import KubeApiserver
 
 pytestmark = [pytest.mark.slow, pytest.mark.nightly]

@@ -12,9 +12,9 @@ import psycopg
 import pytest
 
 from quorate import LocalCluster
-from quorate.service.admin.certificates import CA_FILE
 from quorate.service.admin.reconfigure import reconfigure
 from quorate.service.api.messages import MemberAction, Reconfigure
+from quorate.service.config.certificates import CA_FILE
 from support.servers.patroni import LEADER_KEY, TTL_S, Patroni
 from support.servers.server import Database
 from support.waiting import HANG_S, wait_until

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from cryptography import x509
 from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.asymmetric import ec, ed25519
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 from quorate._util import tls
@@ -33,14 +33,15 @@ CLOCK_SKEW = timedelta(days=1)
 """How far a certificate is backdated, for hosts whose clocks are behind."""
 COMMON_NAME_BYTES_MAX = 64
 LOOPBACK = "localhost", "127.0.0.1", "::1"
+DERIVED_VALIDITY = datetime(2020, 1, 1, tzinfo=UTC), datetime(2500, 1, 1, tzinfo=UTC)
+
+PrivateKey = ec.EllipticCurvePrivateKey | ed25519.Ed25519PrivateKey
 
 
 class Authority:
     """A CA and its private key. Each issued PEM file has a key, its certificate, and the CA's."""
 
-    def __init__(
-        self, certificate: x509.Certificate, key: ec.EllipticCurvePrivateKey, chain: bytes = b""
-    ) -> None:
+    def __init__(self, certificate: x509.Certificate, key: PrivateKey, chain: bytes = b"") -> None:
         self._certificate = certificate
         self._key = key
         self._chain = chain or _pem(certificate)
@@ -58,6 +59,15 @@ class Authority:
             .sign(key, hashes.SHA256())
         )
         return cls(certificate, key)
+
+    @classmethod
+    def derive(cls, seed: bytes) -> Authority:
+        """Create the CA that belongs to 32 secret bytes. Its certificate is always the same."""
+        # Clients pin the fingerprint of the certificate, so each host and each release must
+        # produce the same bytes. Unlike ECDSA, Ed25519 signs without a random number.
+        key = ed25519.Ed25519PrivateKey.from_private_bytes(seed)
+        name = _name("Quorate CA of an embedded cluster")
+        return cls(_builder(name, key, None, is_ca=True).issuer_name(name).sign(key, None), key)
 
     @classmethod
     def load(cls, directory: Path) -> Authority:
@@ -150,7 +160,8 @@ class Authority:
     def _sign(self, builder: x509.CertificateBuilder) -> x509.Certificate:
         issuer = x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key())
         builder = builder.add_extension(issuer, critical=False)
-        return builder.issuer_name(self._certificate.subject).sign(self._key, hashes.SHA256())
+        digest = None if isinstance(self._key, ed25519.Ed25519PrivateKey) else hashes.SHA256()
+        return builder.issuer_name(self._certificate.subject).sign(self._key, digest)
 
 
 class Issued(NamedTuple):
@@ -211,10 +222,14 @@ def _read(file: Path) -> list[x509.Certificate]:
 
 
 def _builder(
-    subject: x509.Name, key: ec.EllipticCurvePrivateKey, lifetime: timedelta, *, is_ca: bool
+    subject: x509.Name, key: PrivateKey, lifetime: timedelta | None, *, is_ca: bool
 ) -> x509.CertificateBuilder:
-    """Start a certificate with the extensions that strict verification requires."""
+    """Start a certificate with the extensions that strict verification requires.
+
+    Without a `lifetime`, the dates and the serial number are constants.
+    """
     now = datetime.now(UTC)
+    start, end = DERIVED_VALIDITY if lifetime is None else (now - CLOCK_SKEW, now + lifetime)
     usage = x509.KeyUsage(
         digital_signature=not is_ca,
         key_cert_sign=is_ca,
@@ -230,9 +245,9 @@ def _builder(
         x509.CertificateBuilder()
         .subject_name(subject)
         .public_key(key.public_key())
-        .serial_number(x509.random_serial_number())
-        .not_valid_before(now - CLOCK_SKEW)
-        .not_valid_after(now + lifetime)
+        .serial_number(1 if lifetime is None else x509.random_serial_number())
+        .not_valid_before(start)
+        .not_valid_after(end)
         # No limit on the path length: each rotation adds a CA below the one that old clients trust.
         .add_extension(x509.BasicConstraints(is_ca, None), critical=True)
         .add_extension(usage, critical=True)
@@ -260,7 +275,7 @@ def _pem(certificate: x509.Certificate) -> bytes:
     return certificate.public_bytes(serialization.Encoding.PEM)
 
 
-def _key_pem(key: ec.EllipticCurvePrivateKey) -> bytes:
+def _key_pem(key: PrivateKey) -> bytes:
     return key.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     )
