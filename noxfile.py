@@ -170,6 +170,12 @@ def nightly_offline(session: Session) -> None:
 
 
 @part
+def nightly_embedded(session: Session) -> None:
+    """After changing embedded replicas. ARGS: how often each fault is injected."""
+    record(session, "embedded-faults", "-m", "campaigns.embedded", *sized(session, "1"))
+
+
+@part
 def nightly_conformance(session: Session) -> None:
     """After changing a recipe or a transport."""
     pytest(session, CONFORMANCE)
@@ -496,6 +502,13 @@ def bench_groups(session: Session) -> None:
     """After changing the path of a message to a group."""
     install_redis(session)
     record(session, "groups", "-m", "benchmarks.groups", *session.posargs)
+
+
+@part
+def bench_embedded(session: Session) -> None:
+    """After changing how an embedded replica starts."""
+    install_peer(session, "pysyncobj", "pysyncobj")
+    record(session, "embedded", "-m", "benchmarks.embedded", *session.posargs)
 
 
 @part

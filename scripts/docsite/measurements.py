@@ -54,7 +54,8 @@ def pages() -> dict[str, str]:
         "objects": _objects() | _sections(groups=_groups()),
         "locks": _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over()),
         "service-under-faults": _faults()
-        | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders()),
+        | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders())
+        | _sections(embedded=_embedded_faults()),
         "databases": _atomic_commit() | _sections(outbox=_outbox()),
         "byzantine": byzantine | _sections(catch_up=catch_up),
         "workbench": _campaigns() | studies,
@@ -459,6 +460,13 @@ def _short_connections() -> Parts:
         headings.append(f"peak at commit {other['commit']}")
         rows = [[*row, other["ports"][row[0]]["peak_mib"]] for row in rows]
     return {**found, "table": table(headings, rows)}
+
+
+def _embedded_faults() -> Parts:
+    found = load_result("embedded-faults")
+    rows = [(step, len(times), f"{max(times):.1f}") for step, times in found["resumed_s"].items()]
+    headings = "event", "times", "longest wait until each working host sold a ticket (s)"
+    return {**found, "sold": f"{found['sold']:,}", "table": table(headings, rows)}
 
 
 def _decoders() -> Parts:

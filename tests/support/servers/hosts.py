@@ -12,7 +12,9 @@ from support.prerequisites import NAMESPACES, path_with, program, require_namesp
 HOSTS = {"host1": "10.7.0.1", "host2": "10.7.0.2", "host3": "10.7.0.3"}
 
 
-def run_in_namespaces(directory: Path, script: Path, *arguments: object) -> str:
+def run_in_namespaces(
+    directory: Path, script: Path, *arguments: object, timeout_s: float = 300
+) -> str:
     """Run a program as root in new namespaces, which nothing outlives. Return what it printed."""
     require_namespaces()
     environment = {
@@ -27,7 +29,7 @@ def run_in_namespaces(directory: Path, script: Path, *arguments: object) -> str:
         | {"PATH": path_with("ip", "unshare"), "PYTHONPATH": str(Path(__file__).parents[2])},
         capture_output=True,
         text=True,
-        timeout=300,
+        timeout=timeout_s,
         check=False,
     )
     assert done.returncode == 0, done.stderr
@@ -38,13 +40,13 @@ def shell(command: str) -> str:
     return subprocess.check_output(command, shell=True, text=True)
 
 
-def create_hosts() -> None:
+def create_hosts(hosts: dict[str, str] = HOSTS) -> None:
     """Give each host a network namespace and a directory. Call this inside `run_in_namespaces`."""
-    names = {"localhost": "127.0.0.1", **HOSTS}
+    names = {"localhost": "127.0.0.1", **hosts}
     Path("hosts").write_text("".join(f"{ip} {name}\n" for name, ip in names.items()))
     shell("mount --bind hosts /etc/hosts && mount -t tmpfs tmpfs /run")
     shell("ip link add name switch up type bridge && ip address add 10.7.0.9/24 dev switch")
-    for host, ip in HOSTS.items():
+    for host, ip in hosts.items():
         shell(f"""set -e
             mkdir {host}
             ip netns add {host}
