@@ -153,8 +153,8 @@ def later_pages_of_the_present(page: Any) -> Any:
 
 
 def drops_one_event(send_news: Any) -> Any:
-    def mutant(self: Any, watch: Any, changes: list[Any], before: int) -> None:
-        send_news(self, watch, changes[1:] if before == 20 else changes, before)
+    def mutant(self: Any, watch: Any, changes: list[Any], before: int, writers: Any) -> None:
+        send_news(self, watch, changes[1:] if before == 20 else changes, before, writers)
 
     return mutant
 

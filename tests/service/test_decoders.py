@@ -151,6 +151,7 @@ REQUESTS = [
     messages.Query(1, [messages.Get(b"key"), messages.Range(b"a", b"z")]),
     messages.Hello(token="token"),
     messages.Unwatch(1),
+    messages.Pace(1, True),
     messages.Status(),
 ]
 ANSWERS = [

@@ -105,6 +105,7 @@ def with_replica(directory: Path, test: Callable[[SecuredReplica, BusyClock], An
         messages.Watch(7, b"a", b"z", 0),
         messages.QueueWatch(7, b"a", b"z", 0),
         messages.Unwatch(7),
+        messages.Pace(7, True),
         messages.Status(),
         messages.ReadSnapshot(),
         messages.Reconfigure(messages.MemberAction.REMOVE, "n2"),

@@ -124,6 +124,7 @@ CASES: list[tuple[Any, set[str]]] = [
     (m.RemoveUser("new"), ADMIN),
     (m.AdoptRootToken("0" * 64), set()),
     (m.Unwatch(1), ALL),
+    (m.Pace(1, True), ALL),
     (m.Status(), ALL),
     (m.Status(scrub=True), ADMIN),
     (m.ReadSnapshot(), ADMIN),
@@ -153,7 +154,7 @@ async def refusal(replica: SecuredReplica, principal: Principal, case: Any) -> C
     request = request_of(replica, case)
     entries = len(replica.log)
     client = replica.send(principal, request)
-    if isinstance(request, m.Unwatch):  # it has no answer unless it is refused
+    if isinstance(request, m.Unwatch | m.Pace):  # it has no answer unless it is refused
         await replica.ask(ROOT, m.Query(1, [m.Info()]))
     else:
         await replica.answer(client)

@@ -47,6 +47,13 @@ def seconds(time: Duration, name: str = "duration") -> float:
     return FOREVER_S if time > 0 else -FOREVER_S
 
 
+def nonnegative_seconds(time: Duration, name: str) -> float:
+    """Convert like `seconds`, but raise InvalidValue for a negative duration."""
+    if (time_s := seconds(time, name)) < 0:
+        raise InvalidValue(f"{name} must be at least 0 seconds, got {time_s}")
+    return time_s
+
+
 def optional_seconds(time: Duration | None, name: str = "timeout") -> float | None:
     """Convert like `seconds`, but return None unchanged."""
     return None if time is None else seconds(time, name)

@@ -390,6 +390,14 @@ class ClientCore:
         if self._transport is not None:
             self._transport.end_watch(watch)
 
+    def pace_watch(self, watch: WatchBuffer, *, is_paced: bool) -> None:
+        """Begin or end the pacing of a watch, and request the changes that were held back.
+
+        See `messages.Pace`. Afterwards, `watch.is_paced` says whether the watch is paced.
+        """
+        if self._transport is not None:
+            self._transport.pace_watch(watch, is_paced=is_paced)
+
     @contextlib.contextmanager
     def watching(self, start: bytes, end: bytes, **options: Any) -> Iterator[WatchBuffer]:
         """A watch that ends with the `with` block. Unless `options` set other fields of its

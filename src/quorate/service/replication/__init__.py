@@ -4,6 +4,7 @@
 modules do not depend on the protocol:
 
 - `watchers` and `interval_index` send changes to the clients that watch keys.
+  `held_changes` collects the changes of paced watches.
 - `read_responder` and `backup_streams` send large responses at the pace of each client.
 - `snapshots`, `log_compaction` and `disk_space` save the store, truncate the log, and keep enough
   disk space free to do both.

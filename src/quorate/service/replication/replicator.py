@@ -27,7 +27,7 @@ from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.memory_limit import MemoryLimit
 from quorate.service.replication.operator_events import OperatorEvents
-from quorate.service.replication.requester import Requester
+from quorate.service.replication.requester import PacedRequester, Requester
 from quorate.service.replication.statistics import Statistics
 from quorate.service.store.audited_changes import AuditedChange, LeaseRevoked
 from quorate.service.store.state_machine import StateMachine
@@ -102,6 +102,10 @@ class RequestServer(abc.ABC):
     @abc.abstractmethod
     def unwatch(self, requester: Requester, id: int) -> None:
         """Cancel a watch."""
+
+    @abc.abstractmethod
+    def pace(self, requester: PacedRequester, request: messages.Pace) -> None:
+        """Begin or end the pacing of a watch, and send the changes that were held back."""
 
     @abc.abstractmethod
     def read_snapshot(self, requester: Requester) -> bool:

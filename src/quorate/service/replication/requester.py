@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any, Protocol
 
 from quorate.service.api.errors import Code, ServiceError, error_for
+from quorate.service.api.messages import Changes
 
 
 class Requester(Protocol):
@@ -22,6 +23,13 @@ class Requester(Protocol):
 
     def send(self, message: Any) -> None:
         """Send a message. Does nothing if the client has disconnected."""
+
+
+class PacedRequester(Requester, Protocol):
+    """A connection whose client can pace its watches; see `messages.Pace`."""
+
+    def hold(self, page: Changes) -> None:
+        """Send a page of changes now or later, but ahead of the next message."""
 
 
 def not_leader() -> ServiceError:

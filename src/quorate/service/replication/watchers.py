@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Generator, Iterable
+from collections.abc import Callable, Container, Generator, Iterable
 from itertools import islice
 from typing import Any
 
@@ -15,7 +15,7 @@ from quorate.service.api.errors import Code, Compacted, error_for
 from quorate.service.replication.client_memory import Charges, ClientMemory, memory_of
 from quorate.service.replication.interval_index import IndexedRange, RangeIndex
 from quorate.service.replication.read_responder import TimeSlice
-from quorate.service.replication.requester import Requester, not_leader
+from quorate.service.replication.requester import PacedRequester, Requester, not_leader
 from quorate.service.store.cursor import MOD_REVISION, VALUE
 from quorate.service.store.history import Change
 from quorate.service.store.state_machine import StateMachine
@@ -56,6 +56,7 @@ class _Watch(msgspec.Struct, eq=False):
             is `permits` places ahead of the waiter's key. The waiter's turn cannot come until that
             key or a later one is deleted.
         pages: The pages that are being sent to a lagging watch.
+        hold: While the watch is paced, the function that takes its new changes.
     """
 
     requester: Requester
@@ -64,6 +65,7 @@ class _Watch(msgspec.Struct, eq=False):
     needs_snapshot: bool
     start: bytes
     pages: _Pages | None = None
+    hold: Callable[[messages.Changes], None] | None = None
 
 
 class _ChangesByKey:
@@ -169,6 +171,15 @@ class Watchers:
         if watch.pages is not None:
             watch.pages.close()
 
+    def pace(self, requester: PacedRequester, request: messages.Pace) -> None:
+        """Begin or end the pacing of a watch, and send the changes that were held back."""
+        watch = self._watches.get(requester, {}).get(request.id)
+        if watch is None:
+            return
+        if watch.hold is not None:
+            self.report_progress_to(requester)  # the held changes precede any message
+        watch.hold = requester.hold if request.is_paced else None
+
     def forget(self, requester: Requester) -> None:
         """Cancel all watches of a client."""
         for id in list(self._watches.get(requester, ())):
@@ -205,8 +216,12 @@ class Watchers:
 
     # Watches that are in sync.
 
-    def notify(self) -> None:
-        """Send the changes since the last call. Call this after each batch of log entries."""
+    def notify(self, writers: Container[Requester] = ()) -> None:
+        """Send the changes since the last call. Call this after each batch of log entries.
+
+        `writers` are the clients that have already been sent a response for these changes. They
+        wait to see their own writes, so nothing is held back from them.
+        """
         if self._watches and self._machine.is_retired:
             self._end_all_as_retired()
         if not self._watches or self._notified == self._machine.revision:
@@ -222,7 +237,7 @@ class Watchers:
                 news.setdefault(watched, []).append(change)
         for watched, events in news.items():
             for watch in list(watched.members):
-                self._send_news(watch, events, before)
+                self._send_news(watch, events, before, writers)
         if self._lagging and self._checked_since != self._machine.keyspace.history.known_since:
             self._cancel_stalled()
         self._schedule_progress()
@@ -241,7 +256,9 @@ class Watchers:
     def _reject_compacted(self, watch: _Watch) -> None:
         self._reject(watch, f"changes after revision {watch.revision} have been compacted")
 
-    def _send_news(self, watch: _Watch, changes: list[Change], before: int) -> None:
+    def _send_news(
+        self, watch: _Watch, changes: list[Change], before: int, writers: Container[Requester]
+    ) -> None:
         """Send one page of changes. If more remain, the page says so and the watch lags."""
         request = watch.request
         if isinstance(request, messages.QueueWatch):
@@ -258,6 +275,8 @@ class Watchers:
             # revision 12. The client would conclude that its watch is complete up to 12, and resume
             # from there after a reconnect. The change at 11 would be lost.
             page = messages.Changes(request.id, before, False, [], True, self._machine.store_id)
+        if watch.hold is not None and not page.more and watch.requester not in writers:
+            return watch.hold(page)
         watch.requester.send(page)
         if page.more:
             watch.pages = pages

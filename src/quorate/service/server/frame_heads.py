@@ -33,7 +33,7 @@ def placeholder(head: bytes) -> messages.Request:
             return messages.Write(0, first, 0, 0, [messages.NoOp()] * count)
         case "q":
             return messages.Query(_numbers(head, 1)[0][0], [])
-        case "v" | "k" | "u":
+        case "v" | "k" | "u" | "c":
             return messages.Unwatch(_numbers(head, 1)[0][0])
         case "m":
             return messages.Reconfigure(messages.MemberAction.LEAD, "")

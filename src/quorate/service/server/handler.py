@@ -9,6 +9,7 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Callable
 from functools import partial
+from typing import cast
 
 from msgspec.structs import replace
 
@@ -27,7 +28,7 @@ from quorate.service.api.errors import (
 )
 from quorate.service.replication.audit_log import AuditEvent, Origin
 from quorate.service.replication.replicator import Replicator, RequestServer, clock_ms
-from quorate.service.replication.requester import Requester, not_leader
+from quorate.service.replication.requester import PacedRequester, Requester, not_leader
 from quorate.service.server.auth import (
     Access,
     ClientAuthenticator,
@@ -177,6 +178,8 @@ class Handler:
                     server.watch(requester, request)
                 case messages.Unwatch():
                     server.unwatch(requester, request.id)
+                case messages.Pace():  # only the native protocol has this request
+                    server.pace(cast("PacedRequester", requester), request)
                 case messages.ReadSnapshot():
                     # A backup contains every key. A follower that is cut off from the leader may
                     # have missed the revocation of an administrator's token, and would go on

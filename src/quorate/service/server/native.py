@@ -25,6 +25,7 @@ from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, Ser
 from quorate.service.api.pbft.signed_config import is_valid_login
 from quorate.service.api.store_format import FORMAT, RELEASE, restricted
 from quorate.service.config.addresses import Address, client_address
+from quorate.service.replication.held_changes import HeldChanges
 from quorate.service.replication.replicator import clock_ms
 from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.server.connection_limits import (
@@ -76,6 +77,7 @@ class NativeConnection(asyncio.Protocol):
         self._make_way = make_way
         self._greeting = messages.Hello()
         self._frames = messages.FrameReader()
+        self._held = HeldChanges()
         self._bodies: list[bytes] = []  # of frames that wait for a turn
         self._before_login = bytearray()  # input that has not been handled yet
         self._skipped_bytes = 0  # the rest of a request that was denied
@@ -338,14 +340,20 @@ class NativeConnection(asyncio.Protocol):
     def buffered_bytes(self) -> int:
         """The number of bytes that the replica buffers for this connection."""
         unhandled = self.meter.backlog_bytes + len(self._before_login) + sum(map(len, self._bodies))
-        return unhandled + self._frames.buffered_bytes + self.unsent_bytes + self._unrelayed_bytes
+        outgoing = self.unsent_bytes + self._unrelayed_bytes + self._held.size_bytes
+        return unhandled + self._frames.buffered_bytes + outgoing
 
     def send(self, message: Any) -> None:
         """Send a message. Does nothing if the client has disconnected."""
         if self._transport is not None:
-            frame = messages.encode(message)
+            frame = self._held.encode_before(message)
             self._transport.write(frame)
             self._connections.count_traffic(len(frame))
+
+    def hold(self, page: messages.Changes) -> None:
+        """Send a page of changes now or later, but ahead of the next message."""
+        if not self._held.add(page):
+            self.send(page)
 
     def close(self) -> None:
         """Close the connection after everything has been sent."""

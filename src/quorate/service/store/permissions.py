@@ -202,6 +202,7 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.Watch: Permissions._range,
     messages.QueueWatch: Permissions._range,
     messages.Unwatch: Permissions._anybody,
+    messages.Pace: Permissions._anybody,
     messages.Status: Permissions._status,
     messages.Reconfigure: Permissions._admins,
     messages.ReadSnapshot: Permissions._backup,

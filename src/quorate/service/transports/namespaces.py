@@ -239,6 +239,9 @@ class NamespacedTransport(ClientTransport):
     def end_watch(self, watch: WatchBuffer) -> None:
         self._transport.end_watch(watch)
 
+    def pace_watch(self, watch: WatchBuffer, *, is_paced: bool) -> None:
+        self._transport.pace_watch(watch, is_paced=is_paced)
+
     async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
         await self._transport.catch_up(watch, timeout_s)
 

@@ -81,5 +81,8 @@ class ClientTransport(Protocol):
     def end_watch(self, watch: WatchBuffer) -> None:
         """End a watch, unless it has ended or belongs to another transport."""
 
+    def pace_watch(self, watch: WatchBuffer, *, is_paced: bool) -> None:
+        """Begin or end the pacing of a watch, and request the changes that were held back."""
+
     async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
         """Wait until a watch is up to date."""

@@ -72,6 +72,7 @@ class WatchBuffer:
         deadline: When the watch fails unless it is established, on the event loop's clock.
         waits_for_start: Whether the deadline is extended while the client starts a server.
         is_catching_up: Whether earlier changes may still be in flight.
+        is_paced: Whether the store may hold back changes; see `messages.Pace`.
         resume: Set while the watch is suspended, and called once all changes have been read.
         translate: Applied to each event as it arrives, if the client has a namespace.
     """
@@ -84,6 +85,7 @@ class WatchBuffer:
         self.deadline = math.inf
         self.waits_for_start = False
         self.is_catching_up = True
+        self.is_paced = False
         self.resume: Callable[[WatchBuffer], None] | None = None
         self.translate: Callable[[KeyEvent], KeyEvent] | None = None
         self._position = Position(spec.since, spec.store_id)
@@ -116,6 +118,7 @@ class WatchBuffer:
         self._position = self.position
         self.is_catching_up = True
         self._fragments = []
+        self.is_paced = False
 
     def request(self, progress: LinkProgress, *, snapshot: bool = False) -> messages.Watch:
         """Return the request that resumes the watch from its position, or from a new snapshot."""
@@ -239,6 +242,13 @@ class WatchTable:
             watch.interrupt()
             watch.resume = None
             self._send(messages.Unwatch(watch.id))
+
+    def pace(self, watch: WatchBuffer, *, is_paced: bool) -> None:
+        """Begin or end the pacing of a watch, and request the changes that were held back."""
+        # The store may not know a watch yet that is catching up, and would ignore the request.
+        if self._watches.get(watch.id) is watch and (watch.is_paced or not watch.is_catching_up):
+            watch.is_paced = is_paced
+            self._send(messages.Pace(watch.id, is_paced))
 
     def on_connected(self) -> None:
         """Resume the watches on a new link."""

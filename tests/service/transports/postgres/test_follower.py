@@ -450,3 +450,27 @@ async def test_the_changes_of_a_write_precede_its_response(world: World) -> None
     setup.write(PUT)
     sent = [type(each) for each in await setup.responses() if type(each) is not messages.Progress]
     assert sent == [messages.Changes, messages.Written]
+
+
+@pytest.mark.parametrize("can_listen", [True, False])
+@simulate(seeds=1)
+async def test_a_paced_watch_causes_no_request_except_for_each_refresh(
+    world: World, can_listen: bool
+) -> None:
+    setup = await started(can_listen=can_listen)
+    setup.submit(WATCH)
+    await setup.responses()
+    setup.submit(messages.Pace(WATCH.id, is_paced=True))
+    assert await setup.requests(1) == []
+    for expected in ["exchange"], []:  # the first request stops listening
+        setup.table.on_notification(EVERYONE, 9)
+        assert await setup.requests(1) == expected
+
+    setup.submit(messages.Pace(WATCH.id, is_paced=True))
+    assert await setup.requests(1) == ["exchange"]
+    setup.write(PUT)
+    assert await setup.requests(1) == ["exchange"]
+    assert (await setup.responses())[0].events[0][0] == PUT.key
+
+    setup.follower.detach(setup.client)
+    assert not setup.follower._service.paced

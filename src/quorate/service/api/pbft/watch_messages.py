@@ -8,7 +8,7 @@ directions are numbered. After a gap, the client abandons the feed and opens ano
 from __future__ import annotations
 
 from quorate.kernel import Message
-from quorate.service.api.messages import Unwatch, Watch
+from quorate.service.api.messages import Pace, Unwatch, Watch
 
 PUSH_BYTES = 30 << 10
 """The maximum size of the data in one Push. Links keep only small messages in order."""
@@ -17,7 +17,7 @@ WINDOW_BYTES = 1 << 20
 
 
 class Subscribe(Message, frozen=True):
-    """Client → replica: begins or ends a watch.
+    """Client → replica: begins, paces or ends a watch.
 
     Attributes:
         feed: The id that the client has chosen for the feed.
@@ -29,7 +29,7 @@ class Subscribe(Message, frozen=True):
 
     feed: int
     number: int
-    request: Watch | Unwatch
+    request: Watch | Unwatch | Pace
     snapshot: bool = False
 
 

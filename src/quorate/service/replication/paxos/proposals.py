@@ -268,18 +268,20 @@ class Proposals:
         is_awaited = self.is_own(entry) and entry.number == self._number and self._proposed
         return self._proposed[batch].requester if is_awaited else None
 
-    def applied(self, entry: Entry, outcomes: Sequence[list[Result] | RequestFailed]) -> None:
-        """Send the outcomes of an applied entry to the clients that are waiting for it."""
+    def applied(
+        self, entry: Entry, outcomes: Sequence[list[Result] | RequestFailed]
+    ) -> set[Requester]:
+        """Send the outcomes of an applied entry to the waiting clients. Returns those clients."""
         # Recognize our entry by its origin and number, never by its slot. Another leader may have
         # filled the slot that we proposed it for, and our clients would get that leader's results.
         if entry.origin != self._origin:
-            return  # another process's RESTORED does not count: it may be older than the copy
+            return set()  # another process's RESTORED does not count: it may be older than the copy
         if entry.kind is EntryKind.RESTORED:
             self._changed_store_id = True
         if entry.number >= self._ordered_number:
             self._ordered_number = 0
         if not entry.number or entry.number != self._number:
-            return
+            return set()
         completed = self._proposed  # empty after `abort`
         self._proposed = []
         self.in_flight = False
@@ -294,6 +296,7 @@ class Proposals:
         # The sender of an ordered release does not wait for this response to send its next write.
         awaited = sum(not pending.is_ordered for pending in completed)
         self.batcher.end(time.monotonic(), awaited, len(self._queue))
+        return {pending.requester for pending in completed}
 
     def _purge_sessions(self) -> None:
         now = time.monotonic()

@@ -6,7 +6,7 @@ import asyncio
 import logging
 import secrets
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -42,7 +42,7 @@ from quorate.service.replication.paxos.scrubbing import Scrubber
 from quorate.service.replication.paxos.state_transfer import StateTransfer
 from quorate.service.replication.read_responder import ReadResponder
 from quorate.service.replication.replicator import ProtocolStatus, Replicator, RequestServer
-from quorate.service.replication.requester import Requester, not_leader
+from quorate.service.replication.requester import PacedRequester, Requester, not_leader
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.replication.watchers import Watchers, knows_revision
 from quorate.service.store.audited_changes import AuditedChange
@@ -380,6 +380,9 @@ class PaxosReplicator(Replicator, RequestServer):
         self._reads.cancel_watch(requester, id)
         self._read_charges.refund(requester, (messages.Watch, id))
 
+    def pace(self, requester: PacedRequester, request: messages.Pace) -> None:
+        self._watchers.pace(requester, request)
+
     def read_snapshot(self, requester: Requester) -> bool:
         return self._streams.send_next(requester)
 
@@ -537,6 +540,7 @@ class PaxosReplicator(Replicator, RequestServer):
         if slot != machine.slot + 1:  # stop: skipping an entry would make this replica diverge
             raise self._gap_before(slot)
         machine.slot = slot
+        writers: Collection[Requester] = ()
         if value:  # otherwise it is a no-op, with which a new leader filled a gap
             entry = decode_entry(value)
             users_version = machine.users.version
@@ -546,7 +550,7 @@ class PaxosReplicator(Replicator, RequestServer):
             if self.invariants is not None:
                 self.invariants.after_entry()
             self._lease_clock.synchronize()
-            self._proposals.applied(entry, outcomes)
+            writers = self._proposals.applied(entry, outcomes)
             if machine.users.version != users_version:
                 self.on_users_changed()
             if self._proposals.ready:
@@ -554,7 +558,7 @@ class PaxosReplicator(Replicator, RequestServer):
             if entry.kind is EntryKind.MEMORY_LIMITS:  # it may have been decided after a removal
                 self._forget_former_members()
             self._announce_memory()
-        self._watchers.notify()
+        self._watchers.notify(writers)
         self._lease_clock.schedule()
         self._compactor.applied(len(value))
         self._corruption.applied(slot, machine.digest)

@@ -24,6 +24,7 @@ from quorate.service.api.pbft.watch_messages import (
     Subscribe,
 )
 from quorate.service.replication.client_memory import Charges, ClientMemory, memory_of
+from quorate.service.replication.held_changes import HeldChanges
 from quorate.service.replication.watchers import Watchers
 from quorate.service.store.state_machine import StateMachine
 
@@ -62,6 +63,7 @@ class Feed:
         self.reported = (messages.NO_REVISION, 0)
         self.watches: dict[int, messages.Watch] = {}
         self.early: dict[int, Subscribe] = {}
+        self._held = HeldChanges()
         self._node = node
 
     @property
@@ -73,12 +75,17 @@ class Feed:
         """Add a frame to the stream."""
         if type(message) is messages.ErrorResponse:
             self.drop(message.id)
-        frame = messages.encode(message)
+        frame = self._held.encode_before(message)
         for start in range(0, len(frame), PUSH_BYTES):
             data = frame[start : start + PUSH_BYTES]
             self._node.tell(self.client, Push(self.id, self.sent + start, data))
         self.sent += len(frame)
         self.congested = self.unsent_bytes > WINDOW_BYTES
+
+    def hold(self, page: messages.Changes) -> None:
+        """Send a page of changes now or later, but ahead of the next message."""
+        if not self._held.add(page):
+            self.send(page)
 
     def acknowledge(self, offset: int) -> None:
         """Note that the client has received this many bytes."""
@@ -167,7 +174,7 @@ class Feeds:
     def report_progress(self, client: NodeId) -> None:
         """Tell a client at once which revision its watches have reached.
 
-        The client's reads wait for this report.
+        The client's reads wait for this report, and so do the changes of its paced watches.
         """
         feed = self._feeds.get(client)
         position = self._machine.revision, self._machine.store_id
@@ -202,6 +209,8 @@ class Feeds:
 
     def _subscribe(self, feed: Feed, subscription: Subscribe) -> None:
         request = subscription.request
+        if isinstance(request, messages.Pace):
+            return self.watchers.pace(feed, request)
         feed.drop(request.id)
         self._early_charges.refund(feed, request.id)
         self.watchers.remove(feed, request.id)

@@ -217,6 +217,9 @@ class EtcdTransport:
             _, task = self._feeders.pop(watch)
             task.cancel()
 
+    def pace_watch(self, watch: WatchBuffer, *, is_paced: bool) -> None:
+        """Do nothing, because etcd cannot hold back the changes of a watch."""
+
     async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
         """Wait until a watch that began with a snapshot is up to date."""
         if watch not in self._feeders:

@@ -221,6 +221,10 @@ class Dispatcher:
         """End a watch, unless it has ended or belongs to another dispatcher."""
         self._watches.end(watch)
 
+    def pace_watch(self, watch: WatchBuffer, *, is_paced: bool) -> None:
+        """Begin or end the pacing of a watch, and request the changes that were held back."""
+        self._watches.pace(watch, is_paced=is_paced)
+
     async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
         """Wait until a watch is up to date. A read's response follows all earlier changes."""
         await self.read(messages.Get(watch.spec.start), timeout_s)

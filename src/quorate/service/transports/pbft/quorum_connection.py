@@ -171,6 +171,8 @@ class QuorumConnection:
             self.watches.begin(message)
         elif kind is messages.Unwatch:
             self.watches.end(message.id)
+        elif kind is messages.Pace:
+            self.watches.pace(message)
         elif kind is not messages.Ping:  # `is_stuck` tells whether replicas respond
             self._order(message)
 

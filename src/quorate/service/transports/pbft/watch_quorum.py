@@ -97,6 +97,7 @@ class WatchQuorum:
         store_id: The store to which `revision` refers.
         target: The revision that the watch must reach to have caught up.
         is_in_sync: Whether the watch has caught up.
+        is_paced: Whether the replicas were asked to pace the watch.
     """
 
     def __init__(
@@ -111,6 +112,7 @@ class WatchQuorum:
         has_snapshot = request.since == messages.NO_REVISION
         self.revision = start.revision - 1 if has_snapshot else request.since
         self.target = start.revision
+        self.is_paced = False
         self.is_in_sync = False
         self._snapshot_at = start.revision if has_snapshot else None  # until it is complete
         self.store_id = start.store_id

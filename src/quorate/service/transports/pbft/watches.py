@@ -61,7 +61,9 @@ class _Feed:
         self._acknowledged = 0
         self._reader = messages.FrameReader()
 
-    def send(self, request: messages.Watch | messages.Unwatch, snapshot: bool = False) -> None:
+    def send(
+        self, request: messages.Watch | messages.Unwatch | messages.Pace, snapshot: bool = False
+    ) -> None:
         self._tell(self.replica, Subscribe(self.id, self._requests, request, snapshot))
         self._requests += 1
 
@@ -160,6 +162,14 @@ class QuorumWatches:
                 feed.send(messages.Unwatch(id))
             self._release_responses()
 
+    def pace(self, request: messages.Pace) -> None:
+        """Pass a request to pace a watch to each replica. It does not need to be ordered."""
+        id = self._ids.get(request.id, 0)
+        if (quorum := self._quorums.get(id)) is not None:
+            quorum.is_paced = request.is_paced
+            for feed in self._feeds.values():
+                feed.send(replace(request, id=id))
+
     def _ask(self, request: messages.Watch) -> None:
         if request.id not in self._awaiting_order:
             self._awaiting_order.add(request.id)
@@ -242,6 +252,8 @@ class QuorumWatches:
         feed.unconfirmed_bytes -= quorum.by_replica[feed.replica].size_bytes
         quorum.by_replica[feed.replica] = ReplicaEvents()
         feed.send(quorum.remainder(id), quorum.needs_snapshot)
+        if quorum.is_paced:
+            feed.send(messages.Pace(id, is_paced=True))
 
     def _discard(self, feed: _Feed) -> None:
         """Discard a feed and its unconfirmed events. Open a new one, at most once per CHECK_S."""

@@ -112,6 +112,8 @@ class _Service:
         self.reads: list[tuple[FollowerClient, messages.Query | messages.Watch]] = []
         self.listened: frozenset[str] = frozenset()  # the channels as of the latest round
         self.waits: dict[tuple[FollowerClient, int], notifications.QueueWait] = {}
+        self.paced: dict[tuple[FollowerClient, int], str] = {}  # with their unused channels
+        self.needs_refresh = False
         self._keyspace = machine.keyspace
         self._wake = wake
         self._watched: dict[tuple[FollowerClient, int], str] = {}
@@ -119,7 +121,7 @@ class _Service:
 
     @property
     def channels(self) -> frozenset[str]:
-        """The channels of all watches, including those that have not begun yet."""
+        """The channels of all watches that are not paced, even if they have not begun yet."""
         if self._channels is None:
             wanted = set(self._watched.values())
             self._channels = frozenset(wanted and {notifications.EVERYONE, *wanted})
@@ -127,7 +129,7 @@ class _Service:
 
     @property
     def has_plain_watches(self) -> bool:
-        """Whether any watch is not among the `waits`."""
+        """Whether any watch is neither paced nor among the `waits`."""
         return not self._watched.keys() <= self.waits.keys()
 
     def watch(self, client: FollowerClient, request: messages.Watch) -> None:
@@ -138,6 +140,7 @@ class _Service:
             # The copy has the waiter's key, since the response to its write came from there.
             return self.watchers.add(client, request)
         channel = notifications.channel_of_range(request.start, request.end)
+        self.paced.pop((client, request.id), None)
         self._watched[client, request.id] = channel
         self._channels = None
         self.reads.append((client, request))
@@ -151,9 +154,21 @@ class _Service:
         self._channels = None
         self._wake()  # to listen to that channel
 
+    def pace(self, client: FollowerClient, request: messages.Pace) -> None:
+        """Stop or resume listening for a watch. Either way, each round delivers its changes."""
+        key = client, request.id
+        if key in self.paced:
+            self.needs_refresh = True
+            if not request.is_paced:
+                self._watched[key] = self.paced.pop(key)
+        elif request.is_paced and key in self._watched:
+            self.paced[key] = self._watched.pop(key)
+        self._channels = None
+
     def unwatch(self, client: FollowerClient, id: int) -> None:
         self._watched.pop((client, id), None)
         self.waits.pop((client, id), None)
+        self.paced.pop((client, id), None)
         self._channels = None
         self.watchers.remove(client, id)
 
@@ -168,7 +183,9 @@ class _Service:
         self.clients.pop(client, None)
         self.responder.forget(client)
         self.watchers.forget(client)
-        for _, id in [key for key in (*self._watched, *self.waits) if key[0] is client]:
+        for _, id in [
+            key for key in (*self._watched, *self.waits, *self.paced) if key[0] is client
+        ]:
             self.unwatch(client, id)
 
 
@@ -265,6 +282,10 @@ class LogFollower:
             case messages.Watch():
                 service.watch(client, request)
                 self._active_at = clock.now()
+            case messages.Pace():
+                service.pace(client, request)
+                if not request.is_paced:
+                    self._active_at = clock.now()
             case messages.Unwatch():
                 return service.unwatch(client, request.id)
         self._wake()
@@ -408,8 +429,10 @@ class LogFollower:
     def _next_round_at(self, service: _Service, polled_at: float) -> float:
         assert self.reader.copy is not None
         machine = self.reader.copy.machine
-        if self._writes or service.reads:
+        if self._writes or service.reads or service.needs_refresh:
             return -math.inf
+        if service.paced and self._notified_slot > machine.slot:
+            return -math.inf  # only a round stops listening to the channel of a paced watch
         if not (channels := service.channels):
             return math.inf
         if self._notified_slot > machine.slot:
@@ -459,6 +482,7 @@ class LogFollower:
         # Only the reads that are here now may be served after this round. One that arrives while
         # the response is on its way could miss a write that another process has completed since.
         reads, service.reads = service.reads, []
+        service.needs_refresh = False
         self._notified_slot = 0
         self._flush_at = math.inf
         reader = self.reader
