@@ -32,6 +32,7 @@ from quorate.service.api.values import (
     as_bytes,
     as_int,
     as_str,
+    nonnegative_seconds,
     optional_int,
     optional_seconds,
     require_callable,
@@ -925,6 +926,7 @@ class AsyncClient:
         *,
         directory: str | os.PathLike[str] | None = None,
         key_retention: Duration = 600.0,
+        refresh_interval: Duration = 0.5,
         timeout: Duration | None = None,
     ) -> AsyncReplicated[T]:
         """Replicate an instance of your own class among all processes that open it by this name.
@@ -945,6 +947,9 @@ class AsyncClient:
             key_retention: Seconds for which the object remembers the keys that this copy passes to
                 `call_idempotent`. The time is measured by the callers' clocks. A key may be
                 remembered for up to 1.5 times this duration.
+            refresh_interval: Seconds by which `read_local` may lag while other processes keep the
+                object busy. Their changes then arrive in batches, to save CPU time. With 0, and
+                on etcd, each change arrives at once. No other method waits for this interval.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
 
         Returns:
@@ -952,7 +957,8 @@ class AsyncClient:
 
         Raises:
             InvalidType: If a field has no default, or has a type that cannot be stored.
-            InvalidValue: If `key_retention` is less than one second.
+            InvalidValue: If `key_retention` is less than one second, or `refresh_interval` is
+                negative.
 
         Example:
             >>> import dataclasses, quorate
@@ -979,10 +985,18 @@ class AsyncClient:
         retention_s = seconds(key_retention, "key_retention")
         if retention_s < 1:
             raise InvalidValue(f"key_retention must be at least 1 second, got {key_retention}")
-        return AsyncReplicated(self._core, name, cls, path, retention_s, optional_seconds(timeout))
+        interval_s = nonnegative_seconds(refresh_interval, "refresh_interval")
+        return AsyncReplicated(
+            self._core, name, cls, path, retention_s, interval_s, optional_seconds(timeout)
+        )
 
     def state_machine(
-        self, name: str, machine: S, *, timeout: Duration | None = None
+        self,
+        name: str,
+        machine: S,
+        *,
+        refresh_interval: Duration = 0.5,
+        timeout: Duration | None = None,
     ) -> AsyncReplicatedMachine[S]:
         """Replicate a deterministic state machine among all processes that open it by this name.
 
@@ -996,6 +1010,9 @@ class AsyncClient:
                 the same name.
             machine: A new instance with the methods of `StateMachine`, in the initial state. From
                 now on, access the instance only through the object that this method returns.
+            refresh_interval: Seconds by which `read_local` may lag while other processes keep the
+                machine busy. Their changes then arrive in batches, to save CPU time. With 0, and
+                on etcd, each change arrives at once. No other method waits for this interval.
             timeout: Seconds to wait for each command or read. None uses the client's timeout.
 
         Returns:
@@ -1003,6 +1020,7 @@ class AsyncClient:
 
         Raises:
             InvalidType: If the machine lacks a method, or its snapshot is not `bytes`.
+            InvalidValue: If `refresh_interval` is negative.
 
         Example:
             >>> class Counter:
@@ -1021,7 +1039,10 @@ class AsyncClient:
             ...     print(await visits.submit(b"5"))
             b'5'
         """
-        return AsyncReplicatedMachine(self._core, name, machine, optional_seconds(timeout))
+        interval_s = nonnegative_seconds(refresh_interval, "refresh_interval")
+        return AsyncReplicatedMachine(
+            self._core, name, machine, interval_s, optional_seconds(timeout)
+        )
 
     async def object_exists(self, name: str, *, timeout: Duration | None = None) -> bool:
         """Check whether a replicated object or state machine exists.

@@ -48,6 +48,7 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         cls: type[T],
         directory: Path | None,
         key_retention_s: float,
+        refresh_interval_s: float,
         timeout: float | None,
     ) -> None:
         # A program that only takes a lock should not pay for these imports.
@@ -58,7 +59,9 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
 
         log = MachineLog(core, name, timeout)
         self._definition = definition_of(cls)
-        new_copy = functools.partial(ObjectCopy, log, self._definition, directory, key_retention_s)
+        new_copy = functools.partial(
+            ObjectCopy, log, self._definition, directory, key_retention_s, refresh_interval_s
+        )
         self._handle = CopyHandle(log, new_copy)
 
     def __repr__(self) -> str:
@@ -200,7 +203,8 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         """Read this process's copy, without I/O once it is loaded. This works during an outage.
 
         The read sees every `call` that has completed on this copy, but may miss calls by other
-        processes. It does not see tentative calls until they are committed.
+        processes. While those keep the object busy, the copy may lag by its `refresh_interval`. The
+        read does not see tentative calls until they are committed.
 
         Args:
             function: A method, or any function of the state. It must not change the state.

@@ -33,7 +33,14 @@ class AsyncReplicatedMachine(AssignmentGuard, Generic[S]):
     __slots__ = "_handle", "_machine"
     _HOW_TO_CHANGE = "change the state with submit()"
 
-    def __init__(self, core: ClientCore, name: str, machine: S, timeout: float | None) -> None:
+    def __init__(
+        self,
+        core: ClientCore,
+        name: str,
+        machine: S,
+        refresh_interval_s: float,
+        timeout: float | None,
+    ) -> None:
         # A program that only takes a lock should not pay for these imports.
         from quorate.service.recipes.replicated.reclamation import reclaim_space
         from quorate.service.recipes.state_machine.handle import CopyHandle
@@ -44,7 +51,9 @@ class AsyncReplicatedMachine(AssignmentGuard, Generic[S]):
         log = MachineLog(core, name, timeout)
         adapter = UserMachine(name, machine)
         self._machine = machine
-        self._handle = CopyHandle(log, lambda: MachineCopy(log, adapter, reclaim_space))
+        self._handle = CopyHandle(
+            log, lambda: MachineCopy(log, adapter, reclaim_space, refresh_interval_s)
+        )
 
     def __repr__(self) -> str:
         return (
@@ -123,7 +132,8 @@ class AsyncReplicatedMachine(AssignmentGuard, Generic[S]):
         """Read this process's copy, without I/O once it is loaded. This works during an outage.
 
         The read sees every `submit` that has completed on this copy, but may miss commands that
-        other processes have submitted.
+        other processes have submitted. While those keep the machine busy, the copy may lag by its
+        `refresh_interval`.
 
         Args:
             function: A function of the machine. It must not change the machine, nor return a

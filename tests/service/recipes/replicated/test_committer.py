@@ -459,7 +459,7 @@ async def test_a_call_that_was_rejected_or_sent_only_in_part_had_no_effect(site:
     rejected, large = await site.open(Script), await site.open(Script)
     await conflict_once(site)
     turns = copy_of(rejected)._committer._turns
-    site.patch(turns, "wait", lambda: asyncio.sleep(60 * turns.has_place))
+    site.patch(turns, "wait", lambda _: asyncio.sleep(60 * turns.has_place))
     first = start(rejected)
     await asyncio.sleep(1)
     site.patch(log, "VALUE_BYTES", 300)

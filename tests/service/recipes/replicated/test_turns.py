@@ -123,7 +123,8 @@ async def test_a_dead_writer_with_a_long_timeout_expires_within_one_call(site: S
 
 
 def new_turns(state: Document) -> turns.Turns:
-    return turns.Turns(state, mock.Mock(wait=mock.AsyncMock(return_value=False), clock=float), 5)
+    waiters = mock.Mock(wait=mock.AsyncMock(return_value=False), clock=float)
+    return turns.Turns(state, waiters, mock.MagicMock(), 5)
 
 
 def test_a_writer_that_has_lost_its_place_asks_for_more_time_until_it_commits() -> None:
@@ -178,6 +179,7 @@ async def test_constant_conflicts_cause_one_warning(site: Site) -> None:
     banks = [await site.open() for _ in range(3)]
     await keep_calling(banks[0], 12)
     assert not warnings
+    await asyncio.gather(*(bank.read(balance) for bank in banks))
     await asyncio.gather(*(keep_calling(bank, 15) for bank in banks))
     assert ["other processes on Bank.balances" in text for text in warnings] == [True] * 3
 
@@ -198,7 +200,7 @@ def test_a_writer_takes_no_place_in_advance_if_its_only_competitor_is_dead() -> 
     mine = new_turns(state)
     mine.contested_field({"count": None})
     state.apply(msgpack.encode(mine.request(None, {"count": FieldRead(0)})))
-    asyncio.run(mine.wait())
+    asyncio.run(mine.wait(lambda: True))
     assert not mine.should_queue_again()
 
 
@@ -338,3 +340,116 @@ def test_neither_a_renewed_place_nor_the_writers_own_is_abandoned() -> None:
     state.apply(msgpack.encode(renewed))
     mine._waiters.clock = lambda: 2 * turns.ABANDONED_S
     assert mine.abandoned_places() == [silent.writer]
+
+
+def own_place(handle: Any) -> Any:
+    return copy_of(handle).document.queue.get(copy_of(handle)._committer._turns._writer)
+
+
+@on_site
+async def test_the_next_writer_of_a_busy_object_is_woken_at_once(site: Site) -> None:
+    bank, other = await site.open(), await site.open()
+    await keep_calling(other, 10)
+    await add_dead_writer(other, 1, 2)
+    call = deposit(bank)
+    await asyncio.sleep(0.05)
+    await append_request(other, Request(1, None))
+    assert await asyncio.wait_for(call, 0.02) == 11
+
+
+@on_site
+async def test_a_sleeping_writer_keeps_its_place_if_all_ahead_leave_at_once(site: Site) -> None:
+    bank, other = await site.open(), await site.open()
+    ahead = list(range(1, 200))
+    for writer in ahead:
+        await add_dead_writer(other, writer, 2)
+    call = deposit(bank)
+    await asyncio.sleep(0.03)
+    await append_request(other, Request(1, None))
+    await asyncio.sleep(0.005)
+    assert copy_of(bank).follower.pacer.is_paced
+    await append_request(other, Request(1, None, expired=ahead))
+    assert await asyncio.wait_for(call, turns.TIMEOUT_MIN_S) == 1
+
+
+@on_site
+async def test_a_writer_whose_call_has_timed_out_leaves_the_queue(site: Site) -> None:
+    await add_dead_writer(bank := await site.open(), 1, 60)
+    with pytest.raises(Unavailable):
+        await deposit(bank)
+    await asyncio.sleep(0.1)
+    assert own_place(bank) is None
+
+
+def count_slowly(state: Script) -> None:
+    time.sleep(2)
+    state.count += 1
+
+
+@on_site
+async def test_a_slow_writer_that_dies_while_it_waits_holds_up_nobody(site: Site) -> None:
+    slow, other = await site.open(Script, site.client), await site.open(Script)
+    await add_dead_writer(other, 1, 60)
+    call = asyncio.create_task(slow.call(Script.run, count_slowly))
+    await asyncio.sleep(3)
+    assert own_place(slow) is not None
+    await site.client.close()
+    with pytest.raises(Unavailable):
+        await call
+    await append_request(other, Request(1, None))
+    await asyncio.wait_for(other.call(Script.run, lambda it: setattr(it, "count", 5)), 0.5)
+
+
+@on_site
+async def test_a_slow_writer_that_has_lost_its_place_reserves_nothing_until_its_turn(
+    site: Site,
+) -> None:
+    async def overtake(append: Any) -> bool:
+        claim = {WHOLE_OBJECT: None}
+        await append_request(other, Request(2, None, claim, 60_000, expired=[writer]))
+        return await append()
+
+    slow, other = await site.open(Script), await site.open(Script)
+    writer, work = copy_of(slow)._committer._turns._writer, mock.Mock(wraps=count_slowly)
+    await add_dead_writer(other, 1, 60)
+    call = asyncio.create_task(slow.call(Script.run, lambda state: work(state)))
+    await asyncio.sleep(3)
+    site.intercept_once(copy_of(slow).log, "append", overtake)
+    await append_request(other, Request(1, None))
+    await asyncio.sleep(0.1)
+    assert own_place(slow).timeout_ms < 1000
+    await append_request(other, Request(2, None))
+    await call
+    assert work.call_count == 2
+
+
+@on_site
+async def test_a_writer_behind_a_dead_one_does_not_expire_with_it(site: Site) -> None:
+    first, second = await site.open(), await site.open()
+    await add_dead_writer(first, 1, 2)
+    call = deposit(first)
+    await asyncio.sleep(0.02)
+    make_distant(site, first, 0.1)
+    assert [await deposit(second), await call] == [2, 1]
+
+
+@on_site
+async def test_restarting_workers_commit_a_call_that_is_slower_than_their_timeout(
+    site: Site,
+) -> None:
+    def migrate(state: Script) -> None:
+        if not state.count:
+            time.sleep(7)
+            state.count = 1
+
+    async def restart_until_done(delay_s: float) -> None:
+        await asyncio.sleep(delay_s)
+        while True:
+            with contextlib.suppress(Unavailable):
+                async with AsyncClient() as client:
+                    return await client.replicated("bank", Script).call(Script.run, migrate)
+
+    await add_dead_writer(script := await site.open(Script), 1, 17)
+    for delay_s in (0, 4, 8):
+        site.world.host(f"worker{delay_s}").run(restart_until_done, delay_s)
+    assert await script.wait_until(lambda state: state.count, wait=17 + 2 * 7)

@@ -946,6 +946,7 @@ class Client:
         *,
         directory: str | os.PathLike[str] | None = None,
         key_retention: Duration = 600.0,
+        refresh_interval: Duration = 0.5,
         timeout: Duration | None = None,
     ) -> Replicated[T]:
         """Replicate an instance of your own class among all processes that open it by this name.
@@ -966,6 +967,9 @@ class Client:
             key_retention: Seconds for which the object remembers the keys that this copy passes to
                 `call_idempotent`. The time is measured by the callers' clocks. A key may be
                 remembered for up to 1.5 times this duration.
+            refresh_interval: Seconds by which `read_local` may lag while other processes keep the
+                object busy. Their changes then arrive in batches, to save CPU time. With 0, and
+                on etcd, each change arrives at once. No other method waits for this interval.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
 
         Returns:
@@ -973,7 +977,8 @@ class Client:
 
         Raises:
             InvalidType: If a field has no default, or has a type that cannot be stored.
-            InvalidValue: If `key_retention` is less than one second.
+            InvalidValue: If `key_retention` is less than one second, or `refresh_interval` is
+                negative.
 
         Example:
             >>> import dataclasses, quorate
@@ -997,12 +1002,22 @@ class Client:
         return Replicated(
             self._loop,
             self._async.replicated(
-                name, cls, directory=directory, key_retention=key_retention, timeout=timeout
+                name,
+                cls,
+                directory=directory,
+                key_retention=key_retention,
+                refresh_interval=refresh_interval,
+                timeout=timeout,
             ),
         )
 
     def state_machine(
-        self, name: str, machine: S, *, timeout: Duration | None = None
+        self,
+        name: str,
+        machine: S,
+        *,
+        refresh_interval: Duration = 0.5,
+        timeout: Duration | None = None,
     ) -> ReplicatedMachine[S]:
         """Replicate a deterministic state machine among all processes that open it by this name.
 
@@ -1016,6 +1031,9 @@ class Client:
                 the same name.
             machine: A new instance with the methods of `StateMachine`, in the initial state. From
                 now on, access the instance only through the object that this method returns.
+            refresh_interval: Seconds by which `read_local` may lag while other processes keep the
+                machine busy. Their changes then arrive in batches, to save CPU time. With 0, and
+                on etcd, each change arrives at once. No other method waits for this interval.
             timeout: Seconds to wait for each command or read. None uses the client's timeout.
 
         Returns:
@@ -1023,6 +1041,7 @@ class Client:
 
         Raises:
             InvalidType: If the machine lacks a method, or its snapshot is not `bytes`.
+            InvalidValue: If `refresh_interval` is negative.
 
         Example:
             >>> class Counter:
@@ -1042,7 +1061,10 @@ class Client:
             b'5'
         """
         return ReplicatedMachine(
-            self._loop, self._async.state_machine(name, machine, timeout=timeout)
+            self._loop,
+            self._async.state_machine(
+                name, machine, refresh_interval=refresh_interval, timeout=timeout
+            ),
         )
 
     def object_exists(self, name: str, *, timeout: Duration | None = None) -> bool:

@@ -168,7 +168,8 @@ class Replicated(AssignmentGuard, Generic[T]):
         """Read this process's copy, without I/O once it is loaded. This works during an outage.
 
         The read sees every `call` that has completed on this copy, but may miss calls by other
-        processes. It does not see tentative calls until they are committed.
+        processes. While those keep the object busy, the copy may lag by its `refresh_interval`. The
+        read does not see tentative calls until they are committed.
 
         Args:
             function: A method, or any function of the state. It must not change the state.

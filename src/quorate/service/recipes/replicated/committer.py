@@ -19,8 +19,10 @@ from quorate.service.api.errors import OutcomeUnknown, StoreFull, Unavailable
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.transactions import (
     WHOLE_OBJECT,
+    Footprint,
     ObjectTransaction,
     TransactionPart,
+    first_overlap,
     new_version,
     write_footprint,
 )
@@ -91,13 +93,17 @@ class _CallBatch:
         outcomes: What each call has returned or raised in this run.
         transaction: What the calls have read and changed.
         frees_space: Whether the changes shrink the state.
-        step_began_at: When the run began, or when the latest of its requests got a response.
+        step_began_at: When the run ended, or when its latest request or wait did.
     """
 
     outcomes: dict[_Call, CommandOutcome]
     transaction: ObjectTransaction
     frees_space: bool
     step_began_at: float
+
+    def is_wanted(self) -> bool:
+        """Check whether any caller still waits for this batch."""
+        return not all(call.outcome.done() for call in self.outcomes)
 
 
 class Committer:
@@ -120,7 +126,7 @@ class Committer:
         self._copy = copy
         self._waiters = copy.follower.waiters
         self._document = document
-        self._turns = Turns(document, self._waiters, copy.log.timeout)
+        self._turns = Turns(document, self._waiters, copy.follower.pacer, copy.log.timeout)
         self._contention = _ContentionMeter(on_contention)
         self._loop = asyncio.get_running_loop()
         self._queue = deque[_Call]()
@@ -129,6 +135,7 @@ class Committer:
         self._entry_deadline = math.inf
         self._finished_at = -math.inf
         self._is_caller_busy = False
+        self._contested: Footprint = {}  # what the latest transaction with a conflict has changed
         copy.spawn(self._run(), self._stop)
 
     def submit(
@@ -194,6 +201,7 @@ class Committer:
                 self._time_out(call)
             else:
                 call.finish(CommandOutcome(error=Unavailable(log.core.timeout_message)))
+        self._waiters.notify()  # a writer without calls stops waiting for its turn
         if next_deadline < math.inf:
             delay_s = next_deadline - now if next_deadline > now else GRACE_S
             self._timer = self._loop.call_later(max(delay_s, 0.001), self._expire_calls)
@@ -218,11 +226,15 @@ class Committer:
             else:
                 await self._wait_for_calls()
             try:
-                await self._turns.wait()
+                await self._turns.wait(self._has_callers)
                 await self._waiters.wait(self._waiters.is_readable)
-                await self._attempt()
+                if self._has_callers():
+                    await self._attempt()
             except Exception as error:  # a bug, too, must reach the callers
                 self._fail_all(error)
+
+    def _has_callers(self) -> bool:
+        return not all(call.outcome.done() for call in self._queue)
 
     async def _wait_for_calls(self) -> None:
         """Wait for a call. If no call arrives soon, leave the queue of writers in the meantime."""
@@ -270,6 +282,8 @@ class Committer:
         try:
             if batch.transaction.writes:
                 is_final = await self._commit(batch)
+                if not is_final and self._turns.is_slow:
+                    await self._reserve_turn(batch)
             else:
                 is_final = await self._confirm_reads(batch)
         except QuorateError as error:
@@ -293,7 +307,7 @@ class Committer:
             elif call.deadline <= now:
                 self._time_out(call)
         transaction = ObjectTransaction(new_version(), workspace.reads, writes)
-        return _CallBatch(outcomes, transaction, growth < 0, began_at)
+        return _CallBatch(outcomes, transaction, growth < 0, now)
 
     def _run_calls(self, workspace: Workspace) -> dict[_Call, CommandOutcome]:
         """Run calls from the start of the queue, and return their outcomes.
@@ -362,10 +376,16 @@ class Committer:
         turns, transaction = self._turns, batch.transaction
         assert transaction.writes, "a batch that only reads needs no entry"
         has_waited = turns.has_place
-        if (field := turns.contested_field(write_footprint(transaction.writes))) is not None:
+        written = write_footprint(transaction.writes)
+        if self._is_probably_stale(batch, written):
+            if not await self._confirm_reads(batch):
+                return False
+            self._contested = {}
+        if (field := turns.contested_field(written)) is not None:
             self._contention.note_conflict(field)
             await self._take_place(batch)
             return False
+
         for call in batch.outcomes:
             if call.before_send is not None:
                 await call.before_send()
@@ -374,12 +394,42 @@ class Committer:
         if is_committed:
             self._contention.note_commit(has_waited)
         elif (field := self._document.first_conflict(transaction.reads)) is not None:
+            self._contested = written
             self._contention.note_conflict(field)
         return is_committed
 
-    async def _take_place(self, batch: _CallBatch) -> None:
+    def _is_probably_stale(self, batch: _CallBatch, written: Footprint) -> bool:
+        """Check whether a batch has run on a lagging copy, and changes what has conflicted before.
+
+        Catching up is then cheaper than sending an entry that every copy applies and rejects.
+        """
+        return (
+            self._copy.follower.pacer.is_paced
+            and not (self._is_caller_busy or self._turns.has_place or self._turns.is_slow)
+            and first_overlap(self._contested, written) is not None
+            and all(call.stage is _Stage.NEW for call in batch.outcomes)
+        )
+
+    async def _reserve_turn(self, batch: _CallBatch) -> None:
+        """Wait for this writer's turn, and then ask for the time to run a slow batch again."""
+        turns = self._turns
+        while True:
+            await turns.wait(batch.is_wanted)
+            if not batch.is_wanted():
+                return
+            batch.step_began_at = self._waiters.clock()
+            is_turn = turns.has_place
+            await self._take_place(batch, reserves=is_turn)
+            if is_turn:
+                if turns.is_first:
+                    return
+                # The place was lost just before the request, and the reservation has joined the
+                # end of the queue. It must not stay there.
+                await self._take_place(batch)
+
+    async def _take_place(self, batch: _CallBatch, *, reserves: bool = False) -> None:
         """Join the queue of writers, with a claim on what the batch has read."""
-        request = self._turns.request(None, batch.transaction.reads)
+        request = self._turns.request(None, batch.transaction.reads, reserves=reserves)
         await self._send(batch, msgpack.encode(request), may_commit=False)
 
     async def _send_transaction(self, batch: _CallBatch) -> bool:

@@ -43,13 +43,14 @@ class ObjectCopy(LocalCopy):
         definition: ObjectDefinition,
         directory: Path | None,
         key_retention_s: float,
+        refresh_interval_s: float,
     ) -> None:
         log.core.when_closed()  # a closed client must fail before the directory is locked
         name = qualified_name(log.core.namespace, log.name)
         self._journal = journal = None if directory is None else CallJournal(directory, name)
         self.document = Document(definition.name)
         self.runner = Runner(log.name, definition)
-        super().__init__(log, self.document, journal, reclamation.reclaim_space)
+        super().__init__(log, self.document, journal, reclamation.reclaim_space, refresh_interval_s)
         self._key_retention_s = key_retention_s
         self._is_checked = False
         self._thread_reader = ThreadReader(self.runner, self.document)
@@ -170,8 +171,12 @@ class ObjectCopy(LocalCopy):
                 return result
             # A read with a directory waits for the disk. If calls arrive during each read, there
             # is always a change to test, and `wait` alone would never look at the deadline.
-            if waiters.clock() >= deadline or not await waiters.wait(has_changed, deadline):
-                raise TimeoutError(f"the condition on {self.log} was false for {timeout} seconds")
+            if waiters.clock() >= deadline:
+                break
+            with self.follower.pacer.demand():
+                if not await waiters.wait(has_changed, deadline):
+                    break
+        raise TimeoutError(f"the condition on {self.log} was false for {timeout} seconds")
 
     async def _finish(self) -> None:
         if self.follower.is_loaded and self.log.core.is_connected:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import math
 import time
+from collections.abc import Callable
 from typing import NamedTuple
 
 from msgspec import msgpack
@@ -19,6 +21,7 @@ from quorate.service.recipes.replicated.transactions import (
     new_writer_id,
     read_footprint,
 )
+from quorate.service.recipes.state_machine.pacer import Pacer
 from quorate.service.recipes.state_machine.waiters import Waiters
 
 TIMEOUT_MIN_S = 0.2
@@ -28,6 +31,8 @@ at most half the timeout of its calls."""
 TIMEOUT_RUNS = 2
 """Other writers also wait for this writer to run its commands. They allow this many times the
 running time of its latest batch."""
+SLOW_RUN_S = 0.05
+"""A place covers at most this running time. A slower writer reserves more when its turn begins."""
 TIMEOUT_MAX_S = 120.0
 """The longest wait for a silent writer, whatever that writer has asked for."""
 ABANDONED_S = 10.0
@@ -39,6 +44,13 @@ DOUBLINGS_MAX = 5
 NEAR_S = 0.05
 """Only a writer whose latency is below this limit joins the queue in advance of its next call. A
 slower writer would hold up the others by doing so."""
+SLEEP_SHARE = 0.8
+"""A waiting writer sleeps for this share of the time after which it expects to be second."""
+SLEEP_TIMEOUT_SHARE = 0.6
+"""A writer sleeps for at most this share of its place's timeout, so that it keeps its place even if
+its turn comes at once."""
+SLEEP_TURNS_MIN = 2
+"""A writer sleeps only through at least this many hand-overs, because a refresh costs as much."""
 EXACT_CLAIMS = 2
 """After this many conflicts during its own turn, a writer claims whole fields."""
 CLAIM_BYTES_MAX = 32 << 10
@@ -61,15 +73,20 @@ class Turns:
     """Decides when this process may try to commit, and what it claims if it must wait.
 
     Attributes:
-        latency_s: The recent time for running a batch and appending its entry.
+        latency_s: The recent time for appending an entry, without the time for running commands.
         running_s: How long the commands of the latest batch have run.
     """
 
-    def __init__(self, document: Document, waiters: Waiters, timeout_s: float) -> None:
+    def __init__(
+        self, document: Document, waiters: Waiters, pacer: Pacer, timeout_s: float
+    ) -> None:
         self.latency_s = 0.0
         self.running_s = 0.0
         self._document = document
         self._waiters = waiters
+        self._pacer = pacer
+        self._request_s = 0.0  # the time for this writer's latest request, with its commands
+        self._turn_s = math.inf  # the recent time from one hand-over to the next
         self._half_timeout_s = timeout_s / 2
         self._sightings: dict[int, _Sighting] | None = None
         self._writer = new_writer_id()
@@ -84,27 +101,77 @@ class Turns:
         """Whether this writer is in the queue."""
         return self._writer in self._document.queue
 
-    async def wait(self) -> None:
-        """Wait until each earlier writer that conflicts has finished, or has run out of time."""
+    @property
+    def is_first(self) -> bool:
+        """Whether this writer is in the queue, and no writer that conflicts is ahead."""
+        return self.has_place and self._first_ahead() is None
+
+    @property
+    def is_slow(self) -> bool:
+        """Whether this writer must reserve time before it runs its commands again."""
+        return self.running_s > SLOW_RUN_S
+
+    async def wait(self, is_wanted: Callable[[], bool]) -> None:
+        """Wait until each earlier writer that conflicts has finished, or has run out of time.
+
+        The wait also ends if this writer loses its place, or if `is_wanted` returns False.
+        """
         if not self.has_place:
             return
         # All timeouts count from the same moment, so that several dead writers expire together.
         # They start again when a writer moves, because those behind it had to wait for it, too.
         began_at, sightings = self._waiters.clock(), self._observe_queue()
-        while self.has_place and (other := self._first_ahead()) is not None:
+        grace_ends_at = -math.inf
+        while self.has_place and is_wanted() and (other := self._first_ahead()) is not None:
             sighting = sightings.get(other) or _Sighting(self._document.queue[other], began_at)
 
             def has_moved(other: int = other, place: Place = sighting.place) -> bool:
-                return self._document.queue.get(other) is not place
+                is_waiting = self.has_place and is_wanted()
+                return not is_waiting or self._document.queue.get(other) is not place
 
             # A wait that is longer than a call would start again with each short program, and a
             # dead writer would never lose its place. So the age of the place counts, too.
             expires_at = max(sighting.since + sighting.timeout_s, began_at + self._half_timeout_s)
             deadline = min(began_at + sighting.timeout_s, expires_at)
-            if await self._waiters.wait(has_moved, deadline):
-                began_at, sightings = self._waiters.clock(), {}
-            else:
-                self._expired.append(other)
+            if await self._await_hand_over(has_moved, max(deadline, grace_ends_at)):
+                began_at, sightings, grace_ends_at = self._waiters.clock(), {}, -math.inf
+                continue
+
+            # The writers behind a dead one have been silent because they were waiting, too. They
+            # get one short period, for all of them together, in which to take their turn.
+            self._expired.append(other)
+            if deadline > grace_ends_at:
+                grace_ends_at = self._waiters.clock() + min(TIMEOUT_MIN_S, self._half_timeout_s / 2)
+
+    async def _await_hand_over(self, has_moved: Callable[[], bool], deadline: float) -> bool:
+        """Wait until the first writer ahead has moved. Returns False at the deadline."""
+        waiters = self._waiters
+        began_at, ahead = waiters.clock(), self._count_ahead()
+        if sleep_s := self._sleep_s(ahead, deadline - began_at):
+            # If the refresh shows no hand-over, the queue has stalled. The writer then waits for
+            # each entry, and leaves time for those that the store has held back.
+            with self._pacer.postponed(sleep_s):
+                await waiters.wait(has_moved, began_at + 1.5 * sleep_s)
+            deadline = max(deadline, waiters.clock() + 2 * self.latency_s)
+
+        # Only a copy that gets each entry at once may conclude that another writer is silent.
+        if not has_moved():
+            with self._pacer.demand():
+                if not await waiters.wait(has_moved, deadline):
+                    return False
+
+        if (departed := ahead - self._count_ahead()) > 0:
+            # The estimate rises slowly, because sleeping too long holds up all later writers.
+            turn_s = (waiters.clock() - began_at) / departed
+            self._turn_s = min(turn_s, 2 * self._turn_s or turn_s)
+        return True
+
+    def _sleep_s(self, ahead: int, remaining_s: float) -> float:
+        """Return how long this writer needs no entries; 0 if it is near the front of the queue."""
+        expected_s = (ahead - 1) * min(self._turn_s, self._request_s)
+        timeout_s = min(self._document.queue[self._writer].timeout_ms / 1000, remaining_s)
+        sleep_s = min(SLEEP_SHARE * expected_s, SLEEP_TIMEOUT_SHARE * timeout_s)
+        return sleep_s if sleep_s >= SLEEP_TURNS_MIN * self._turn_s else 0.0
 
     def _observe_queue(self) -> dict[int, _Sighting]:
         """Return the places of all other writers, and since when each place has been unchanged."""
@@ -134,6 +201,10 @@ class Turns:
             if sighting.since + sighting.timeout_s < overdue_at
         ][:ABANDONED_PLACES_MAX]
 
+    def _count_ahead(self) -> int:
+        ahead = self._document.ahead_of(self._writer, self._written)
+        return sum(other not in self._expired for other in ahead)
+
     def _first_ahead(self) -> int | None:
         ahead = self._document.ahead_of(self._writer, self._written)
         return next((other for other in ahead if other not in self._expired), None)
@@ -152,7 +223,7 @@ class Turns:
 
         That saves a separate entry for each call while several writers take turns.
         """
-        return self.latency_s < NEAR_S and any(
+        return self.latency_s + self.running_s < NEAR_S and any(
             first_overlap(place.claim, self._written) is not None
             for other, place in self._document.queue.items()
             if other != self._writer and other not in self._expired
@@ -163,8 +234,13 @@ class Turns:
         transaction: ObjectTransaction | TransactionPart | None,
         reads: dict[str, FieldRead] | None,
         queues_again: bool = False,
+        *,
+        reserves: bool = False,
     ) -> Request:
-        """Return a request of this writer. Without `reads`, the writer gives up its place."""
+        """Return a request of this writer. Without `reads`, the writer gives up its place.
+
+        With `reserves`, the request asks the other writers to wait while slow commands run.
+        """
         if self._had_place and not self.has_place:  # the others have stopped waiting for it
             self._lost_places += 1
         self._had_place = False
@@ -174,15 +250,21 @@ class Turns:
         ):
             claim = self._claim(reads)
         expired, self._expired = self._expired + self.abandoned_places(), []
+
+        # A writer that only waits must not ask for its running time. Suppose that workers wait with
+        # a migration of 7 s, time out after 5 s, and are restarted. Each would leave a place of
+        # 14 s behind, at which the next workers would time out in turn, and none would ever commit.
+        running_s = self.running_s if reserves else min(self.running_s, SLOW_RUN_S)
+        timeout_ms = self._timeout_ms(running_s)
         return Request(
-            self._writer, transaction, claim, self._timeout_ms(), queues_again, expired, time.time()
+            self._writer, transaction, claim, timeout_ms, queues_again, expired, time.time()
         )
 
-    def _timeout_ms(self) -> int:
+    def _timeout_ms(self, running_s: float) -> int:
         """Return how long the other writers should wait for this one; see TIMEOUT_LATENCIES."""
         factor = 1 << min(self._lost_places, DOUBLINGS_MAX)
         sending_s = factor * (TIMEOUT_MIN_S + TIMEOUT_LATENCIES * self.latency_s)
-        timeout_s = min(sending_s, self._half_timeout_s) + factor * TIMEOUT_RUNS * self.running_s
+        timeout_s = min(sending_s, self._half_timeout_s) + factor * TIMEOUT_RUNS * running_s
         return int(1000 * min(max(timeout_s, 0), TIMEOUT_MAX_S))
 
     def _claim(self, reads: dict[str, FieldRead]) -> Footprint:
@@ -202,7 +284,8 @@ class Turns:
         return claim
 
     def note_response(self, elapsed_s: float) -> None:
-        """Record how long a request has taken, including the commands that led to it."""
+        """Record how long a request has taken, without the commands that led to it."""
+        self._request_s = elapsed_s + self.running_s
         self.latency_s = max(elapsed_s, self.latency_s / 2)
         self._had_place = self.has_place
 

@@ -16,6 +16,7 @@ machine an *object*.
 | `follower` | applies the log to the machine, and compares digests |
 | `waiters` | the tasks that wait for the follower, and the clock of their deadlines |
 | `submissions` | what the log has shown about the entries that this process is appending |
+| `pacer` | decides whether the entries of other processes arrive at once, or in batches |
 | `lag` | notices a copy that cannot keep up with the log |
 | `appender` | appends a batch of commands as one entry, and retries it |
 | `snapshotter` | stores snapshots, and deletes the entries that they cover |

@@ -44,6 +44,7 @@ from quorate.service.recipes.state_machine.log import (
     digest_of,
 )
 from quorate.service.recipes.state_machine.machine import DrivenMachine
+from quorate.service.recipes.state_machine.pacer import Pacer
 from quorate.service.recipes.state_machine.submissions import (
     CapturedState,
     Submission,
@@ -138,10 +139,17 @@ class MachineFollower:
         segment_began_at: The timestamp of the first entry that the copy has seen in its segment.
         checkpoint: The latest checkpoint, until its snapshot is stored.
         waiters: The tasks that wait for the copy.
+        pacer: Decides how soon the entries of other processes arrive.
         submissions: The entries that this process is appending.
     """
 
-    def __init__(self, log: MachineLog, machine: DrivenMachine, local_log: LocalLog | None) -> None:
+    def __init__(
+        self,
+        log: MachineLog,
+        machine: DrivenMachine,
+        local_log: LocalLog | None,
+        refresh_interval_s: float = 0.0,
+    ) -> None:
         self.machine = machine
         self.is_loaded = False
         self.manifest: Manifest | None = None
@@ -152,6 +160,7 @@ class MachineFollower:
         self.segment_began_at: float | None = None
         self.checkpoint: Checkpoint | None = None
         self.waiters = Waiters()
+        self.pacer = Pacer(log.core, refresh_interval_s)
         self.submissions = Submissions()
         self._log = log
         self._local_log = local_log
@@ -160,6 +169,7 @@ class MachineFollower:
         self._lag = lag.LagMonitor(log)
         self._watch: WatchBuffer | None = None
         self._listings = 0
+        self._foreign_entries = 0  # that the pacer has not been told about
         self._created_at = 0
         self._large_entries: dict[str, int] = {}  # their positions, by their ids
         self._unreported_loss: WritesLost | None = None
@@ -235,6 +245,7 @@ class MachineFollower:
         """Fail all waiting and later calls, because the copy is being closed."""
         self._health.close()
         self._lag.close()
+        self.pacer.detach()
         self.waiters.fail(error)
 
     # Following the log.
@@ -310,6 +321,9 @@ class MachineFollower:
                     self._lag.restart()
                     return
                 is_idle = not watch.changes
+                if is_idle:
+                    self.pacer.note_batch(watch, self._foreign_entries)
+                    self._foreign_entries = 0
                 change = await watch.next()
                 if is_idle:  # the event loop has just run
                     self._slice_ends_at = self._now() + SLICE_S
@@ -431,6 +445,7 @@ class MachineFollower:
         self.revision = revision
         self.is_loaded = True
         self._listings += 1
+        self._foreign_entries = 0  # the listed entries may be old
         self.waiters.error = None
         self._health.recover()
 
@@ -516,7 +531,9 @@ class MachineFollower:
 
                 if entry.ends_segment:
                     self.submissions.end_segment(stored.segment)
-                if own is not None:
+                if own is None:
+                    self._foreign_entries += 1
+                else:
                     own.is_settled = True
                     if own.on_applied is not None:
                         own.on_applied(results)

@@ -43,9 +43,10 @@ class LocalCopy:
         machine: DrivenMachine,
         local_log: LocalLog | None = None,
         reclaim_space: ReclaimSpace | None = None,
+        refresh_interval_s: float = 0.0,
     ) -> None:
         self.log = log
-        self.follower = MachineFollower(log, machine, local_log)
+        self.follower = MachineFollower(log, machine, local_log, refresh_interval_s)
         self.is_writer = False
         self._transport_closed = log.core.when_closed()
         self._snapshotter = Snapshotter(log, self.follower)

@@ -23,8 +23,14 @@ class MachineCopy(LocalCopy):
     object needs no such queue, because its `Committer` batches and orders the calls.
     """
 
-    def __init__(self, log: MachineLog, machine: UserMachine, reclaim_space: ReclaimSpace) -> None:
-        super().__init__(log, machine, reclaim_space=reclaim_space)
+    def __init__(
+        self,
+        log: MachineLog,
+        machine: UserMachine,
+        reclaim_space: ReclaimSpace,
+        refresh_interval_s: float,
+    ) -> None:
+        super().__init__(log, machine, None, reclaim_space, refresh_interval_s)
         self._queue = deque[PendingCommand]()
         self._has_commands = asyncio.Event()
         self._in_flight = Appender(log, self.follower, [])
