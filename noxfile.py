@@ -234,6 +234,7 @@ def nightly_objects(session: Session) -> None:
     record(session, "objects-live", "-m", "campaigns.objects.live", *sized(session, "30"), *SEED)
     if not session.posargs:
         record(session, "objects-seeds", "-m", "campaigns.objects.seeded", "0", "1000")
+        python(session, "-m", "campaigns.objects.lagging", "0", "200")
         record(session, "objects-scale", "-m", "campaigns.objects.scale")
         record(session, "objects-longevity", "-m", "campaigns.objects.longevity")
         record(session, "objects-deployment", "-m", "campaigns.objects.deployment", "60", *SEED)

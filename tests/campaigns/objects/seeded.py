@@ -11,7 +11,6 @@ import itertools
 import json
 import random
 import sys
-from collections.abc import Sequence
 from functools import partial
 from typing import Any, NamedTuple
 from unittest import mock
@@ -21,6 +20,7 @@ from campaigns.objects.workload import HISTORY_CHANGES, Program, small_scale
 from campaigns.seeded_faults import summary
 from quorate import AsyncClient
 from quorate.service.recipes.replicated.document import Document
+from quorate.service.recipes.replicated.object_copy import ObjectCopy
 from quorate.service.recipes.replicated.transactions import (
     FieldRead,
     ObjectTransaction,
@@ -28,11 +28,12 @@ from quorate.service.recipes.replicated.transactions import (
 )
 from quorate.service.recipes.state_machine import log
 from quorate.service.recipes.state_machine.follower import MachineFollower
-from quorate.service.server.etcd import kv, kv_commands
-from quorate.testing import FaultKind, World, run_seed, start_service
+from quorate.service.server.etcd import kv
+from quorate.testing import FaultKind, World, run_seed
 from support.service.liars import adversaries, forgery, reads, watches
 from support.service.patches import Patch, nothing, patched
-from support.service.simulated_pbft import NAMES, SimulatedCluster
+from support.service.recipes.simulated_stores import simulated_store
+from support.service.simulated_pbft import NAMES, Liar
 from support.service.workload.setting import Violated
 from support.waiting import HANG_S
 
@@ -43,7 +44,7 @@ STORES = (
     "one replica",
     "paxos",
     "pbft",
-    "one replica",
+    "postgres",
 )
 """Seeds take these and the subjects in turn. Through etcd's API, a retry has no session."""
 LIARS = adversaries.LIARS | watches.LIARS | reads.LIARS
@@ -85,6 +86,14 @@ def _checking_only_what_is_written(may_commit: Any) -> Any:
         return may_commit(document, writer, ObjectTransaction(0, reads, transaction.writes))
 
     return patched_check
+
+
+def _skipped_while_paced(catch_up: Any) -> Any:
+    async def patched_catch_up(copy: ObjectCopy) -> None:
+        if not copy.follower.pacer.is_paced:
+            await catch_up(copy)
+
+    return patched_catch_up
 
 
 def _taking_time(in_thread: Any) -> Any:
@@ -132,6 +141,9 @@ CONTROLS = {
     "write skew": Control(
         (Document, "_may_commit", _checking_only_what_is_written), "one replica", Subject.BANK
     ),
+    "stale reads": Control(
+        (ObjectCopy, "catch_up", _skipped_while_paced), "one replica", Subject.LIST
+    ),
     "retries": Control(
         (
             log,
@@ -149,6 +161,7 @@ async def scenario(world: World, store: str = "", subject: Subject | None = None
     store = store or STORES[world.seed % len(STORES)]
     subject = subject or list(Subject)[world.seed % len(Subject)]
     world.counts.update([store, subject.value])
+    liars = _liars(world) if store == "pbft" else {}
     records: list[Record] = []
     now = itertools.count().__next__
 
@@ -159,10 +172,9 @@ async def scenario(world: World, store: str = "", subject: Subject | None = None
         small_scale(world.draw.choice(VALUE_BYTES), lambda event: world.counts.update([event])),
         patched((MachineFollower, "_in_thread", _taking_time)),
         mock.patch.object(forgery, "note_lie", note_lie),
-        # A replica stands in for etcd here, which reserves no keys.
-        mock.patch.multiple(kv_commands, _RESERVED_START=b"~a", _RESERVED_END=b"~b"),
+        simulated_store(world, store, liars=liars) as (url, where, hosts, _),
     ):
-        where, replicas = _start(world, store)
+        replicas = [host for host in hosts if host not in liars]
         async with AsyncClient(where, timeout=HANG_S) as client:
             await client.set_limits(history_changes=HISTORY_CHANGES)
         end_s = world.now + BUSY_S
@@ -174,9 +186,7 @@ async def scenario(world: World, store: str = "", subject: Subject | None = None
         kinds = [kind for kind in KINDS if kind not in spared]
         world.random_faults([*PROGRAMS, *replicas], BUSY_S, kinds, 0.5, LASTS_S)
         world.random_faults(replicas, BUSY_S, KINDS[:3], 2.0, LASTS_S[:2])
-        url = where
         if store == "etcd's API":
-            url = "etcd://n1:7301"
             world.random_faults(["app1", "n1"], BUSY_S, [FaultKind.CONNECTION_RESET], 0.5, [0.1])
         runs = []
         for name in PROGRAMS:
@@ -198,16 +208,10 @@ async def scenario(world: World, store: str = "", subject: Subject | None = None
     return world.counts["call"]
 
 
-def _start(world: World, store: str) -> tuple[Any, Sequence[str]]:
-    """Start the replicas. Returns how a client finds them, and the names of the correct ones."""
-    if store == "pbft":
-        faulty = world.draw.choice(("n1", *NAMES))
-        liar = list(LIARS.values())[world.seed // len(STORES) % len(LIARS)]
-        return SimulatedCluster(world, {faulty: liar}).members, [
-            name for name in NAMES if name != faulty
-        ]
-    names = NAMES[: 3 if store == "paxos" else 1]
-    return start_service(world, names, etcd=store == "etcd's API"), names
+def _liars(world: World) -> dict[str, Liar]:
+    """Choose the faulty replica of a PBFT cluster, and its lies."""
+    faulty = world.draw.choice(("n1", *NAMES))
+    return {faulty: list(LIARS.values())[world.seed // len(STORES) % len(LIARS)]}
 
 
 def campaign(first: int, end: int) -> dict[str, Any]:

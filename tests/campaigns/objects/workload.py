@@ -27,8 +27,9 @@ from campaigns.objects.subjects import (
 from quorate import AsyncClient, OutcomeUnknown, Unavailable, WritesLost
 from quorate.service.recipes.replicated import instance, mapping_field, turns
 from quorate.service.recipes.replicated.turns import Turns
-from quorate.service.recipes.state_machine import appender, log, snapshotter
+from quorate.service.recipes.state_machine import appender, log, pacer, snapshotter
 from quorate.service.recipes.state_machine.follower import MachineFollower
+from quorate.service.transports.etcd.transport import EtcdTransport
 from support.waiting import HANG_S
 
 CALLERS = 3
@@ -36,11 +37,27 @@ HISTORY_CHANGES = 10
 """So short that a copy which was disconnected must load a snapshot."""
 LOG_BYTES = 3000
 """A snapshot is due after about five entries."""
+REFRESH_INTERVAL_S = 2.0
+"""So long that most operations begin on a copy that lags."""
+ETCD_LAG_S = 0.1
+
+
+def lagging_on_etcd(lag_s: float, only: MachineFollower | None = None) -> Any:
+    """Return a context in which copies on etcd, which paces no watches, apply entries late."""
+    advance = MachineFollower._advance_batch
+
+    async def advance_later(follower: MachineFollower, *args: Any) -> None:
+        is_on_etcd = isinstance(follower._log.core._transport, EtcdTransport)
+        if is_on_etcd and only in (None, follower) and not follower.submissions:
+            await asyncio.sleep(lag_s)
+        await advance(follower, *args)
+
+    return mock.patch.object(MachineFollower, "_advance_batch", advance_later)
 
 
 @contextlib.contextmanager
 def small_scale(value_bytes: int, count: Callable[[str], None]) -> Iterator[None]:
-    """Make segments short and snapshots frequent, cache small fields, and count the rare paths."""
+    """Make segments short and snapshots frequent, let copies lag, and count the rare paths."""
 
     def counting(owner: type, name: str, event: str, when: Callable[..., object]) -> Any:
         real = getattr(owner, name)
@@ -68,6 +85,9 @@ def small_scale(value_bytes: int, count: Callable[[str], None]) -> Iterator[None
         ),
         mock.patch.multiple(snapshotter, QUIET_LOG_BYTES_MIN=LOG_BYTES // 2, QUIET_S=0.5),
         mock.patch.object(turns, "ABANDONED_S", 1.0),
+        mock.patch.object(pacer, "BUSY_ENTRIES", 1),
+        lagging_on_etcd(ETCD_LAG_S),
+        counting(MachineFollower, "catch_up", "paced reads", lambda it: it.pacer.is_paced),
         counting(MachineFollower, "_load", "jumps to a snapshot", lambda it, *_: it.is_loaded),
         counting(log.MachineLog, "abandon_snapshot", "snapshots taken over", always),
         counting(log.MachineLog, "write_snapshot", "snapshots begun", always),
@@ -117,9 +137,13 @@ class Program:
 
     def _open(self, client: AsyncClient) -> Any:
         if self.subject is Subject.MACHINE:
-            return client.state_machine(self.subject.value, self._kind())
+            return client.state_machine(
+                self.subject.value, self._kind(), refresh_interval=REFRESH_INTERVAL_S
+            )
         directory = self.directory() if self.subject is Subject.TENTATIVE_BANK else None
-        return client.replicated(self.subject.value, self._kind, directory=directory)
+        return client.replicated(
+            self.subject.value, self._kind, directory=directory, refresh_interval=REFRESH_INTERVAL_S
+        )
 
     async def _work(self, copy: Any, timeout_s: float) -> None:
         is_tentative = self.subject is Subject.TENTATIVE_BANK

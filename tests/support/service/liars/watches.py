@@ -30,6 +30,7 @@ def _forges(server: Server, forge: Callable[[Any, Send], None]) -> None:
         open_feed(client, id)
         feed = feeds._feeds[client]
         feed.send = lambda frame: pass_through(forge, frame, lambda it: Feed.send(feed, it))  # type: ignore[method-assign, assignment]
+        feed.hold = feed.send  # type: ignore[method-assign, assignment]  # forges paced pages too
 
     feeds._open = open_forged  # type: ignore[method-assign]
 
