@@ -123,6 +123,7 @@ class _DryRun:
                 due = self._definition.changes.migrations[len(contents.schema.migrations) :]
                 self._check.due_migrations = [migration.__name__ for migration in due]
             schema = self._runner.migrate(workspace)
+            self._runner.require_all_fields(workspace)
         except (Exception, SystemExit) as error:
             self._check.errors.append(_describe(error, self._check.due_migrations))
             return

@@ -924,6 +924,7 @@ class AsyncClient:
         name: str,
         cls: type[T],
         *,
+        initial: T | None = None,
         directory: str | os.PathLike[str] | None = None,
         key_retention: Duration = 600.0,
         refresh_interval: Duration = 0.5,
@@ -937,10 +938,13 @@ class AsyncClient:
         process. This API is provisional.
 
         Args:
-            name: The name of the object. A new object has the state `cls()`.
-            cls: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
-                defaults. The methods that change it are marked with `quorate.command`. Migrations
-                are declared on the class, with `quorate.schema_changes`.
+            name: The name of the object.
+            cls: A dataclass, attrs class, pydantic model or `msgspec.Struct`. The methods that
+                change it are marked with `quorate.command`. Migrations are declared on the class,
+                with `quorate.schema_changes`.
+            initial: An instance of `cls`. If the object does not exist, loading the object creates
+                it with a copy of this state. If several processes do so at once, they all get the
+                state of one of them. With None, a new object has the state `cls()`.
             directory: A local directory that no other copy uses. It is required for
                 `call_tentative`. The store must be reachable when the object is first opened with
                 this directory. After that, the object can also be opened offline.
@@ -956,7 +960,7 @@ class AsyncClient:
             The object, which is loaded in an `async with` block or on first use.
 
         Raises:
-            InvalidType: If a field has no default, or has a type that cannot be stored.
+            InvalidType: If a field has a type that cannot be stored, or `initial` does not fit.
             InvalidValue: If `key_retention` is less than one second, or `refresh_interval` is
                 negative.
 
@@ -987,7 +991,7 @@ class AsyncClient:
             raise InvalidValue(f"key_retention must be at least 1 second, got {key_retention}")
         interval_s = nonnegative_seconds(refresh_interval, "refresh_interval")
         return AsyncReplicated(
-            self._core, name, cls, path, retention_s, interval_s, optional_seconds(timeout)
+            self._core, name, cls, initial, path, retention_s, interval_s, optional_seconds(timeout)
         )
 
     def state_machine(
@@ -1047,7 +1051,8 @@ class AsyncClient:
     async def object_exists(self, name: str, *, timeout: Duration | None = None) -> bool:
         """Check whether a replicated object or state machine exists.
 
-        An object is created in the store when its first command is committed.
+        An object is created in the store when its first command is committed, or when it is loaded
+        with an `initial` state.
 
         Args:
             name: The name of the object.

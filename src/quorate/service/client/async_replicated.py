@@ -15,6 +15,7 @@ from quorate.service.client.async_object_changes import AsyncObjectChanges
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.replicated.commands import MARK
 from quorate.service.recipes.replicated.tentative_call import TentativeCall
+from quorate.service.recipes.replicated.tracebacks import ShortTraceback, shorten_traceback
 
 if TYPE_CHECKING:
     from quorate.service.recipes.state_machine.machine import CommandOutcome
@@ -46,6 +47,7 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         core: ClientCore,
         name: str,
         cls: type[T],
+        initial: T | None,
         directory: Path | None,
         key_retention_s: float,
         refresh_interval_s: float,
@@ -59,8 +61,15 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
 
         log = MachineLog(core, name, timeout)
         self._definition = definition_of(cls)
+        fields = None if initial is None else self._definition.encode_state(initial)
         new_copy = functools.partial(
-            ObjectCopy, log, self._definition, directory, key_retention_s, refresh_interval_s
+            ObjectCopy,
+            log,
+            self._definition,
+            directory,
+            key_retention_s,
+            refresh_interval_s,
+            fields,
         )
         self._handle = CopyHandle(log, new_copy)
 
@@ -116,7 +125,8 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
             5
         """
         definition = self._definition.command_for(command)
-        result: R = await (await self._handle.loaded()).call(definition, args, kwargs)
+        with ShortTraceback():
+            result: R = await (await self._handle.loaded()).call(definition, args, kwargs)
         return result
 
     async def call_idempotent(
@@ -164,7 +174,8 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         key = as_str(idempotency_key, "an idempotency_key that is not a UUID")
         definition = self._definition.command_for(command)
         copy = await self._handle.loaded()
-        result: R = await copy.call_idempotent(key, definition, args, kwargs)
+        with ShortTraceback():
+            result: R = await copy.call_idempotent(key, definition, args, kwargs)
         return result
 
     async def read(
@@ -175,8 +186,10 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         The read is linearizable: it sees every `call` that completed before it, in any process.
 
         Args:
-            function: A method, or any function of the state. It must not change the state.
-            *args: Positional arguments to pass to the function after the state.
+            function: A method, a property, or any function of the state. It must not change the
+                state.
+            *args: Positional arguments to pass to the function after the state. Each run of the
+                function gets its own copy of them.
             **kwargs: Keyword arguments for the function.
 
         Returns:
@@ -191,10 +204,11 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
             >>> await bank.read(Bank.balance, "ada")
             0
         """
-        _require_reader(function)
+        function = _as_reader(function)
         copy = await self._handle.loaded()
         await copy.catch_up()
-        result: R = await copy.read(function, args, kwargs)
+        with ShortTraceback():
+            result: R = await copy.read(function, args, kwargs)
         return result
 
     async def read_local(
@@ -207,8 +221,10 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         read does not see tentative calls until they are committed.
 
         Args:
-            function: A method, or any function of the state. It must not change the state.
-            *args: Positional arguments to pass to the function after the state.
+            function: A method, a property, or any function of the state. It must not change the
+                state.
+            *args: Positional arguments to pass to the function after the state. Each run of the
+                function gets its own copy of them.
             **kwargs: Keyword arguments for the function.
 
         Returns:
@@ -223,9 +239,10 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
             >>> await bank.read_local(lambda state: len(state.balances))
             0
         """
-        _require_reader(function)
+        function = _as_reader(function)
         copy = await self._handle.loaded()
-        result: R = await copy.read(function, args, kwargs)
+        with ShortTraceback():
+            result: R = await copy.read(function, args, kwargs)
         return result
 
     async def wait_until(self, condition: Callable[[T], R], *, wait: Duration | None = None) -> R:
@@ -252,11 +269,12 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
             >>> await bank.wait_until(lambda state: state.balance("ada") >= 5, wait=10)
             True
         """
-        _require_reader(condition)
+        condition = _as_reader(condition)
         wait_s = optional_seconds(wait, "wait")
         copy = await self._handle.loaded()
         await copy.catch_up()
-        result: R = await copy.wait_until(condition, wait_s)
+        with ShortTraceback():
+            result: R = await copy.wait_until(condition, wait_s)
         return result
 
     def changes(self) -> AsyncObjectChanges[T]:
@@ -328,8 +346,10 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
         """Read the state with this copy's tentative calls on top. This does not need the store.
 
         Args:
-            function: A method, or any function of the state. It must not change the state.
-            *args: Positional arguments to pass to the function after the state.
+            function: A method, a property, or any function of the state. It must not change the
+                state.
+            *args: Positional arguments to pass to the function after the state. Each run of the
+                function gets its own copy of them.
             **kwargs: Keyword arguments for the function.
 
         Returns:
@@ -345,8 +365,9 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
             ...     print(await bank.read_tentative(Bank.balance, "ada"))
             5
         """
-        _require_reader(function)
-        result: R = await (await self._handle.loaded()).tentative.read(function, args, kwargs)
+        function = _as_reader(function)
+        with ShortTraceback():
+            result: R = await (await self._handle.loaded()).tentative.read(function, args, kwargs)
         return result
 
     async def wait_committed(
@@ -405,12 +426,21 @@ def try_read_local(
     kwargs: dict[str, Any],
 ) -> CommandOutcome | None:
     """Try `read_local` in the calling thread. Returns None if it needs the event loop."""
-    _require_reader(function)
+    function = _as_reader(function)
     copy = replicated._handle.copies.get()
-    return None if copy is None else copy.read_in_any_thread(function, args, kwargs)
+    outcome = None if copy is None else copy.read_in_any_thread(function, args, kwargs)
+    if outcome is not None and outcome.error is not None:
+        shorten_traceback(outcome.error)
+    return outcome
 
 
-def _require_reader(function: Callable[..., object]) -> None:
+def _as_reader(function: Any) -> Any:
+    """Return the function that a read runs. Raises UsageError."""
+    if isinstance(function, property):
+        function = function.fget
+    elif isinstance(function, functools.cached_property):
+        function = function.func
     require_callable(function, "function")
     if hasattr(function, MARK):
         raise UsageError(f"{function.__qualname__} is a command; pass it to call()")
+    return function

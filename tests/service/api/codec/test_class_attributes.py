@@ -3,9 +3,13 @@
 import abc
 import itertools
 import logging
+import queue
 import re
 from collections import Counter, deque
 from dataclasses import dataclass, field
+from http import HTTPStatus
+from pathlib import Path
+from types import SimpleNamespace
 from typing import (
     Any,
     ClassVar,
@@ -14,6 +18,7 @@ from typing import (
     NamedTuple,
     TypeVar,
 )
+from uuid import UUID
 
 import attrs
 import msgspec
@@ -106,9 +111,28 @@ def test_a_class_variable_and_the_attributes_of_libraries_are_accepted(
     "base",
     [
         *map(mixin, [1, (1,), frozenset(), Named(), Data, re.compile("a"), logging.getLogger()]),
+        *map(mixin, [None, object(), Path(), UUID(int=1), HTTPStatus.OK, list[int], len, re]),
         mixin({}, owners=Final[dict]),
         type("Defaults", (), {"seats": []}),
     ],
 )
 def test_a_constant_is_accepted(base: type) -> None:
     assert [*definition_of(hall(Data, base)).fields] == ["seats"]
+
+
+class SeatMap:
+    __slots__ = ("owners",)
+
+
+@dataclass(frozen=True)
+class FrozenSeatMap:
+    owners: dict[str, str]
+
+
+@pytest.mark.parametrize(
+    "helper", [SeatMap(), (SeatMap(),), FrozenSeatMap({}), SimpleNamespace(), queue.Queue()]
+)
+def test_a_mutable_helper_must_be_a_class_variable(helper: object) -> None:
+    with pytest.raises(InvalidType, match=r"Hall\.owners"):
+        definition_of(hall(Data, mixin(helper)))
+    assert [*definition_of(hall(Data, mixin(helper, owners=ClassVar))).fields] == ["seats"]

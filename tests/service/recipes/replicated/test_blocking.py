@@ -1,6 +1,8 @@
 """What the blocking client does itself: a local read in the calling thread, and polling."""
 
+import functools
 import threading
+import traceback
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
@@ -98,3 +100,60 @@ def test_changes_can_be_polled_and_another_thread_can_end_their_loop(bank: Any) 
         assert changes.poll(HANG_S).fields == {"transfers": 2}
         rest = pool.submit(list, changes)
     assert rest.result() == []
+
+
+def test_a_read_that_runs_again_gets_fresh_arguments(bank: Any) -> None:
+    seen = []
+
+    def consume(state: Bank, numbers: Iterator[int], *, names: list[str]) -> None:
+        seen.append((sum(numbers), names.pop()))
+        if len(seen) == 1:
+            bank.call(TransferBank.transfer)
+
+    bank.read_local(consume, iter([1, 2]), names=["a", "b"])
+    assert seen == [(3, "b"), (3, "b")]
+    for read in bank.read, bank.read_local:
+        with pytest.raises(quorate.InvalidType, match="generator"):
+            read(consume, (number for number in [1, 2]), names=["a"])
+
+
+@dataclass
+class Oven:
+    degrees: int = 20
+
+    @property
+    def is_cold(self) -> bool:
+        return self.degrees < 50
+
+    @functools.cached_property
+    def kelvin(self) -> int:
+        return self.degrees + 273
+
+    @quorate.command
+    def heat(self) -> None:
+        self.ignite()
+
+    def ignite(self) -> None:
+        raise LookupError("no gas")
+
+
+def test_a_property_can_be_read(client: quorate.Client) -> None:
+    with client.replicated("oven", Oven) as oven:
+        for read in oven.read, oven.read_local, oven.wait_until:
+            assert (read(Oven.is_cold), read(Oven.kelvin)) == (True, 293)
+
+
+def test_a_traceback_has_the_frames_of_the_user_and_few_others(client: quorate.Client) -> None:
+    with client.replicated("oven", Oven) as oven:
+        for run, function, expected in (
+            (oven.call, Oven.heat, ["heat", "ignite"]),
+            (functools.partial(oven.call_idempotent, "key"), Oven.heat, ["heat", "ignite"]),
+            (oven.read, Oven.ignite, ["ignite"]),
+            (oven.read_local, Oven.ignite, ["ignite"]),
+            (oven.wait_until, Oven.ignite, ["ignite"]),
+        ):
+            with pytest.raises(LookupError) as raised:
+                run(function)
+            _, *frames = traceback.extract_tb(raised.tb)
+            assert [frame.name for frame in frames if frame.filename == __file__] == expected
+            assert len(frames) - len(expected) <= 4

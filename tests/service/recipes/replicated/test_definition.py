@@ -1,5 +1,6 @@
 """The fields and commands of a class, and the arguments of saved calls."""
 
+import threading
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field, make_dataclass
 from typing import Annotated, Any, NamedTuple
@@ -54,7 +55,7 @@ def test_mistakes_in_a_call_are_found_in_the_caller() -> None:
 def test_mistakes_in_a_class_are_rejected() -> None:
     async def waits(self: object) -> None: ...
 
-    for kind in (dict, Bank(), make_dataclass("Needs", [("x", int)])):
+    for kind in (dict, Bank()):
         with pytest.raises(quorate.UsageError):
             definition_of(kind)
     for method in (waits, staticmethod(len)):
@@ -90,3 +91,13 @@ def test_a_mutable_mapping_is_lazy_behind_metadata_and_aliases() -> None:
     seats = TypeAliasType("Seats", Annotated[MutableMapping[str, int], "by name"])
     hall = make_dataclass("Hall", [("seats", seats, field(default_factory=dict))])
     assert definition_of(hall).fields["seats"].is_lazy
+
+
+def test_one_error_lists_all_unsupported_fields() -> None:
+    event = threading.Event
+    door = make_dataclass("Door", [("opened", event), ("closed", event), ("width", int)])
+    fields = [("full", event), ("empty", event), ("doors", list[door]), ("exit", door | None)]
+    with pytest.raises(quorate.InvalidType) as raised:
+        definition_of(make_dataclass("Hall", fields, namespace={"seats": [], "rows": []}))
+    named = " ".join(line.split()[0] for line in str(raised.value).splitlines())
+    assert named == "Hall.full Hall.empty Door.closed Door.opened Hall.seats Hall.rows"

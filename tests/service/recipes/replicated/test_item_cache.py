@@ -552,3 +552,14 @@ def test_another_schema_gives_cached_items_another_meaning() -> None:
     workspace.set_field(SCHEMA_FIELD, schema)
     process.commit(workspace)
     assert process.read(lambda board: board.tasks[1].owner) == "ada"
+
+
+@pytest.mark.parametrize(("columns", "cards"), [(1, 1000), (20, 50)])
+def test_a_few_large_items_of_a_mapping_are_cached(columns: int, cards: int) -> None:
+    card = make_dataclass("Card", [("points", int)])
+    items = {column: [card(1) for _ in range(cards)] for column in range(columns)}
+    declared = "columns", MutableMapping[int, list[card]], field(default_factory=items.copy)
+    process = Process(make_dataclass("Board", [declared]))
+    for decoded in 1000, 0:
+        with converting(decoded=decoded, encoded=0):
+            assert process.read(lambda board: sum(map(len, board.columns.values()))) == 1000

@@ -29,6 +29,7 @@ from quorate.service.api.codec.records import (
     RecordConverter,
     TypedDictionary,
 )
+from quorate.service.api.codec.type_errors import TypeErrors
 from quorate.service.api.codec.unions import Anything, Union
 
 _ARRAYS: dict[Any, type[containers.Array]] = {
@@ -101,8 +102,10 @@ class Compiler:
             return enclosing  # A type alias refers to itself.
         union = Union()
         self._unfinished.append(((annotation, is_key), union))
-        members = list(self._members(options, where, is_key))
-        self._unfinished.pop()
+        try:
+            members = list(self._members(options, where, is_key))
+        finally:
+            self._unfinished.pop()
         union.define(members, where)
         return members[0] if len(members) == 1 else union
 
@@ -178,9 +181,14 @@ class Compiler:
         self._records.append(((annotation, is_key), converter))
         # A schema describes each field separately, so a field shares no union with another place.
         enclosing, self._unfinished = self._unfinished, []
+        errors = TypeErrors()
         for name in sorted(hints):
-            converter.fields[name] = self.converter(hints[name], f"{cls.__name__}.{name}", is_key)
+            with errors.collecting():
+                converter.fields[name] = self.converter(
+                    hints[name], f"{cls.__name__}.{name}", is_key
+                )
         self._unfinished = enclosing
+        errors.raise_all()
         return converter
 
 

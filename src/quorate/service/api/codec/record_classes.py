@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import copy
 import dataclasses
+import enum
 import functools
 import inspect
+import logging
 import sys
 from collections.abc import (
     Callable,
@@ -19,7 +21,8 @@ from collections.abc import (
     MutableSequence,
     MutableSet,
 )
-from types import MemberDescriptorType
+from datetime import tzinfo
+from types import MemberDescriptorType, ModuleType
 from typing import Any, ClassVar, Final, NamedTuple
 
 import msgspec
@@ -38,6 +41,8 @@ _BOOKKEEPING = frozenset({
     "__msgspec_cached_hash__", _ATTRS_HASH,
 })  # fmt: skip
 _LIBRARY_ATTRIBUTES = "_field_defaults", "model_computed_fields", "model_config", "model_fields"
+_CONSTANTS = type, ModuleType, enum.Enum, str, int, tzinfo, logging.Logger, logging.LoggerAdapter
+"""Instances of these classes may have attributes, but a program does not keep its data in them."""
 
 
 class Declaration(NamedTuple):
@@ -162,23 +167,37 @@ def check_class_attributes(cls: type) -> None:
     # `owners = {}` without an annotation is not a field. A command would change the one dict of its
     # own process, so two processes could both sell the same seat without any error.
     fields = {field.name for field in declarations(cls)}
+    problems = []
     for base in cls.__mro__:
         for name, value in list(vars(base).items()):
             if name in fields or name in _LIBRARY_ATTRIBUTES or name.startswith("__"):
                 continue
             if _is_mutable(value) and not _is_class_variable(cls, name):
-                raise InvalidType(
+                problems.append(
                     f"{cls.__name__}.{name} must be a field or a ClassVar, got a "
                     f"{type(value).__name__} that would not be stored; give it an annotation and "
                     "a default factory, or annotate it as ClassVar if it is a constant"
                 )
+    if problems:
+        raise InvalidType("\n".join(problems))
 
 
-def _is_mutable(value: object) -> bool:
+def _is_mutable(value: Any) -> bool:
+    """Check whether a command could keep data in the value of a class attribute."""
     cls = type(value)
+    if issubclass(cls, _CONSTANTS) or hasattr(cls, "__get__"):  # methods and properties have that
+        return False
+    if issubclass(cls, tuple | frozenset):
+        return any(map(_is_mutable, value))
     if is_record(cls):
-        return not is_frozen(cls)
-    return issubclass(cls, MutableMapping | MutableSequence | MutableSet | Iterator)
+        parts = (getattr(value, field.name, None) for field in declarations(cls))
+        return not is_frozen(cls) or any(map(_is_mutable, parts))
+    if issubclass(cls, MutableMapping | MutableSequence | MutableSet | Iterator):
+        return True
+    if cls.__module__.partition(".")[0] not in sys.stdlib_module_names:
+        return True
+    # In the standard library, a class that hashes its contents is immutable, such as UUID or Path.
+    return hasattr(value, "__dict__") and cls.__hash__ in (None, object.__hash__)
 
 
 def _is_class_variable(cls: type, name: str) -> bool:

@@ -944,6 +944,7 @@ class Client:
         name: str,
         cls: type[T],
         *,
+        initial: T | None = None,
         directory: str | os.PathLike[str] | None = None,
         key_retention: Duration = 600.0,
         refresh_interval: Duration = 0.5,
@@ -957,10 +958,13 @@ class Client:
         process. This API is provisional.
 
         Args:
-            name: The name of the object. A new object has the state `cls()`.
-            cls: A dataclass, attrs class, pydantic model or `msgspec.Struct` whose fields have
-                defaults. The methods that change it are marked with `quorate.command`. Migrations
-                are declared on the class, with `quorate.schema_changes`.
+            name: The name of the object.
+            cls: A dataclass, attrs class, pydantic model or `msgspec.Struct`. The methods that
+                change it are marked with `quorate.command`. Migrations are declared on the class,
+                with `quorate.schema_changes`.
+            initial: An instance of `cls`. If the object does not exist, loading the object creates
+                it with a copy of this state. If several processes do so at once, they all get the
+                state of one of them. With None, a new object has the state `cls()`.
             directory: A local directory that no other copy uses. It is required for
                 `call_tentative`. The store must be reachable when the object is first opened with
                 this directory. After that, the object can also be opened offline.
@@ -976,7 +980,7 @@ class Client:
             The object, which is loaded in a `with` block or on first use.
 
         Raises:
-            InvalidType: If a field has no default, or has a type that cannot be stored.
+            InvalidType: If a field has a type that cannot be stored, or `initial` does not fit.
             InvalidValue: If `key_retention` is less than one second, or `refresh_interval` is
                 negative.
 
@@ -1004,6 +1008,7 @@ class Client:
             self._async.replicated(
                 name,
                 cls,
+                initial=initial,
                 directory=directory,
                 key_retention=key_retention,
                 refresh_interval=refresh_interval,
@@ -1070,7 +1075,8 @@ class Client:
     def object_exists(self, name: str, *, timeout: Duration | None = None) -> bool:
         """Check whether a replicated object or state machine exists.
 
-        An object is created in the store when its first command is committed.
+        An object is created in the store when its first command is committed, or when it is loaded
+        with an `initial` state.
 
         Args:
             name: The name of the object.

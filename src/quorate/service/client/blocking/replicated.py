@@ -144,8 +144,10 @@ class Replicated(AssignmentGuard, Generic[T]):
         The read is linearizable: it sees every `call` that completed before it, in any process.
 
         Args:
-            function: A method, or any function of the state. It must not change the state.
-            *args: Positional arguments to pass to the function after the state.
+            function: A method, a property, or any function of the state. It must not change the
+                state.
+            *args: Positional arguments to pass to the function after the state. Each run of the
+                function gets its own copy of them.
             **kwargs: Keyword arguments for the function.
 
         Returns:
@@ -172,8 +174,10 @@ class Replicated(AssignmentGuard, Generic[T]):
         read does not see tentative calls until they are committed.
 
         Args:
-            function: A method, or any function of the state. It must not change the state.
-            *args: Positional arguments to pass to the function after the state.
+            function: A method, a property, or any function of the state. It must not change the
+                state.
+            *args: Positional arguments to pass to the function after the state. Each run of the
+                function gets its own copy of them.
             **kwargs: Keyword arguments for the function.
 
         Returns:
@@ -285,8 +289,10 @@ class Replicated(AssignmentGuard, Generic[T]):
         """Read the state with this copy's tentative calls on top. This does not need the store.
 
         Args:
-            function: A method, or any function of the state. It must not change the state.
-            *args: Positional arguments to pass to the function after the state.
+            function: A method, a property, or any function of the state. It must not change the
+                state.
+            *args: Positional arguments to pass to the function after the state. Each run of the
+                function gets its own copy of them.
             **kwargs: Keyword arguments for the function.
 
         Returns:

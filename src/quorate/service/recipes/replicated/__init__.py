@@ -22,6 +22,7 @@ Read `document` first.
 | `field_usage` | finds the fields that a read does not need |
 | `thread_reads` | local reads in the program's own threads |
 | `runner` | runs the user's commands and read functions |
+| `tracebacks` | shortens the tracebacks of the user's exceptions |
 | `stored_schema`, `schema_resolver` | the stored schema, and its comparison with the class |
 | `migrations` | runs the user's migrations |
 | `committer`, `turns` | batches calls into transactions, and retries them after a conflict |

@@ -62,12 +62,12 @@ class ChangeFeed:
             return
         try:
             schema = self.copy.runner.resolve(self._document)
+            change = None if schema is None else self._capture(transaction, schema.resolution)
         except QuorateError:  # reading the whole state raises this error to the reader
-            schema = None
-        if schema is None:
+            change = None
+        if change is None:
             self._skip_changes()
             return
-        change = self._capture(transaction, schema.resolution)
         if change.fields or change.deleted or change.items:
             self._buffer.append(change)
             self._buffer_bytes += change.size
@@ -90,7 +90,9 @@ class ChangeFeed:
             if (field := self._definition.fields.get(name)) is None:  # only another release has it
                 continue
             if field.items is None or not isinstance(write, UpdateTable) or write.clears:
-                fields[name] = self._document.json(name) or self.copy.runner.default(name)
+                fields[name] = self._document.json(name) or self.copy.runner.default(
+                    self._document, name
+                )
                 size += len(fields[name])
                 continue
             table = self._document.table(name)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import inspect
 import typing
@@ -24,6 +25,8 @@ from quorate.service.api.codec import (
 )
 from quorate.service.api.codec.containers import Array, Mapping
 from quorate.service.api.codec.leaves import Choice, Float, Scalar, Text
+from quorate.service.api.codec.record_classes import declarations
+from quorate.service.api.codec.type_errors import TypeErrors
 from quorate.service.api.codec.unions import Union
 from quorate.service.api.schema_changes import changes_of
 from quorate.service.recipes.replicated import saved_arguments
@@ -148,6 +151,7 @@ class ObjectDefinition:
         commands: Its commands, by name.
         build: Creates an instance from the values of all fields, without calling `__init__`.
         first_defaults: The result of `defaults` when the class was first used.
+        constructor_error: Why the class cannot be called without arguments; None if it can.
     """
 
     def __init__(self, cls: type) -> None:
@@ -155,12 +159,16 @@ class ObjectDefinition:
         self.name = self.cls.__name__
         self.changes = changes_of(self.cls)
         compiler = Compiler()
-        self.fields = {
-            name: FieldDefinition(self.name, name, annotation, compiler)
-            for name, annotation in field_annotations(cls).items()
-        }
+        self.fields: dict[str, FieldDefinition] = {}
+        errors = TypeErrors()
+        for name, annotation in field_annotations(cls).items():
+            with errors.collecting():
+                self.fields[name] = FieldDefinition(self.name, name, annotation, compiler)
         for used_class in (self.cls, *compiler.classes):
-            self._check_declarations(used_class)
+            with errors.collecting():
+                self._check_declarations(used_class)
+        errors.raise_all()
+
         self.commands = {
             name: CommandDefinition(self.name, name, member)
             for name, member in inspect.getmembers_static(self.cls, inspect.isfunction)
@@ -168,6 +176,7 @@ class ObjectDefinition:
         }
         self.build = record_builder(self.cls)
         self._by_method = {command.method: command for command in self.commands.values()}
+        self.constructor_error: str | None = None
         self.first_defaults = self.defaults()
 
     def _check_declarations(self, cls: type) -> None:
@@ -187,11 +196,30 @@ class ObjectDefinition:
             )
 
     def defaults(self) -> dict[str, bytes]:
-        """Create a new instance, and return the JSON of its fields. Raises UsageError."""
+        """Evaluate the defaults, and return the JSON of each field that has one. Raises UsageError."""
         try:
             instance = self.cls()
         except (TypeError, ValueError) as error:
-            raise InvalidType(f"each field of {self.name} needs a default: {error}") from error
+            self.constructor_error = str(error)
+            return self._declared_defaults()
+        self.constructor_error = None
+        return self.encode_state(instance)
+
+    def _declared_defaults(self) -> dict[str, bytes]:
+        """Return the defaults that can be evaluated without an instance."""
+        defaults = {}
+        for field in declarations(self.cls):
+            if field.make_default is not None and not field.depends_on_fields:
+                # A default of another type, such as None, is usually replaced by the constructor.
+                with contextlib.suppress(TypeError, ValueError):
+                    value = field.make_default({})
+                    defaults[field.name] = self.fields[field.name].codec.encode(value)
+        return defaults
+
+    def encode_state(self, instance: object) -> dict[str, bytes]:
+        """Return the JSON of the fields of an initial state. Raises UsageError."""
+        if type(instance) is not self.cls:
+            raise InvalidType(f"initial must be a {self.name}, got {type(instance).__name__}")
         check_attributes(instance, self.fields, self.name)
         context = Context(Resolution({}, {}))
         return {
@@ -254,6 +282,11 @@ def _origin(annotation: Any) -> Any:
 
 def definition_of(cls: type) -> ObjectDefinition:
     """Return the cached definition of a class. Raises UsageError if it cannot be replicated."""
+    if is_record(type(cls)):
+        raise InvalidType(
+            f"cls must be a class, got an instance of {type(cls).__name__}; pass the class, and "
+            "pass the instance as initial="
+        )
     origin = typing.get_origin(cls) or cls
     if not is_record(origin) or issubclass(origin, tuple):
         raise InvalidType(

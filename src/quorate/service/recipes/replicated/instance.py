@@ -10,7 +10,11 @@ from typing import Any
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.codec import Context, check_attributes
 from quorate.service.api.errors import IncompatibleVersion
-from quorate.service.recipes.replicated.definition import FieldDefinition, ObjectDefinition
+from quorate.service.recipes.replicated.definition import (
+    Arguments,
+    FieldDefinition,
+    ObjectDefinition,
+)
 from quorate.service.recipes.replicated.field_usage import fields_used
 from quorate.service.recipes.replicated.lazy_mapping import LazyMapping
 from quorate.service.recipes.replicated.loaded_fields import (
@@ -22,7 +26,7 @@ from quorate.service.recipes.replicated.loaded_fields import (
     ValueField,
 )
 from quorate.service.recipes.replicated.mapping_field import MappingField
-from quorate.service.recipes.replicated.workspace import Workspace
+from quorate.service.recipes.replicated.workspace import Source, Workspace
 
 IMMUTABLE_TYPES = frozenset({type(None), bool, int, float, str, bytes})
 CACHED_FIELD_BYTES = 1 << 10
@@ -71,7 +75,7 @@ class TemporaryInstance:
         self,
         definition: ObjectDefinition,
         loading: Loading,
-        default: Callable[[str], bytes],
+        default: Callable[[Source, str], bytes],
         function: Callable[..., Any],
     ) -> None:
         self.absent: list[str] = []
@@ -86,7 +90,7 @@ class TemporaryInstance:
             self._values[name] = self._load(field, default)
         self._state = definition.build(self._values)
 
-    def _load(self, field: FieldDefinition, default: Callable[[str], bytes]) -> Any:
+    def _load(self, field: FieldDefinition, default: Callable[[Source, str], bytes]) -> Any:
         """Return the value that the function gets for a field.
 
         If the function could change that value, the field is also added to `_fields`, which are
@@ -102,7 +106,9 @@ class TemporaryInstance:
             loading.caches.by_name.pop(name, None)
             if (json := source.json(name)) is None:
                 self.absent.append(name)
-            loaded = SmallField(field, loading, json or default(name), is_stored=json is not None)
+            loaded = SmallField(
+                field, loading, json or default(source, name), is_stored=json is not None
+            )
         elif loading.is_read and not self._can_reach(name):
             return _NotLoaded()
         elif field.items is not None and source.is_table(name):
@@ -256,6 +262,14 @@ def copied(value: Any, subject: str) -> Any:
             f"{subject} cannot be copied, because it is or contains a generator, a view or a "
             f"resource; use plain data such as a list ({error})"
         ) from error
+
+
+def fresh_arguments(args: tuple[Any, ...], kwargs: dict[str, Any]) -> Arguments:
+    """Return arguments that a function may change or exhaust. Raises UsageError."""
+    if IMMUTABLE_TYPES.issuperset(map(type, (*args, *kwargs.values()) if kwargs else args)):
+        return args, kwargs
+    arguments: Arguments = copied((args, kwargs), "an argument")
+    return arguments
 
 
 def would_lose(class_name: str, field: str) -> IncompatibleVersion:

@@ -24,6 +24,8 @@ from quorate.service.recipes.replicated.transactions import Table
 UNCACHED_ITEMS_MAX = 32
 """A function that loads more items than this is assumed to be searching the mapping, so the items
 that it loads are cached."""
+UNCACHED_BYTES_MAX = 4 << 10
+"""Items are also cached once a function loads more JSON than this, however few they are."""
 
 
 class MappingField(LoadedField, StoredItems):
@@ -40,6 +42,7 @@ class MappingField(LoadedField, StoredItems):
         super().__init__(field, loading, field.items.values)
         self.keys = field.items.keys
         self._loaded: dict[str, DecodedItem] = {}
+        self._loaded_bytes = 0
         self._table: Table | None = None
         self.items = self._loaded.values()
         self.value = LazyMapping(field.label, self)
@@ -73,7 +76,10 @@ class MappingField(LoadedField, StoredItems):
     def load(self, text: str, json: bytes, key: Any = NO_KEY) -> DecodedItem:
         if text in self._loaded:
             return self._loaded[text]
-        if self.cache is None and len(self._loaded) >= UNCACHED_ITEMS_MAX:
+        self._loaded_bytes += len(json)
+        if self.cache is None and (
+            len(self._loaded) >= UNCACHED_ITEMS_MAX or self._loaded_bytes > UNCACHED_BYTES_MAX
+        ):
             self._use_cache()
         if self.cache is None:
             item = self._loaded[text] = self._decode(text, json, key)

@@ -101,6 +101,8 @@ def _canonical_fields(
             fields[name] = codec.encode(codec.decode(_plain_json(name, value), context))
         elif name not in definition.changes.removed_fields:
             raise BadMessage(f"{name!r:.60} is not a field of {definition.name}")
+    for name in sorted(definition.fields.keys() - fields.keys()):
+        raise BadMessage(f"{definition.fields[name].label} has neither a value nor a default")
     return fields
 
 

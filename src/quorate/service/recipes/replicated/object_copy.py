@@ -17,7 +17,7 @@ from quorate.service.recipes.replicated import idempotency, reclamation
 from quorate.service.recipes.replicated.committer import Committer
 from quorate.service.recipes.replicated.definition import CommandDefinition, ObjectDefinition
 from quorate.service.recipes.replicated.document import Document
-from quorate.service.recipes.replicated.instance import IMMUTABLE_TYPES, copied
+from quorate.service.recipes.replicated.instance import fresh_arguments
 from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.outcomes import decode_result
 from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
@@ -44,12 +44,13 @@ class ObjectCopy(LocalCopy):
         directory: Path | None,
         key_retention_s: float,
         refresh_interval_s: float,
+        initial: dict[str, bytes] | None,
     ) -> None:
         log.core.when_closed()  # a closed client must fail before the directory is locked
         name = qualified_name(log.core.namespace, log.name)
         self._journal = journal = None if directory is None else CallJournal(directory, name)
         self.document = Document(definition.name)
-        self.runner = Runner(log.name, definition)
+        self.runner = Runner(log.name, definition, initial=initial)
         super().__init__(log, self.document, journal, reclamation.reclaim_space, refresh_interval_s)
         self._key_retention_s = key_retention_s
         self._is_checked = False
@@ -69,10 +70,14 @@ class ObjectCopy(LocalCopy):
 
     async def _load(self) -> None:
         await super()._load()
+        if self.runner.must_create(self.document):
+            await self._commit(self.runner.store_absent_fields)
         if self._journal is not None:  # a directory needs an object
+            self.runner.require_initial_state(self.document)
             await self.create(self.follower.waiters.clock() + self.log.timeout)
         try:
-            self.runner.resolve(self.document)
+            if self.runner.resolve(self.document) is not None:
+                self.runner.require_all_fields(self.document)
         except IncompatibleVersion:
             if self._journal is None:  # a directory's calls must stay accessible
                 raise
@@ -210,11 +215,10 @@ def _work_of(
     """
     # Each attempt gets its own copy. A command may change an argument or exhaust an iterator, and
     # then run again after a conflict. The caller, too, may change an argument while the call waits.
-    is_immutable = IMMUTABLE_TYPES.issuperset(map(type, (*args, *kwargs.values())))
-    original = (args, kwargs) if is_immutable else copied((args, kwargs), "an argument")
+    original = fresh_arguments(args, kwargs)
 
     def work(workspace: Workspace) -> Any:
-        args, kwargs = original if is_immutable else copied(original, "an argument")
+        args, kwargs = fresh_arguments(*original)
         try:
             return run(workspace=workspace, args=args, kwargs=kwargs)
         except TypeError:

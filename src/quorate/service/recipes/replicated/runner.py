@@ -8,8 +8,14 @@ from collections.abc import Callable
 from typing import Any
 
 from quorate.errors import UsageError
+from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.recipes.replicated.definition import CommandDefinition, ObjectDefinition
-from quorate.service.recipes.replicated.instance import TemporaryInstance, copied, name_of
+from quorate.service.recipes.replicated.instance import (
+    TemporaryInstance,
+    copied,
+    fresh_arguments,
+    name_of,
+)
 from quorate.service.recipes.replicated.item_cache import ItemCaches
 from quorate.service.recipes.replicated.loaded_fields import Loading
 from quorate.service.recipes.replicated.migrations import migrate
@@ -25,7 +31,7 @@ call must check the whole field for changes."""
 
 
 class WriteNeeded(Exception):
-    """A read cannot be served before a migration or a default value has been committed."""
+    """A read cannot be served before a migration or the value of a field has been committed."""
 
 
 class Runner:
@@ -35,6 +41,7 @@ class Runner:
         name: The name of the object.
         definition: The class.
         on_warning: Gets each warning. By default, warnings are logged.
+        initial: The JSON of the fields of a new object. By default, the class provides them.
 
     Attributes:
         definition: The class.
@@ -45,10 +52,13 @@ class Runner:
         name: str,
         definition: ObjectDefinition,
         on_warning: Callable[[str], None] | None = None,
+        *,
+        initial: dict[str, bytes] | None = None,
     ) -> None:
         self.definition = definition
         self._resolver = SchemaResolver(name, definition, lambda text: self.warn_once(text, text))
         self._name = name
+        self._initial = initial
         self._defaults: dict[str, bytes] | None = None
         self._caches = ItemCaches()  # of the event loop
         self._on_warning = on_warning or functools.partial(logger.warning, "object %r: %s", name)
@@ -116,12 +126,52 @@ class Runner:
         json: bytes = self.call(workspace, run, (), {})
         return json
 
-    def default(self, name: str) -> bytes:
-        """Return the JSON for a field that is not stored."""
+    # Fields that are not stored.
+
+    def must_create(self, source: Source) -> bool:
+        """Check whether the object is new, and the program has given it an initial state."""
+        return self._initial is not None and source.json(SCHEMA_FIELD) is None
+
+    def store_absent_fields(self, workspace: Workspace) -> None:
+        """Add the initial state, or the due migrations and missing defaults, to a workspace."""
+        self.call(workspace, lambda _state: None, (), {})
+
+    def require_initial_state(self, source: Source) -> None:
+        """Raise UsageError if the object is new, and this process cannot create its state."""
+        error, class_name = self.definition.constructor_error, self.definition.name
+        if error is not None and self._initial is None and source.json(SCHEMA_FIELD) is None:
+            raise UsageError(
+                f"object {self._name!r} does not exist, and {class_name}() cannot create it: "
+                f"{error}; pass initial={class_name}(...) to replicated(), or give each field a "
+                "default"
+            )
+
+    def require_all_fields(self, source: Source) -> None:
+        """Raise IncompatibleVersion if an existing object lacks a field that has no default."""
+        if source.json(SCHEMA_FIELD) is not None:
+            for name in self.definition.fields:
+                if not source.is_table(name) and source.json(name) is None:
+                    self.default(source, name)
+
+    def default(self, source: Source, name: str) -> bytes:
+        """Return the JSON for a field that is not stored.
+
+        Raises UsageError or IncompatibleVersion if there is no value for the field.
+        """
+        if self._initial is not None and self.must_create(source):
+            return self._initial[name]
+        self.require_initial_state(source)
+
         # One evaluation serves all reads and calls of this copy, so that a field with a default
         # such as uuid4() keeps its value until a call stores it.
         if self._defaults is None:
             self._defaults = self.definition.defaults()
+        if name not in self._defaults:
+            raise IncompatibleVersion(
+                f"object {self._name!r} has no value for {self.definition.fields[name].label}, "
+                "which has no default",
+                "give the field a default, or set its value in a migration",
+            )
         return self._defaults[name]
 
     # Reads.
@@ -140,17 +190,22 @@ class Runner:
         default value must be committed first.
         """
         schema = self.resolve(source)
-        if schema is None:
+        # Two processes may have different initial states. If a read showed one of them before it
+        # was committed, the other could win, and the reader would have seen a state that never was.
+        if schema is None or self.must_create(source):
             raise WriteNeeded
         loading = Loading(source, schema.json, schema.decoder, caches or self._caches, True)
         # A cached item may have changed before this read began: an earlier function has kept the
         # item, and the program has changed it later. The first run has then seen a value that was
         # never stored, and is not to blame for it. So the function runs again on repaired caches.
         for _attempt in (1, 2):
+            # Each run gets its own arguments, also when the caller repeats this method. Otherwise,
+            # a second run would get an exhausted iterator, and would return a wrong result.
+            arguments = fresh_arguments(args, kwargs)
             instance = TemporaryInstance(self.definition, loading, self.default, function)
             result = failure = None
             try:
-                result = instance.run(args, kwargs)
+                result = instance.run(*arguments)
             except Exception as error:
                 failure = error
             finally:
@@ -176,7 +231,7 @@ class Runner:
         kwargs: dict[str, Any],
     ) -> Any:
         """Add the due migrations and missing defaults to a workspace, and run a read on it."""
-        self.call(workspace, lambda _state: None, (), {})
+        self.store_absent_fields(workspace)
         return self.read(workspace, function, args, kwargs)
 
     def _has_varying_default(self, source: Source, absent: list[str]) -> bool:
@@ -184,7 +239,7 @@ class Runner:
         if source.json(SCHEMA_FIELD) is None:
             return False
         first = self.definition.first_defaults
-        return any(self.default(name) != first[name] for name in absent)
+        return any(self.default(source, name) != first.get(name) for name in absent)
 
     # Warnings.
 

@@ -164,3 +164,12 @@ async def all_proposers_get_the_same_proposed_value(stage: Stage) -> None:
     assert set(decisions.values()) <= {"soup", "salad"}
     for name, decision in decisions.items():
         assert await stage.rival.propose(name, "cake") == decision
+
+
+async def one_initial_state_wins_in_all_processes(stage: Stage) -> None:
+    async def create(client: AsyncClient, owner: str) -> list[str]:
+        async with client.replicated(stage.name, Bank, initial=Bank({owner: 1})) as bank:
+            return await bank.read_local(lambda state: list(state.balances))
+
+    seen = await asyncio.gather(create(stage.client, "ada"), create(stage.rival, "grace"))
+    assert seen in ([["ada"]] * 2, [["grace"]] * 2)
