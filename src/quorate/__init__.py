@@ -77,6 +77,7 @@ if TYPE_CHECKING:
     from quorate.service.client.blocking.jobs import Jobs as Jobs
     from quorate.service.client.blocking.lease import Lease as Lease
     from quorate.service.client.blocking.lock import Lock as Lock
+    from quorate.service.client.blocking.lock_changes import LockChanges as LockChanges
     from quorate.service.client.blocking.object_changes import ObjectChanges as ObjectChanges
     from quorate.service.client.blocking.replicated import Replicated as Replicated
     from quorate.service.client.blocking.state_machine import ReplicatedMachine as ReplicatedMachine
@@ -103,6 +104,8 @@ if TYPE_CHECKING:
     from quorate.service.recipes.locks.async_lock import AsyncLock as AsyncLock
     from quorate.service.recipes.locks.lock_queue import Holder as Holder
     from quorate.service.recipes.locks.lock_queue import QueueEntry as QueueEntry
+    from quorate.service.recipes.locks.lock_state import AsyncLockChanges as AsyncLockChanges
+    from quorate.service.recipes.locks.lock_state import LockState as LockState
     from quorate.service.recipes.mirror import Mirror as Mirror
     from quorate.service.recipes.multicast.events import Excluded as Excluded
     from quorate.service.recipes.multicast.events import GroupMember as GroupMember
@@ -153,6 +156,8 @@ _EXPORTS = {
     ),
     "quorate.service.recipes.locks.async_lock": ("AsyncLock",),
     "quorate.service.recipes.locks.lock_queue": ("Holder", "QueueEntry"),
+    "quorate.service.recipes.locks.lock_state": ("AsyncLockChanges", "LockState"),
+    "quorate.service.client.blocking.lock_changes": ("LockChanges",),
     "quorate.service.recipes.mirror": ("Mirror",),
     "quorate.service.transports.watch": ("AsyncChangeStream",),
     "quorate.service.client.blocking.client": ("Client",),

@@ -22,6 +22,7 @@ DIFFERENCES = {
     "Jobs": set(),
     "Lease": set(),
     "Lock": set(),
+    "LockChanges": {"poll", "close", "aclose"},
     "Transaction": set(),
     "Users": set(),
 }

@@ -39,6 +39,7 @@ LOCK = {"locker", "admin"}
 
 KEY = b"app/key"
 QUEUE = b"quorate/locks/app%2Fnightly/"
+PUBLISH = m.replace_leased_value(QUEUE + b"0", 1, b"")
 JOB = b"quorate/jobs/app%2Fnightly/state"
 
 
@@ -109,6 +110,11 @@ CASES: list[tuple[Any, set[str]]] = [
     (m.Enqueue(b"quorate/locks/app/", 1, b""), ADMIN),
     (m.Dequeue(QueueKey(QUEUE, 1, 1).key), LOCK),
     (m.Proclaim(QueueKey(QUEUE, 1, 1).key, b""), LOCK),
+    (PUBLISH, LOCK),
+    (m.Txn([], PUBLISH.success), ADMIN),
+    (m.Txn(PUBLISH.compares, [m.Put(QUEUE + b"0", b"", lease=2)]), ADMIN),
+    (m.Txn(PUBLISH.compares, PUBLISH.success, PUBLISH.success), ADMIN),
+    (m.replace_leased_value(b"quorate/groups/app%2Fweb/0", 1, b""), ADMIN),
     (m.Compact(0), ADMIN),
     (m.SetLimits(), ADMIN),
     (m.RaiseTokens(1), ADMIN),

@@ -80,8 +80,7 @@ from quorate.service.recipes.transaction import (
     run_atomically,
     writable_key,
 )
-from quorate.service.transports.native.server_start import waits_for_start
-from quorate.service.transports.watch import AsyncChangeStream, WatchBuffer, WatchSpec
+from quorate.service.transports.watch import AsyncChangeStream, WatchSpec
 
 if TYPE_CHECKING:
     from quorate.service.recipes.jobs.state import Definition
@@ -386,14 +385,17 @@ class AsyncClient:
         expected: str | bytes | None,
         value: str | bytes,
         *,
+        ttl: Duration | None = None,
         timeout: Duration | None = None,
     ) -> int:
-        """Set a key only if it has the expected value. The key keeps its time to live or lease.
+        """Set a key only if it has the expected value.
 
         Args:
             key: The key.
             expected: The value that the key must have, or None if it must not exist.
             value: The new value.
+            ttl: Seconds after which the key expires, unless it is written again first. With None,
+                the key keeps its time to live or lease, as it does if the comparison fails.
             timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
@@ -416,6 +418,7 @@ class AsyncClient:
             None if expected is None else as_bytes(expected, "expected"),
             as_bytes(value, "value"),
             timeout,
+            ttl_ms=0 if ttl is None else milliseconds_to_live(ttl),
         )
         return result.revision if result.succeeded else 0
 
@@ -867,7 +870,6 @@ class AsyncClient:
         since = optional_int(since, "since")
         if since is not None and since < 0:
             raise InvalidValue(f"since must be at least 0, got {since}")
-        core = self._core
         spec = WatchSpec(
             *key_range(start, end, prefix),
             since=messages.NO_REVISION if since is None else min(since, NUMBER_MAX),
@@ -875,14 +877,7 @@ class AsyncClient:
             previous=bool(previous),
             resync=resync,
         )
-
-        def begin() -> WatchBuffer:
-            watch = core.begin_watch(spec)
-            watch.deadline = asyncio.get_running_loop().time() + core.timeout
-            watch.waits_for_start = waits_for_start(core.timeout)
-            return watch
-
-        return AsyncChangeStream(begin, core.end_watch)
+        return self._core.change_stream(spec)
 
     async def mirror(
         self, prefix: str | bytes, cls: type[T], *, timeout: Duration | None = None

@@ -40,7 +40,7 @@ from quorate.service.transports.namespaces import (
 from quorate.service.transports.native.dispatcher import timeout_message
 from quorate.service.transports.native.server_start import AFTER_START_S, waits_for_start
 from quorate.service.transports.transport import ClientTransport
-from quorate.service.transports.watch import WatchBuffer, WatchSpec
+from quorate.service.transports.watch import AsyncChangeStream, WatchBuffer, WatchSpec
 
 TEST_STORE_VARIABLE = "QUORATE_TEST_STORE"
 """The environment variable through which `quorate.testing` overrides the endpoints of all clients,
@@ -287,10 +287,16 @@ class ClientCore:
         return msgspec.convert(await self.read(request, timeout), prepared(RangeResult))
 
     async def compare_and_set(
-        self, key: bytes, expected: bytes | None, value: bytes, timeout: Duration | None = None
+        self,
+        key: bytes,
+        expected: bytes | None,
+        value: bytes,
+        timeout: Duration | None = None,
+        *,
+        ttl_ms: int = 0,
     ) -> WriteResult:
         """Set a key if it holds `expected`, or is absent if that is None."""
-        return await self.write(messages.compare_and_set(key, expected, value), timeout)
+        return await self.write(messages.compare_and_set(key, expected, value, ttl_ms), timeout)
 
     async def commit(
         self,
@@ -407,6 +413,17 @@ class ClientCore:
             yield watch
         finally:
             self.end_watch(watch)
+
+    def change_stream(self, spec: WatchSpec) -> AsyncChangeStream:
+        """Return a stream whose watch begins on first use, within the client's timeout."""
+
+        def begin() -> WatchBuffer:
+            watch = self.begin_watch(spec)
+            watch.deadline = asyncio.get_running_loop().time() + self.timeout
+            watch.waits_for_start = waits_for_start(self.timeout)
+            return watch
+
+        return AsyncChangeStream(begin, self.end_watch)
 
     async def catch_up(self, watch: WatchBuffer) -> None:
         """Wait until a watch that began with a snapshot has received the keys as they are now, or

@@ -12,6 +12,7 @@ from typing import Any, TypeVar, cast
 
 from quorate.service.api import messages
 from quorate.service.api.errors import PermissionDenied
+from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.messages import NAMED_DATA_PREFIXES, NAMED_PREFIXES
 from quorate.service.api.permitted_keys import AFTER_ALL_KEYS, PermittedKeys, Span
 from quorate.service.api.users import Identity
@@ -102,6 +103,10 @@ class Permissions:
             self.check(read)
 
     def _txn(self, txn: messages.Txn) -> None:
+        if _replaces_own_lock_value(txn):
+            self._compare(txn.compares[0])
+            self._require_lock(txn.compares[0].key)
+            return
         # Check both branches, because the comparisons are evaluated only after the transaction is
         # in the log. They need read permission: a series of comparisons can reveal any value.
         for part in (*txn.compares, *txn.success, *txn.failure):
@@ -190,6 +195,17 @@ def _is_own_batch(put: messages.Put) -> bool:
     # The key names the lease, and the store checks that the lease is the user's own. If Bob could
     # write Alice's key with his own lease, the group would take his messages for hers.
     return messages.is_batch_key(put.key) and put.key.endswith(messages.batch_suffix(put.lease))
+
+
+def _replaces_own_lock_value(txn: messages.Txn) -> bool:
+    """Return whether a transaction only changes the value of the user's key in a lock's queue."""
+    # The store checks that the lease of the put is the user's own, and the comparison proves that
+    # the key already has that lease. Without the comparison, Bob could attach Alice's key to his
+    # lease, and revoke the lease. He would then get the lock while Alice still relies on it.
+    match txn.success:
+        case [messages.Put() as put] if put.lease and put.key.startswith(LOCKS_PREFIX):
+            return txn == messages.replace_leased_value(put.key, put.lease, put.value)
+    return False
 
 
 def _shown(key: bytes) -> str:

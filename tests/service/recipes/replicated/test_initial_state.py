@@ -12,6 +12,8 @@ import pytest
 
 import quorate
 from quorate.service.admin.object_check import check_object
+from quorate.service.admin.object_export import export_object
+from quorate.service.admin.object_import import import_object
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
@@ -117,6 +119,15 @@ async def test_a_later_field_without_a_default_needs_a_migration_that_sets_it(si
         await room.read(whole)
     room = await site.open(quorate.schema_changes(migrations=[set_topic])(room_with_topic()))
     assert await room.read(lambda state: (state.host, state.topic)) == ("ada", "go")
+
+
+@on_site
+async def test_an_imported_object_needs_no_initial_state(site: Site) -> None:
+    await site.open(Room, initial=Room("ada"))
+    export = await export_object(site.log)
+    await site.client.delete_object("bank")
+    await import_object(site.log, export, force=False)
+    assert await (await site.open(Room)).call(Room.join, "bob") == ["ada", "bob"]
 
 
 def test_tentative_calls_build_on_the_initial_state(tmp_path: Path) -> None:

@@ -62,6 +62,8 @@ async def keys() -> None:
 
 async def token() -> int:
     async with client.join_group("web", "host1"), client.lock("export") as lock:
+        await lock.publish("http://host1")
+        assert_type(lock.changes(), quorate.AsyncLockChanges)
         return assert_type(lock, quorate.AsyncLock).token
 
 

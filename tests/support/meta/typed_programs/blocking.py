@@ -90,6 +90,9 @@ def locks() -> int:
         assert_type(client.locks()[0].holder.pid, int)
     with client.lock("export") as lock:
         export(assert_type(lock, quorate.Lock))
+        lock.publish("http://host1")
+        assert_type(lock.state(), quorate.LockState)
+        assert_type(next(assert_type(lock.changes(), quorate.LockChanges)).value, bytes | None)
         return lock.token  # a type checker must see that the block swallows no error
 
 

@@ -184,7 +184,7 @@ def check_class_attributes(cls: type) -> None:
 
 def _is_mutable(value: Any) -> bool:
     """Check whether a command could keep data in the value of a class attribute."""
-    cls = type(value)
+    cls: Any = type(value)
     if issubclass(cls, _CONSTANTS) or hasattr(cls, "__get__"):  # methods and properties have that
         return False
     if issubclass(cls, tuple | frozenset):

@@ -450,14 +450,17 @@ class Client:
         expected: str | bytes | None,
         value: str | bytes,
         *,
+        ttl: Duration | None = None,
         timeout: Duration | None = None,
     ) -> int:
-        """Set a key only if it has the expected value. The key keeps its time to live or lease.
+        """Set a key only if it has the expected value.
 
         Args:
             key: The key.
             expected: The value that the key must have, or None if it must not exist.
             value: The new value.
+            ttl: Seconds after which the key expires, unless it is written again first. With None,
+                the key keeps its time to live or lease, as it does if the comparison fails.
             timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
@@ -475,7 +478,9 @@ class Client:
             >>> bool(client.compare_and_set("owner", None, "bob"))
             False
         """
-        return self._loop.call(self._async.compare_and_set(key, expected, value, timeout=timeout))
+        return self._loop.call(
+            self._async.compare_and_set(key, expected, value, ttl=ttl, timeout=timeout)
+        )
 
     def range(
         self,

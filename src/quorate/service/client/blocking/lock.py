@@ -16,10 +16,12 @@ from weakref import WeakKeyDictionary
 from quorate.errors import InvalidType
 from quorate.service.api.errors import LockLost, RequestFailed
 from quorate.service.api.values import Duration, require_callable
+from quorate.service.client.blocking.lock_changes import LockChanges
 from quorate.service.client.blocking.loop_thread import LoopThread
 from quorate.service.recipes.locks.lock_base import BaseLock, wait_seconds
 from quorate.service.recipes.locks.lock_ownership import Hold, Owner, own_leases
 from quorate.service.recipes.locks.lock_queue import Contender, LockSpec, is_locked
+from quorate.service.recipes.locks.lock_state import AsyncLockChanges, LockState, read_state
 
 log = logging.getLogger("quorate")
 
@@ -166,6 +168,60 @@ class Lock(BaseLock):
             Unavailable: If no leader responded in time.
         """
         return self._loop.call(is_locked(self._spec))
+
+    def publish(self, value: str | bytes, *, timeout: Duration | None = None) -> None:
+        """Publish a value, such as the holder's URL, until the lock is released or lost.
+
+        Other processes get the value from `state` and `changes`. It replaces any earlier value.
+
+        Args:
+            value: The value, of at most 64 KiB. A `str` is encoded as UTF-8.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
+
+        Raises:
+            LockLost: If the caller does not hold the lock. Nothing was published.
+            Unavailable: If no leader was reached in time. Nothing was published.
+            OutcomeUnknown: If the value was sent, but no response arrived in time.
+            UsageError: If the value is too long, or this is a semaphore with several permits.
+
+        Example:
+            >>> with client.lock("primary") as lock:
+            ...     lock.publish("http://host1:8000")
+            ...     state = client.lock("primary").state()
+            >>> state.value
+            b'http://host1:8000'
+        """
+        self._loop.call(self._contender.publish(value, timeout))
+
+    def state(self, *, timeout: Duration | None = None) -> LockState:
+        """Read who holds the lock, and what that holder has published. This is linearizable.
+
+        Args:
+            timeout: Seconds to wait for the response. None uses the client's timeout.
+
+        Returns:
+            The holder, its fencing token and its value.
+
+        Raises:
+            Unavailable: If no leader responded in time.
+            UsageError: If this is a semaphore with several permits.
+        """
+        return self._loop.call(read_state(self._spec, timeout))
+
+    def changes(self) -> LockChanges:
+        """Follow the lock: first its current state, and then each new holder or published value.
+
+        A reader that falls behind the store's history skips to the current state.
+
+        Returns:
+            An iterator of `LockState`, which is also a context manager.
+
+        Raises:
+            Unavailable: From the iterator, if it cannot start within the client's timeout. Once
+                started, the iterator waits out an outage of any length.
+            UsageError: If this is a semaphore with several permits.
+        """
+        return LockChanges(self._loop, AsyncLockChanges(self._spec))
 
     def __call__(self, function: Callable[P, T]) -> Callable[P, T]:
         """Decorate a function so that each call runs in a `with` block."""

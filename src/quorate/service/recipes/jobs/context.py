@@ -122,6 +122,54 @@ class SingletonRun(RunContext):
     Created by the client for each start. In a unit test, use `quorate.testing.singleton_run`.
     """
 
+    def __init__(self, signal: StopSignal, loop: asyncio.AbstractEventLoop | None = None) -> None:
+        super().__init__(signal)
+        self._loop = loop  # of the client; None in a unit test, which has no store
+
+    def publish(self, value: str | bytes) -> None:
+        """Publish a value, such as a URL, for as long as this process holds the singleton's lock.
+
+        Other processes get the value from `state` and `changes` of the lock that has the
+        singleton's name. In a coroutine, use `publish_async`.
+
+        Args:
+            value: The value, of at most 64 KiB. A `str` is encoded as UTF-8.
+
+        Raises:
+            LockLost: If this process no longer holds the singleton's lock.
+            Unavailable: If no leader was reached in time. Nothing was published.
+            OutcomeUnknown: If the value was sent, but no response arrived in time.
+            UsageError: If the value is too long, or the call would block an event loop.
+        """
+        if asyncio._get_running_loop() is not None:
+            raise UsageError("publish() would block the event loop; use `await publish_async(...)`")
+        data = self._contender.check_publication(value)
+        if (loop := self._loop) is None:
+            return
+
+        tasks: list[asyncio.Task[None]] = []
+        loop.call_soon_threadsafe(lambda: tasks.append(loop.create_task(self.publish_async(data))))
+        while not (tasks and tasks[0].done()) or tasks[0].cancelled():
+            self.check()  # ends the wait even if the event loop has stopped
+            time.sleep(POLL_S)
+        tasks[0].result()
+
+    async def publish_async(self, value: str | bytes) -> None:
+        """Publish a value like `publish`, in a singleton that is defined with `async def`.
+
+        Args:
+            value: The value, of at most 64 KiB. A `str` is encoded as UTF-8.
+
+        Raises:
+            LockLost: If this process no longer holds the singleton's lock.
+            Unavailable: If no leader was reached in time. Nothing was published.
+            OutcomeUnknown: If the value was sent, but no response arrived in time.
+            UsageError: If the value is too long.
+        """
+        data = self._contender.check_publication(value)
+        if self._loop is not None:
+            await self._contender.publish(data)
+
 
 class JobRun(RunContext):
     """The argument of a scheduled job's function. It can be passed to `fence` in place of a lock.

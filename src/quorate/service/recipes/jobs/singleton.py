@@ -114,7 +114,7 @@ class Singleton:
 
     async def _call(self, hold: LockHold) -> None:
         """Call the function, and record its outcome."""
-        context = SingletonRun(hold.signal)
+        context = SingletonRun(hold.signal, asyncio.get_running_loop())
         log.info("singleton %r: starting", self._name)
         monitors = (
             self._stop_if_paused(hold),

@@ -4,6 +4,7 @@
 | --- | --- |
 | `lock_queue` | the FIFO queue of leased keys behind every lock and semaphore |
 | `lock_ownership` | which thread or task owns which acquisition |
+| `lock_state` | reads and follows the holder and its published value |
 | `lock_base`, `async_lock` | the lock objects that programs use |
 
 Invariants:

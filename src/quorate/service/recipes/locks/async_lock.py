@@ -23,6 +23,7 @@ from quorate.service.recipes.locks.lock_ownership import (
     own_leases,
 )
 from quorate.service.recipes.locks.lock_queue import Contender, is_locked
+from quorate.service.recipes.locks.lock_state import AsyncLockChanges, LockState, read_state
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -103,6 +104,60 @@ class AsyncLock(BaseLock):
             Unavailable: If no leader responded in time.
         """
         return await is_locked(self._spec)
+
+    async def publish(self, value: str | bytes, *, timeout: Duration | None = None) -> None:
+        """Publish a value, such as the holder's URL, until the lock is released or lost.
+
+        Other processes get the value from `state` and `changes`. It replaces any earlier value.
+
+        Args:
+            value: The value, of at most 64 KiB. A `str` is encoded as UTF-8.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
+
+        Raises:
+            LockLost: If the caller does not hold the lock. Nothing was published.
+            Unavailable: If no leader was reached in time. Nothing was published.
+            OutcomeUnknown: If the value was sent, but no response arrived in time.
+            UsageError: If the value is too long, or this is a semaphore with several permits.
+
+        Example:
+            >>> async with client.lock("primary") as lock:
+            ...     await lock.publish("http://host1:8000")
+            ...     state = await client.lock("primary").state()
+            >>> state.value
+            b'http://host1:8000'
+        """
+        await self._contender.publish(value, timeout)
+
+    async def state(self, *, timeout: Duration | None = None) -> LockState:
+        """Read who holds the lock, and what that holder has published. This is linearizable.
+
+        Args:
+            timeout: Seconds to wait for the response. None uses the client's timeout.
+
+        Returns:
+            The holder, its fencing token and its value.
+
+        Raises:
+            Unavailable: If no leader responded in time.
+            UsageError: If this is a semaphore with several permits.
+        """
+        return await read_state(self._spec, timeout)
+
+    def changes(self) -> AsyncLockChanges:
+        """Follow the lock: first its current state, and then each new holder or published value.
+
+        A reader that falls behind the store's history skips to the current state.
+
+        Returns:
+            An asynchronous iterator of `LockState`, which is also a context manager.
+
+        Raises:
+            Unavailable: From the iterator, if it cannot start within the client's timeout. Once
+                started, the iterator waits out an outage of any length.
+            UsageError: If this is a semaphore with several permits.
+        """
+        return AsyncLockChanges(self._spec)
 
     def __call__(
         self, function: Callable[P, Coroutine[Any, Any, T]]

@@ -32,9 +32,11 @@ from quorate.errors import BadMessage, InvalidValue, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
 from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.items import Item
+from quorate.service.api.lock_values import LOCK_VALUE_BYTES_MAX, with_published_value
+from quorate.service.api.messages import replace_leased_value
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.store_ids import fencing_token
-from quorate.service.api.values import FOREVER_S, Duration, as_int64, seconds
+from quorate.service.api.values import FOREVER_S, Duration, as_bytes, as_int64, seconds
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.lease import WATCH_AFTER_S, LeasedKey
 from quorate.service.recipes.names import key_prefix
@@ -129,6 +131,14 @@ class LockSpec:
         self.permits = permits
         self.prefix = key_prefix(LOCKS_PREFIX, name)
 
+    def require_one_holder(self, method: str) -> None:
+        """Raise UsageError if this is a semaphore with several permits."""
+        if self.permits > 1:
+            raise UsageError(
+                f"{method}() needs a lock with one holder, but {self.name!r} has {self.permits} "
+                "permits; to share a value for each of several processes, use join_group()"
+            )
+
 
 class Contender:
     """A single attempt to acquire a lock, and the hold that follows. It is not reusable.
@@ -208,6 +218,29 @@ class Contender:
         if self.lease is not None:
             await self.lease.end()
 
+    def check_publication(self, value: str | bytes) -> bytes:
+        """Return the bytes of a value that may be published now. Raises UsageError and LockLost."""
+        self.spec.require_one_holder("publish")
+        data = as_bytes(value, "value")
+        if len(data) > LOCK_VALUE_BYTES_MAX:
+            raise InvalidValue(
+                f"value must be at most {LOCK_VALUE_BYTES_MAX} bytes long, got {len(data)}"
+            )
+        self.check()
+        return data
+
+    async def publish(self, value: str | bytes, timeout: Duration | None = None) -> None:
+        """Store a value in the holder's key, so that the value disappears with the hold."""
+        timeout_s = self.spec.core.timeout_s(timeout)
+        data = self.check_publication(value)
+        lease = self.lease
+        assert lease is not None
+        # The write is conditional, because the lock may have been broken without this process
+        # knowing yet. A plain put could create the deleted key again, ahead of the next holder's.
+        command = replace_leased_value(lease.key, lease.id, with_published_value(lease.value, data))
+        if not (await self.spec.core.write(command, timeout_s)).succeeded:
+            raise LockLost(f"lock {self.spec.name!r} is no longer held")
+
     async def _attempt(
         self, deadline: float | None, own: Sequence[LeasedKey], limit: asyncio.Timeout
     ) -> bool:
@@ -277,7 +310,7 @@ class Contender:
         taken = 0
         for lease in leases:
             item = await self.spec.core.get(lease.key)
-            taken += item is not None and item.value == lease.value
+            taken += item is not None and holder_in(item.value) == holder_in(lease.value)
         return taken >= self.spec.permits
 
     async def _wait_until_first(self, lease: LeasedKey, queued: WriteResult) -> int:

@@ -196,7 +196,7 @@ class ObjectDefinition:
             )
 
     def defaults(self) -> dict[str, bytes]:
-        """Evaluate the defaults, and return the JSON of each field that has one. Raises UsageError."""
+        """Evaluate the defaults that the fields have, and return their JSON. Raises UsageError."""
         try:
             instance = self.cls()
         except (TypeError, ValueError) as error:

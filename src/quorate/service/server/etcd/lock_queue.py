@@ -20,6 +20,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Compacted, LeaseExpired
 from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.service.api.items import Item
+from quorate.service.api.lock_values import published_value
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.etcd.errors import EtcdError
@@ -74,7 +75,8 @@ class EtcdHolder(msgspec.Struct, frozen=True, omit_defaults=True):
 def as_candidate(item: Item) -> Item:
     """A key of a queue, with the value that it has in an election."""
     holder = EtcdHolder.of(item)
-    return item if holder is None else item._replace(value=holder.value)
+    value = published_value(item.value) if holder is None else holder.value
+    return item if value is None else item._replace(value=value)
 
 
 class Joined(NamedTuple):

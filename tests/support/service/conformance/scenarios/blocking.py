@@ -64,3 +64,27 @@ async def threads_of_the_blocking_client_take_turns_beside_its_singleton(stage: 
         await asyncio.to_thread(client.close)
     assert runs.empty()
     assert tokens == sorted(set(tokens))
+
+
+async def blocking_locks_and_singletons_publish_values(stage: Stage) -> None:
+    client = Client(stage.where, timeout=HANG_S)
+
+    @client.singleton(f"{stage.name}-thread", ttl=HANG_S)
+    def in_thread(run: SingletonRun) -> None:
+        run.publish("thread")
+
+    @client.singleton(f"{stage.name}-task", ttl=HANG_S)
+    async def in_task(run: SingletonRun) -> None:
+        await run.publish_async("task")
+
+    def program() -> None:
+        with client, client.lock(f"{stage.name}-lock", ttl=HANG_S) as held:
+            client.start()
+            held.publish("lock")
+            for kind in "lock", "thread", "task":
+                lock = client.lock(f"{stage.name}-{kind}")
+                with lock.changes() as changes:
+                    value = next(state.value for state in changes if state.value)
+                assert value == lock.state().value == kind.encode()
+
+    await asyncio.to_thread(program)

@@ -226,3 +226,19 @@ async def atomic_transfers_keep_the_total(stage: Stage) -> None:
     items = await stage.client.range(prefix=stage.prefix)
     assert sum(int(item.value) for item in items) == 0
     assert 0 < 2 * done <= sum(item.version for item in items) <= 2 * (done + stage.unknown)
+
+
+async def compare_and_set_gives_a_ttl_only_if_it_succeeds(stage: Stage) -> None:
+    client, prefix = stage.client, stage.prefix
+    await client.put(prefix + "kept", "old")
+    await client.put(prefix + "replaced", "old", ttl=10 * HANG_S)
+    assert not await client.compare_and_set(prefix + "kept", "other", "new", ttl=0.5)
+    asked_at = time.monotonic()
+    assert await client.compare_and_set(prefix + "created", None, "new", ttl=1.5)
+    assert await client.compare_and_set(prefix + "replaced", "old", "new", ttl=1.5)
+
+    async def have_expired() -> bool:
+        return [(it.value, it.lease) for it in await client.range(prefix=prefix)] == [(b"old", 0)]
+
+    await eventually(have_expired)
+    assert time.monotonic() >= asked_at + 1.5

@@ -9,7 +9,7 @@ from functools import partial
 
 import pytest
 
-from quorate import AsyncClient, LockLost, SingletonRun
+from quorate import AsyncClient, LockLost, LockState, SingletonRun
 from support.service.conformance import holders
 from support.service.conformance.holders import with_short_ttl
 from support.service.conformance.stage import Stage
@@ -152,3 +152,25 @@ async def all_that_a_dead_process_held_passes_on(stage: Stage) -> None:
 
     async with worker.lifespan(grace=0):
         assert await tokens.get() > former["singleton"]
+
+
+async def a_published_value_is_read_and_followed_until_the_lock_passes_on(stage: Stage) -> None:
+    other = stage.rival.lock(stage.name, ttl=HANG_S)
+    async with other.changes() as changes:
+        assert await anext(changes) == await other.state() == LockState()
+        async with stage.client.lock(stage.name, ttl=HANG_S) as lock:
+            holder = (await anext(changes)).holder
+            waiter = asyncio.create_task(other.acquire())
+            await stage.queue_reaches(2)
+            for value in b"\xff" * 65536, b"", b"http://a":
+                await lock.publish(value)
+                expected = LockState(holder, lock.token, value)
+                assert await other.state() == await anext(changes) == expected
+            await stage.outage()
+            assert await other.state() == expected
+            assert not waiter.done()
+        await waiter
+        state = await anext(changes)
+        assert (state.token, state.value) == (other.token, None)
+        await other.release()
+        assert await anext(changes) == LockState()

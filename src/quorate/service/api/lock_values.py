@@ -1,0 +1,31 @@
+"""The value that the holder of a lock publishes, which is part of the JSON in its queue key."""
+
+from __future__ import annotations
+
+import msgspec
+
+from quorate._util.decoding import decode_json
+from quorate.errors import BadMessage
+
+LOCK_VALUE_BYTES_MAX = 64 << 10
+"""The maximum size of a published value. A waiter must be able to read two keys in one page."""
+
+
+class _Published(msgspec.Struct):
+    """The field has the same name and encoding as the value with which an etcd client campaigns."""
+
+    value: bytes | None = None
+
+
+def with_published_value(holder_json: bytes, value: bytes) -> bytes:
+    """Add a published value to the JSON that describes a holder."""
+    return msgspec.json.encode(msgspec.json.decode(holder_json) | {"value": value})
+
+
+def published_value(holder_json: bytes) -> bytes | None:
+    """Return the value that a holder has published; None if there is none, or it is malformed."""
+    try:
+        published: _Published = decode_json(holder_json, _Published)
+    except BadMessage:
+        return None
+    return published.value
