@@ -62,6 +62,23 @@ def test_the_grade_of_each_mistake_is_published() -> None:
     assert {*FAILS_AT, *PASSING} == known
 
 
+@pytest.mark.parametrize(
+    ("output", "violated"),
+    [
+        ("pass", "every append is decided"),
+        ("ctx.output(Decided(self.committed, b'entry'))", "every append is decided"),
+        ("ctx.output(Decided(self.committed, repr(entry).encode()))", None),
+    ],
+)
+@pytest.mark.slow
+def test_a_replicated_log_must_output_its_decisions(
+    output: str, violated: str | None, tmp_path: Path
+) -> None:
+    original = "ctx.output(Decided(self.committed, repr(request).encode()))"
+    file = edited(tmp_path, "replicated_store", (original, output))
+    assert stage_of("replicated_store", "no-faults").grade(file).violated == violated
+
+
 def test_the_mistake_that_passes_is_unsafe(tmp_path: Path) -> None:
     """The grants for c1 arrive after 150 and 300 ms, and c2 gets the lease in between."""
     file = write_submission(tmp_path, "later_lease", "ExtendsAtEachGrant")
@@ -92,7 +109,7 @@ def test_a_mistake_fails(mistake: str, tmp_path: Path) -> None:
     ("mistake", "walk", "violated"),
     [
         ("replicated_store.ReadsLocally", 0, "linearizable"),
-        ("replicated_store.CommitsEarlierTerms", 70, "linearizable"),
+        ("replicated_store.CommitsEarlierTerms", 70, "log agreement"),
         ("batched_raft.CommitsEarlierTerms", 13, "log agreement"),
         ("batched_raft.CountsAPreVote", 21, "log agreement"),
         ("batched_raft.DiscardsItsLogAtASnapshot", 15, "log agreement"),

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from quorate.kernel import Actor, Context, Message, NodeId, World
+from quorate.kernel import Actor, Context, GlobalState, Message, NodeId, World, eventually
 from quorate.properties.history.models import TextRegister
 from quorate.properties.linearizable import Called, History, Returned, answered, linearizable
-from quorate.properties.log import log_agreement
+from quorate.properties.log import Decided, log_agreement
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
@@ -34,9 +34,11 @@ HANDOUT = """
     - A client has one request open at a time. If it gets no response within 200 to
       300 ms, it sends the same request to the next replica, and so on. So a replica
       that is not the leader may simply ignore requests.
-    - Optional: emit `Decided(slot, value)` for each committed entry of your log,
-      with an `int` and `bytes`, such as `repr(entry).encode()`. A bug is then
-      reported when two logs diverge, long before a client notices.
+    - When a replica learns that an entry of the log is committed, it must call
+      `ctx.output(Decided(slot, value))`, before it responds to the client. `slot` is
+      an `int`. `value` is `bytes` that contain the `text` of each request in the
+      entry, such as `repr(request).encode()`. The grader needs this output to see
+      that two logs have diverged, because clients rarely notice that.
 
     ## Fault model
 
@@ -53,6 +55,8 @@ HANDOUT = """
     - **log agreement** (invariant): no two outputs `Decided` have the same slot and
       different values.
     - **every client is answered** (liveness): every request gets a response.
+    - **every append is decided** (liveness): the text of every append appears in the
+      value of an output `Decided`.
 
     ## Hints
 
@@ -80,7 +84,7 @@ SKELETON = """
             pass
 
         def on_request(self, ctx: Context, src: NodeId, m: ClientRequest) -> None:
-            pass  # Replicate m, apply it, and send a ClientResponse to m.client.
+            pass  # Replicate m, output Decided, apply m, and respond to m.client.
 
 
     WORLDS = LAB.solution(replica=Replica)
@@ -89,7 +93,21 @@ SKELETON = """
 REPLICAS = ("n1", "n2", "n3")
 RETRY_MS = (200, 300)
 PAUSE_MS = (0, 400)
-PROPERTIES = (linearizable(TextRegister()), log_agreement, answered)
+
+
+def _appends_decided(state: GlobalState) -> bool:
+    # Log agreement holds trivially for a solution that outputs no `Decided`, or always the same
+    # value. A Raft that overwrites committed entries would then pass, unless a client happened to
+    # read a lost entry.
+    log = b"\n".join({output.value for _, output in state.outputs(Decided)})
+    texts = (call.argument for _, call in state.outputs(Called) if call.name == "append")
+    return all(str(text).encode() in log for text in texts)
+
+
+appends_decided = eventually("every append is decided", _appends_decided)
+"""For each append, a replica outputs `Decided(slot, value)` with the append's text in `value`."""
+
+PROPERTIES = (linearizable(TextRegister()), log_agreement, answered, appends_decided)
 
 
 class ClientRequest(Message, frozen=True):

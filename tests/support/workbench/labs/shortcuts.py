@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from quorate.kernel import Actor, Ballot, Context, Map, Message, NodeId, Stable, Timed, WorldMaker
-from quorate.properties import commit, consensus, ordering
+from quorate.properties import commit, consensus, log, ordering
 from quorate.properties.lease import Used, Written
 from quorate.workbench.labs import find_lab
 from quorate.workbench.labs.causal_multicast import Deliver as DeliverText
@@ -107,6 +107,8 @@ class SingleCopy(Actor):
         if self.me != self.replicas[0]:
             return
         if m.number > self.latest.get(src, ClientResponse(0)).number:
+            slot = sum(response.number for response in self.latest.values())
+            ctx.output(log.Decided(slot, repr(m).encode()))
             self.values = self.values.put(m.key, self.values.get(m.key, "") + m.text)
             self.latest = self.latest.put(src, ClientResponse(m.number, self.values[m.key]))
         ctx.send(src, self.latest[src])

@@ -1,8 +1,6 @@
-"""Raft as in figure 2 of Ongaro and Ousterhout's paper, and five mistakes in it.
+"""Raft as in figure 2 of Ongaro and Ousterhout's paper, and five mistakes in it."""
 
-The replicas do not emit the optional `Decided`, so a mistake counts only if a client can see it.
-"""
-
+from quorate.properties.log import Decided
 from quorate.workbench import Actor, Context, Map, Message, NodeId, Stable
 from quorate.workbench.labs.replicated_store import LAB, ClientRequest, ClientResponse
 
@@ -126,6 +124,7 @@ class Replica(Actor):
         for entry in self.log[self.committed : length]:
             self.committed += 1
             request = entry.request
+            ctx.output(Decided(self.committed, repr(request).encode()))
             latest = self.responses.get(request.client, ClientResponse(0, ""))
             if self.is_new(request.number, latest.number):
                 value = self.values.get(request.key, "")

@@ -1,10 +1,10 @@
 """Viewstamped Replication with stable storage, and five mistakes in it.
 
 The view determines the primary, so the replica whose timer expires is often not the next leader.
-The replicas do not emit the optional `Decided`, so a mistake counts only if a client can see it.
 Source: Liskov and Cowling, Viewstamped Replication Revisited, 2012.
 """
 
+from quorate.properties.log import Decided
 from quorate.workbench import Actor, Context, Map, Message, NodeId, Stable
 from quorate.workbench.labs.replicated_store import LAB, ClientRequest, ClientResponse
 
@@ -124,6 +124,7 @@ class Replica(Actor):
         self.acknowledged = self.acknowledged.put(src, length)
         for request in self.log[self.applied : length]:
             self.applied += 1
+            ctx.output(Decided(self.applied, repr(request).encode()))
             if request.number > self.responses.get(request.client, ClientResponse(0)).number:
                 value = self.values.get(request.key, "") + request.text
                 self.values = self.values.put(request.key, value)
