@@ -36,12 +36,13 @@ from quorate.kernel.records import is_frozen_record
 
 __all__ = [
     "Protocol", "all_protocols", "allowed_file", "build_world", "chapters", "class_at",
-    "configured", "find", "load_module", "names", "paragraphs", "settings_of", "sources", "unknown",
-    "world_maker", "worlds_of",
+    "configured", "find", "full_name", "load_module", "names", "paragraphs", "settings_of",
+    "sources", "unknown", "world_maker", "worlds_of",
 ]  # fmt: skip
 
 WITHIN_MAX = 6
 LISTED_MAX = 60
+_ABBREVIATIONS = {"2pc": "two_phase_commit", "3pc": "three_phase_commit"}
 
 _RECORDED_PACKAGES = (
     "quorate.kernel.",
@@ -156,11 +157,17 @@ def all_protocols() -> tuple[Protocol, ...]:
     return tuple(find(name) for name in names())
 
 
+def full_name(name: str) -> str:
+    """Expand the abbreviation `2pc` or `3pc`. Any other name is returned unchanged."""
+    return _ABBREVIATIONS.get(name.lower(), name)
+
+
 def find(name: str) -> Protocol:
     """Return the protocol of this name.
 
     Raises UsageError, with the known names, if there is none.
     """
+    name = full_name(name)
     chapter = chapters().get(name)
     if chapter is None:
         if name and Path(name).is_dir():

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 CONCISE_STEP_MAX = 240
 """The most characters that the steps of a concise report may take on average."""
 
-PROTOCOL_HELP = "A name from `quorate protocols`, or your own FILE.py."
+PROTOCOL_HELP = "A name from `quorate protocols`, 2pc, 3pc, or your own FILE.py."
 
 ProtocolName = Annotated[str, Argument(metavar="PROTOCOL", help="A name from `quorate protocols`.")]
 

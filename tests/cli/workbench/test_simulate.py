@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import msgspec
@@ -192,3 +193,37 @@ def test_waves_are_rejected_where_they_would_not_run(
     code, _, err = quorate("simulate", *words, "--waves")
     assert code == BAD_ARGUMENTS
     assert "--waves" in err
+
+
+@pytest.mark.parametrize(
+    ("protocol", "leaders", "voters"),
+    [("paxos", "p1, p2", "a1, a2, a3"), ("multi_paxos", "n1, n2, n3", "n1, n2, n3")],
+)
+@pytest.mark.slow
+def test_waves_print_the_roles_that_they_have_guessed(
+    quorate: Quorate, protocol: str, leaders: str, voters: str
+) -> None:
+    _, out, _ = quorate("simulate", protocol, "--waves", "--seed", 0)
+    text = " ".join(out.split())
+    assert f"leaders ({leaders})" in text
+    assert f"voters ({voters})" in text
+    assert "check --reduce" in text
+
+
+def test_the_guesses_of_waves_stay_out_of_json(quorate: Quorate) -> None:
+    _, out, err = quorate("simulate", "paxos", "--waves", "--seed", 0, "--json")
+    assert json.loads(out)["seed"] == 0
+    assert "p1" in err
+
+
+@pytest.mark.parametrize(
+    ("short", "name"), [("2pc", "two_phase_commit"), ("3PC", "three_phase_commit")]
+)
+def test_the_commit_protocols_have_abbreviations(quorate: Quorate, short: str, name: str) -> None:
+    for command, *options in (["show"], ["simulate", "--scenario", "list"]):
+        assert quorate(command, short, *options)[:2] == (0, quorate(command, name, *options)[1])
+
+
+def test_an_abbreviation_finds_the_mutants_of_its_protocol(quorate: Quorate) -> None:
+    code, out, _ = quorate("check", "2pc", "--mutant", "gives_up")
+    assert (code, "AC1 agreement" in out) == (1, True)

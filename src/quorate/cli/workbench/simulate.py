@@ -16,8 +16,8 @@ from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
 from quorate.cli.workbench.spec_target import SpecTarget, reject_options
 from quorate.errors import UsageError
-from quorate.kernel import noted
-from quorate.protocols import names, settings_of, unknown
+from quorate.kernel import Network, noted
+from quorate.protocols import full_name, names, settings_of, unknown
 from quorate.workbench import display, listing
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants import with_mutants, world_maker
@@ -25,6 +25,7 @@ from quorate.workbench.sim import Faults
 from quorate.workbench.sim.campaigns import WALKS_MAX, Task, has_walks
 from quorate.workbench.sim.fault_options import format_setting
 from quorate.workbench.sim.parallel import executor_for
+from quorate.workbench.sim.walk_schedulers import guess_roles
 from quorate.workbench.studies.mutant_search import find_all, searches
 from quorate.workbench.studies.scenarios.command import LIST, list_scenarios, play
 
@@ -51,7 +52,7 @@ Waves = Annotated[
         "--waves",
         help=f"Take {WALKS_MAX} walks for each seed, in which each wave of messages reaches a new "
         "bare quorum, old responses arrive late, and other quorums try to contradict each "
-        "decision.",
+        "decision. Prints the leaders and voters that it has guessed.",
     ),
 ]
 Jobs = Annotated[int, Option(min=1, help="The number of worker processes.")]
@@ -138,6 +139,7 @@ def simulate_command(
         raise UsageError("--jobs cannot be combined with --dask; start more Dask workers instead")
     if waves and (everything or mutants or scenario):
         raise UsageError("--waves cannot be combined with --all, --mutants or --scenario")
+    protocol = protocol and full_name(protocol)
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:
         reject_options(
@@ -181,6 +183,7 @@ def simulate_command(
     ]
     if waves:
         tasks = [_with_waves(task) for task in tasks]
+        (terminal.warn if json else terminal.say)(_wave_assumptions(tasks[0]))
     if scenario is not None:
         return play(tasks[0], scenario, seed, trace, json)
     if seed is not None:
@@ -241,6 +244,20 @@ def _with_waves(task: Task) -> Task:
             "synchronous world without rounds, or with Timed actors in a world without clocks"
         )
     return msgspec.structs.replace(task, waves=True)
+
+
+def _wave_assumptions(task: Task) -> str:
+    """Describe what the wave scheduler guesses about a world, and what to do if it is wrong."""
+    world = task.build()
+    if world.network is Network.ROUNDS:
+        return "This world runs in rounds, so its walks follow those rounds instead of waves."
+    roles = guess_roles(world, task.allowance(world), WALKS_MAX)
+    return (
+        f"--waves has guessed the leaders ({', '.join(roles.leaders)}) and the voters "
+        f"({', '.join(roles.voters) or 'none'}), and assumes that a majority of the voters is a "
+        "quorum. If that is wrong, the walks can miss even simple bugs. `quorate check --reduce` "
+        "explores a small world without guessing."
+    )
 
 
 def _split_settings(

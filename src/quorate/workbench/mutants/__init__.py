@@ -164,6 +164,7 @@ def find_mutants(protocol: str) -> tuple[Mutant, ...]:
 
     Raises UsageError if a mutant in a file names an unknown property, or replaces nothing.
     """
+    protocol = protocols.full_name(protocol)
     chapter = protocols.chapters().get(protocol)
     name = f"{__name__}.{chapter}.{protocol}"
     if protocol.endswith(".py"):

@@ -60,6 +60,11 @@ class Prober:
         self._steps_read = 0
         self._checkpoint: Walk | None = None
 
+    @property
+    def voters(self) -> frozenset[NodeId]:
+        """The nodes that the widest broadcast of a leader has involved so far."""
+        return frozenset(self._voters)
+
     def checkpoint(self) -> None:
         """Keep the state before some moves that may lead to a decision, if the world has clocks.
 

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from quorate._util.garbage_collection import gc_disabled
 from quorate.kernel import Network, NodeId, World
 from quorate.workbench.sim.walk import Allowance, Armed, Link, Progress, Walk
-from quorate.workbench.sim.wave_scheduler import waves
+from quorate.workbench.sim.wave_scheduler import GuessedRoles, waves
 
 TICKS = 0.1
 """The probability that time passes before a move, in a world with clocks."""
@@ -243,15 +243,22 @@ def lockstep(walk: Walk) -> None:
 
 
 ROUNDS_STEPS_MAX = 500
-Schedulers = tuple[tuple[Callable[[Walk], None], tuple[int, ...]], ...]
+Schedulers = tuple[tuple[Callable[[Walk], object], tuple[int, ...]], ...]
 SCHEDULERS: Schedulers = (
     (bursts, (25, 50, 150)),
     (partial_order, (25, 50, 150)),
     (duel, (60, 120, 200)),
 )
 """The schedulers, which take turns, and the numbers of steps from which each draws its limit."""
-WAVES: Schedulers = ((waves, (250,)),)
+WAVE_STEPS_MAX = 250
+WAVES: Schedulers = ((waves, (WAVE_STEPS_MAX,)),)
 """The wave scheduler alone."""
+
+
+def guess_roles(world: World, allowance: Allowance, walks: int) -> GuessedRoles:
+    """Take some walks with the wave scheduler, and return the guess that has the most voters."""
+    samples = (Walk(world, random.Random(seed), allowance, WAVE_STEPS_MAX) for seed in range(walks))
+    return max(map(waves, samples), key=lambda roles: len(roles.voters))
 
 
 def take_walk(

@@ -7,7 +7,10 @@ response to an earlier wave arrives during a later one. Random delivery rarely c
 events, and here they are the normal case. Each decision is probed at once, which turns the
 damage into outputs that a property can see.
 
-The scheduler fits any design, because it never reads the fields of a message or an actor.
+The scheduler never reads the fields of a message or an actor. It guesses the leaders and the voters
+from who sends messages and sets timers, and the guess can be wrong: in a CASPaxos whose proposers
+act only on request, it takes the clients for the leaders. The walks are then still valid runs, but
+they are unlikely to find a bug in the use of quorums.
 """
 
 from __future__ import annotations
@@ -65,7 +68,14 @@ class _Mix(NamedTuple):
         )
 
 
-def waves(walk: Walk) -> None:
+class GuessedRoles(NamedTuple):
+    """The nodes that the scheduler took for possible leaders and for voters in one walk."""
+
+    leaders: list[NodeId]
+    voters: list[NodeId]
+
+
+def waves(walk: Walk) -> GuessedRoles:
     """Let leaders take turns, with a quorum for each wave, and probe their decisions."""
     draw = walk.draw
     mix = _Mix.drawn(draw)
@@ -76,13 +86,22 @@ def waves(walk: Walk) -> None:
     # An acceptor that may not crash is among `walk.clients`, but has no timer to send requests.
     clients = [node for node in walk.clients if node not in leaders and walk.timers(node)]
     turns = _Turns(walk, mix, leaders, clients)
+    _take_turns(walk, mix, turns, leaders, has_clients=bool(clients))
+    return GuessedRoles(leaders, [node for node in walk.nodes if node in turns.prober.voters])
+
+
+def _take_turns(
+    walk: Walk, mix: _Mix, turns: _Turns, leaders: list[NodeId], has_clients: bool
+) -> None:
+    """Choose the leader of each turn, until the walk ends."""
+    draw = walk.draw
     if len(leaders) > 2 and draw.random() < 2 / 3:
         leaders = draw.sample(leaders, 2)
     leader = draw.choice(leaders)
     while walk.is_running:
         for turns_left in reversed(range(draw.choice(TURNS))):
             has_decided = turns.take(leader, is_complete=not turns_left)
-            if not clients and leader in walk.crashable and walk.happens(mix.restart):
+            if not has_clients and leader in walk.crashable and walk.happens(mix.restart):
                 turns.crash(leader)  # it goes on, and may repeat a ballot of its earlier life
                 continue
             # The probes have tried what may follow a decision, so a new walk often finds more.
@@ -147,7 +166,7 @@ class _Turns:
         self._clients = clients
         self._followers = [node for node in walk.nodes if node not in (*leaders, *clients)]
         self._quorums = _Quorums(walk.nodes, mix, walk.draw)
-        self._prober = Prober(walk, leaders, clients)
+        self.prober = Prober(walk, leaders, clients)
         self._leader = leaders[0]
         self._first_waves = {node: walk.links_from(node) for node in leaders}
         self._left_behind: dict[NodeId, list[Link]] = {node: [] for node in leaders}
@@ -255,7 +274,7 @@ class _Turns:
         self._time_out()
         backlog = self._send()
         walk.deliver_all(walk.sent_to([self._leader]))
-        self._prober.probe(self._leader)
+        self.prober.probe(self._leader)
         self._quorums.end_turn(self._leader)
         responses = walk.sent_to(self._clients)
         walk.sent = {link: None for link in (*backlog, *walk.sent) if link not in responses}
@@ -277,9 +296,9 @@ class _Turns:
     def _time_out(self) -> None:
         """Begin a wave with a timer of the leader, unless there is a wave already."""
         if not self._walk.sent:
-            self._prober.checkpoint()
+            self.prober.checkpoint()
             self._walk.time_out(self._leader)
-            self._has_decided |= self._prober.probe(self._leader)
+            self._has_decided |= self.prober.probe(self._leader)
 
     def _send(self, extra: int = 0) -> list[Link]:
         """Deliver the wave to clients, and to a quorum and `extra` nodes. Returns the rest."""
@@ -303,10 +322,10 @@ class _Turns:
         if walk.happens(self._mix.late_responses):
             responses = [*self._late_responses(like=responses), *responses]
         if responses:
-            self._prober.checkpoint()
+            self.prober.checkpoint()
         walk.deliver_all(responses)
         walk.deliver_all(walk.sent_to(self._clients))
-        self._has_decided |= self._prober.probe(self._leader)
+        self._has_decided |= self.prober.probe(self._leader)
 
     def _late_responses(self, like: Collection[Link]) -> list[Link]:
         """Choose some old messages for the leader, most often of the same types as `like`."""
