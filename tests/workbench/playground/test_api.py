@@ -322,3 +322,7 @@ def test_a_message_that_a_recorded_run_has_lost_is_not_in_flight() -> None:
     page = Playground().respond(Request(run=run_of(trace)))
     assert page["in_flight"] == []
     assert [arrow["received"] is None for arrow in page["arrows"]] == [False, False, False, True]
+
+
+def test_a_link_may_abbreviate_the_protocol() -> None:
+    assert Game("protocol=2pc").state == Game("protocol=two_phase_commit").state

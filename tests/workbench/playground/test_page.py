@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator
 
 import pytest
@@ -88,3 +89,27 @@ def test_the_diagram_has_room_for_a_request_of_pbft(player: Player) -> None:
     assert move is not None
     messages = 1 + 3 + 9 + 12 + 4  # request, pre-prepare, prepare, commit, reply
     assert diagram["height"] > messages * move["height"]
+
+
+@pytest.mark.parametrize(("protocol", "replicas"), [("multi_paxos", 3), ("pbft", 4)])
+def test_each_replica_has_a_row_of_slots(player: Player, protocol: str, replicas: int) -> None:
+    page = player.page
+    page.set_viewport_size({"width": 1366, "height": 800})
+    expect(page.locator("#logs")).to_be_hidden()
+    player.choose(protocol=protocol, speed="fast")
+    first_slots = page.locator("#logs td:first-of-type")
+    expect(first_slots).to_have_class(["empty"] * replicas)
+
+    for _ in range(25):
+        if not page.locator("#logs td.accepted").count():
+            player.press("Step")
+    expect(page.locator("#logs .leads td.accepted")).to_have_text(re.compile(r"c\d\.1"))
+    expect(page.locator("#logs td.decided")).to_have_count(0)
+
+    page.click("#play")
+    expect(first_slots).to_have_class([re.compile("decided|compacted")] * replicas)
+    page.click("#title")  # pauses
+    player.wait()
+    assert len(set(first_slots.all_inner_texts())) == 1
+    for part in ("#controls", "#logs table", "#ring", "#properties", "#messages", "#diagram"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=0.99)

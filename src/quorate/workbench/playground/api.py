@@ -7,6 +7,7 @@ import inspect
 from collections.abc import Sequence
 
 import msgspec
+from msgspec.structs import replace
 
 from quorate import protocols
 from quorate._util.type_preparation import prepared
@@ -15,7 +16,7 @@ from quorate.kernel import Header, encode_hook
 from quorate.kernel.parameters import typed
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.mutants import find_mutants, world_maker
-from quorate.workbench.playground.autoplay import next_move
+from quorate.workbench.playground.autoplay import is_repetition, next_move, play_frame
 from quorate.workbench.playground.links import EXECUTOR, Playthrough, fragment_of, run_in
 from quorate.workbench.playground.moves import Lie, Move, StartNode
 from quorate.workbench.playground.page_state import Data, page_state
@@ -35,6 +36,7 @@ class Action(enum.Enum):
 
     SHOW = "show"
     ADVANCE = "advance"
+    PLAY = "play"
     SEARCH = "search"
 
 
@@ -56,7 +58,8 @@ class Playground:
 
     def __init__(self, first: Playthrough = FIRST_RUN) -> None:
         self._first = first
-        self._protocols = tuple(dict.fromkeys((*protocols.names(), first.header.protocol)))
+        own = protocols.full_name(first.header.protocol)
+        self._protocols = tuple(dict.fromkeys((*protocols.names(), own)))
         self._latest: tuple[object, Session] | None = None
 
     def call(self, request: str | bytes) -> str:
@@ -72,6 +75,8 @@ class Playground:
     def respond(self, request: Request) -> Data:
         """What the page shows. Raises UsageError for an unknown world or an impossible move."""
         run = request.run or (run_in(request.fragment) if request.fragment else self._first)
+        header = replace(run.header, protocol=protocols.full_name(run.header.protocol))
+        run = replace(run, header=header)
         self._admit(run.header)
         moves = run.moves
         if moves is None:
@@ -81,12 +86,13 @@ class Playground:
         latest = self._latest
         self._latest = None  # an action that fails leaves the session unusable
         notice = None
-        if request.action is Action.ADVANCE:
-            move = next_move(session)
-            if move is None:
-                notice = "Nothing more happens by itself."
-            else:
+        if request.action in (Action.ADVANCE, Action.PLAY):
+            if request.action is Action.PLAY:
+                play_frame(session)
+            elif move := next_move(session):
                 session.make(move)
+            if len(session.moves) == at:
+                notice = "Nothing more happens by itself."
         elif request.action is Action.SEARCH:
             result = find_violation(session)
             notice = result.text
@@ -102,6 +108,7 @@ class Playground:
             "run": run,
             "fragment": fragment_of(run),
             "notice": notice,
+            "is_repetition": request.action is Action.PLAY and is_repetition(session, at),
             "setup": self._setup(run.header),
             **page_state(session, run.header),
         }

@@ -34,6 +34,7 @@ from quorate.workbench.playground.moves import (
     Pick,
     StartNode,
 )
+from quorate.workbench.playground.replica_logs import log_table
 from quorate.workbench.playground.session import Session
 from quorate.workbench.playground.verdicts import Status, Verdict, verdicts
 from quorate.workbench.sim.trace_executor import ExecutedNode
@@ -55,6 +56,7 @@ def page_state(session: Session, header: Header) -> Data:
     return {
         "now_ms": session.now_ms,
         "nodes": [_node(session, node, show) for node in session.nodes],
+        "logs": log_table(session, show),
         "in_flight": [_message(session, number, show) for number in session.in_flight],
         "cuts": sorted(sorted(cut) for cut in session.cuts),
         "heal": _button("Repair all links", Heal()) if session.cuts else None,
@@ -111,7 +113,7 @@ def _node(session: Session, node: ExecutedNode, show: Notation) -> Data:
         "up": node.up,
         "traitor": not is_faithful(node.actor),
         "roles": [_role(node, role, show) for role in roles_of(node.actor)],
-        "output": show(outputs[-1]) if outputs else None,
+        "output": show.compact(outputs[-1]) if outputs else None,
         "time_left": time_left,
         "events": list(_event_buttons(session, node, show)),
         "faults": faults,

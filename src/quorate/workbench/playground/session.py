@@ -64,6 +64,9 @@ LATENCY_MS = 5
 SYNCHRONY_MS = 100
 """The longest delay in a synchronous world; see `World.synchronous`."""
 MOVES_MAX = 5_000
+SEED = 373
+"""Determines the random timeouts and choices. Every seed gives valid runs. This one was chosen
+because its runs begin without a long wait: in Multi-Paxos, a client soon asks the new leader."""
 
 
 class Pending(NamedTuple):
@@ -167,7 +170,7 @@ class Session:
 
     def draw(self, count: int, purpose: object) -> int:
         """A number below `count` that looks random, but is the same whenever a run is repeated."""
-        return zlib.crc32(f"{len(self.moves)} {purpose}".encode()) % count
+        return zlib.crc32(f"{len(self.moves)} {purpose}".encode(), SEED) % count
 
     # The moves.
 

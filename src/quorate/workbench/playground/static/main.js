@@ -4,10 +4,12 @@ import { call } from "./backend.js";
 import { drawDiagram } from "./diagram.js";
 import { $, html } from "./dom.js";
 import { drawExplanations, drawSource } from "./explanation.js";
+import { drawLogs } from "./logs.js";
 import { drawPanels } from "./panels.js";
 import { drawRing } from "./ring.js";
 
 const MOVE_MS = 650;
+const REPETITION_SPEEDUP = 6; // Play hurries through heartbeats and retries
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
 let state = null; // the latest response
 let furthest = null; // the response that reaches furthest into the same moves, to draw their future
@@ -47,11 +49,14 @@ const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 const movesMade = ({ run }) => run.moves.slice(0, run.at);
 const violations = ({ properties }) => properties.filter(({ status }) => status === "violated").length;
 
+const frameMs = () => $("#speed").value / (state?.is_repetition ? REPETITION_SPEEDUP : 1);
+
 function show(response) {
   const previous = state;
   state = response;
   const isSameWorld = same(previous?.run.header, state.run.header);
-  const follows = isSameWorld && same(movesMade(previous), movesMade(state).slice(0, -1));
+  const follows = isSameWorld && state.run.at > previous.run.at
+    && same(movesMade(previous), movesMade(state).slice(0, previous.run.at));
   const isSameRun = isSameWorld && same(previous.run.moves, state.run.moves);
   if (!isSameRun || state.run.at >= furthest.run.at) furthest = state;
   if (state.notice || (follows && violations(state) > violations(previous))) pause();
@@ -66,8 +71,9 @@ function show(response) {
   $("#back").disabled = state.run.at === 0;
   drawExplanations(furthest, (at) => goTo(() => at));
   drawSource(state);
+  drawLogs(state);
   drawPanels(state, follows ? previous : null);
-  drawPictures(follows && !calm.matches ? Math.min(MOVE_MS, playing ? $("#speed").value : MOVE_MS) : 0);
+  drawPictures(follows && !calm.matches ? Math.min(MOVE_MS, playing ? frameMs() : MOVE_MS) : 0);
 }
 
 function drawPictures(duration) {
@@ -105,11 +111,11 @@ function goTo(position) {
   send(() => ({ run: { ...state.run, at: Math.max(0, position(state.run.at)) } }));
 }
 
-/** Follows the recorded future if there is one, and otherwise lets the next event happen. */
-function step() {
+/** Follows the recorded future if there is one, and otherwise makes one move ("advance") or a frame of them ("play"). */
+function step(action) {
   return send(() => {
     const { run } = state;
-    return run.at < run.moves.length ? { run: { ...run, at: run.at + 1 } } : { action: "advance", run };
+    return run.at < run.moves.length ? { run: { ...run, at: run.at + 1 } } : { action, run };
   });
 }
 
@@ -117,7 +123,9 @@ async function play() {
   const token = (playing = {});
   $("#play").textContent = "Pause";
   while (playing === token) {
-    await Promise.all([step(), new Promise((done) => setTimeout(done, $("#speed").value))]);
+    const began = performance.now();
+    await step("play");
+    await new Promise((done) => setTimeout(done, began + frameMs() - performance.now()));
   }
 }
 
@@ -165,7 +173,7 @@ $("#play").onclick = () => (playing ? pause() : play());
 $("#back").onclick = () => goTo((at) => at - 1);
 $("#step").onclick = () => {
   pause();
-  step();
+  step("advance");
 };
 $("#reset").onclick = () => open(state.run.header);
 $("#position").onchange = ({ target: { valueAsNumber } }) => goTo(() => valueAsNumber);

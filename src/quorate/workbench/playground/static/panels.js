@@ -16,7 +16,6 @@ export function drawPanels(state, previous) {
   $("#count").textContent = state.in_flight.length || "";
   $("#heal").replaceChildren(state.heal ? moveButton(state.heal) : "");
   $("#messages").replaceChildren(...state.in_flight.map(messageRow));
-  $("#nodes").style.setProperty("--cards", `${state.nodes.length} 220px`); // at most a column for each
   $("#nodes div").replaceChildren(...state.nodes.map((node, index) => card(node, previous?.nodes[index])));
 }
 
@@ -61,13 +60,13 @@ function card(node, before) {
       node.roles.length === 1 && html("small", {}, node.roles[0].kind),
       node.traitor && html("span", { class: "tag" }, "traitor"),
       !node.up && html("span", { class: "tag" }, "down")),
+    html("div", { class: "buttons" },
+      node.events.map((each) => moveButton(each, "event")),
+      node.faults.map((each) => moveButton(each))),
     node.roles.flatMap((role, index) => [
       node.roles.length > 1 && html("h4", {}, role.name, html("small", {}, role.kind)),
       ...fields(role, before?.roles[index]),
-    ]),
-    html("div", { class: "buttons" },
-      node.events.map((each) => moveButton(each, "event")),
-      node.faults.map((each) => moveButton(each))));
+    ]));
 }
 
 function fields(role, before) {

@@ -5,6 +5,7 @@ import { openMessageMenu, openNodeMenu } from "./panels.js";
 
 const LABEL_MAX = 18; // characters; longer messages are shown by their kind
 const MESSAGES_MAX = 80; // the list beside the ring has all of them
+const LABELLED_MAX = 12; // of more messages than this, only the first of each kind has a label
 const STOPS = [0.42, 0.5, 0.34, 0.58, 0.26, 0.66, 0.18, 0.74, 0.82]; // where along its link a message may wait
 const SHIFTS = [12, 0, 36, -12, 60, -36]; // and how far to the right of it, in pixels
 const pills = new Map(); // by the number of the message
@@ -98,7 +99,8 @@ function drawMessages(ring, state, centres, taken, duration) {
   }
   taken.push(...[...pills.values()].map(({ box }) => box));
   for (const message of shown) {
-    if (!pills.has(message.number)) launch(ring, message, centres, taken, duration);
+    const hasLabel = shown.length <= LABELLED_MAX || message === shown.find(({ name }) => name === message.name);
+    if (!pills.has(message.number)) launch(ring, message, hasLabel, centres, taken, duration);
     const { pill } = pills.get(message.number);
     pill.onclick = () => openMessageMenu(pill, message);
   }
@@ -106,7 +108,7 @@ function drawMessages(ring, state, centres, taken, duration) {
 
 const at = ({ x, y }) => ({ left: `${x}px`, top: `${y}px` });
 
-function launch(ring, message, centres, taken, duration) {
+function launch(ring, message, hasLabel, centres, taken, duration) {
   const from = centres[message.source];
   const middle = { x: ring.clientWidth / 2, y: ring.clientHeight / 2 + 1 };
   const isLocal = message.source === message.target;
@@ -117,7 +119,7 @@ function launch(ring, message, centres, taken, duration) {
   const label = html("span", {}, message.text.length <= LABEL_MAX ? message.text : message.name);
   const name = `${message.src} → ${message.to} ${message.text}`;
   const style = classes("pill", colourOf(message.name), message.forged && "forged");
-  const pill = html("button", { class: style, title: name, "aria-label": name }, arrow, label);
+  const pill = html("button", { class: style, title: name, "aria-label": name }, arrow, hasLabel && label);
   ring.append(pill);
 
   const spots = SHIFTS.flatMap((shift) => STOPS.map((stop) => ({

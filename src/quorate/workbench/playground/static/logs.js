@@ -1,0 +1,22 @@
+// The log of each replica as a row of slots. See replica_logs.py.
+
+import { $, classes, html } from "./dom.js";
+
+export function drawLogs({ logs }) {
+  $("#logs").hidden = !logs;
+  if (!logs) return;
+  const { slots, rows, legend } = logs;
+  const cell = ({ status, value, vote }, index) => {
+    const facts = [value, legend[status] ?? status, vote].filter(Boolean);
+    return html("td", { class: status, title: `Slot ${slots[index]}: ${facts.join(", ")}` }, value);
+  };
+  const row = ({ name, role, leads, cells }) =>
+    html("tr", { class: classes(leads && "leads", role === "down" && "down"), "data-replica": name },
+      html("th", { scope: "row" }, name, " ", html("small", {}, role)),
+      cells.map(cell));
+  $("#legend").replaceChildren(
+    ...Object.entries(legend).map(([status, words]) => html("li", {}, html("i", { class: status }), words)));
+  $("#logs table").replaceChildren(
+    html("thead", {}, html("tr", {}, ["slot", ...slots].map((slot) => html("th", { scope: "col" }, slot)))),
+    html("tbody", {}, rows.map(row)));
+}

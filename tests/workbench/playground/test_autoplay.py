@@ -1,0 +1,125 @@
+"""What the page shows if the player only presses Play."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+
+import pytest
+
+from quorate.kernel import Header
+from quorate.protocols import build_world
+from quorate.workbench.playground.autoplay import is_repetition, next_move, play_frame
+from quorate.workbench.playground.moves import CrashNode, StartNode
+from quorate.workbench.playground.replica_logs import LogRow, SlotStatus, log_table
+from quorate.workbench.playground.server import STATIC
+from quorate.workbench.playground.session import Session
+from quorate.workbench.trace_world import world_of
+from support.meta.source import ROOT
+
+WAIT_MAX_MS = 15_000
+FIRST_RESULTS = {  # the output that counts as a result, and the most moves until it appears
+    "multi_paxos": ("Appended", 25),
+    "flooding_consensus": ("Decided", 50),
+    "paxos": ("Decided", 25),
+    "lease": ("Acquired", 25),
+    "failure_detector": ("Trusted", 25),
+    "views": ("Delivered", 25),
+    "bayou": ("Wrote", 25),
+    "two_phase_commit": ("Decided", 25),
+    "three_phase_commit": ("Decided", 25),
+    "two_generals": ("Attacks", 25),
+    "byzantine_generals": ("Decided", 25),
+    "pbft": ("Accepted", 75),
+}
+
+
+def opened(protocol: str) -> Session:
+    session = Session(world_of(Header(protocol=protocol, executor="play")))
+    for node in session.nodes:
+        session.make(StartNode(node.initial.me))
+    return session
+
+
+def play_until(session: Session, is_done: Callable[[], bool]) -> int:
+    """Play, and return the number of frames."""
+    for frames in range(500):
+        if is_done():
+            return frames
+        play_frame(session)
+    pytest.fail("the run makes no progress")
+
+
+def rows(session: Session) -> list[LogRow]:
+    table = log_table(session, session.notation)
+    assert table is not None
+    return table.rows
+
+
+def test_each_protocol_of_the_readme_has_a_first_result() -> None:
+    readme = (ROOT / "README.md").read_text()
+    linked = re.findall(r"^\| *\[.*?\]\(src/quorate/protocols/\w+/(\w+)", readme, re.MULTILINE)
+    assert set(linked) == set(FIRST_RESULTS)
+
+
+@pytest.mark.parametrize("protocol", FIRST_RESULTS)
+def test_play_soon_reaches_the_first_result(protocol: str) -> None:
+    result, moves_max = FIRST_RESULTS[protocol]
+    session = opened(protocol)
+    initial = len(session.execution.emitted)  # a commander decides as soon as it starts
+
+    def has_result() -> bool:
+        outputs = list(session.execution.emitted)[initial:]
+        return any(type(output).__name__ == result for _, output in outputs)
+
+    frames = play_until(session, has_result)
+    [frame_ms] = re.findall(r'value="(\d+)" selected', (STATIC / "index.html").read_text())
+    assert len(session.moves) - len(session.nodes) <= moves_max
+    assert frames * int(frame_ms) <= WAIT_MAX_MS
+
+
+def test_a_frame_has_the_moves_of_one_instant() -> None:
+    session = opened("two_phase_commit")
+    play_frame(session)
+    assert [session.messages[number].name for number in session.in_flight] == ["Vote"] * 3
+
+
+def test_only_repeated_events_are_played_faster() -> None:
+    session = Session(build_world("multi_paxos", settings={"clients": 0}))
+    repetitions = []
+    for _ in range(20):
+        start = len(session.moves)
+        play_frame(session)
+        repetitions.append(is_repetition(session, start))
+    assert not any(repetitions[:6])  # the election, and the first heartbeat
+    assert all(repetitions[-3:])
+
+
+@pytest.mark.parametrize(
+    ("protocol", "statuses"),
+    [
+        ("multi_paxos", ["empty", "accepted", "decided", "compacted"]),
+        ("pbft", ["empty", "accepted", "prepared", "decided", "compacted"]),
+    ],
+)
+def test_a_slot_keeps_its_value_through_each_status(protocol: str, statuses: list[str]) -> None:
+    settings = {"truncate": 2} if protocol == "multi_paxos" else {}
+    session = Session(build_world(protocol, settings=settings))
+    values: dict[str, str] = {}
+    while "compacted" not in values and (move := next_move(session)):
+        session.make(move)
+        cell = rows(session)[1].cells[0]
+        values[cell.status.value] = cell.value
+    assert list(values) == statuses
+    assert values.pop("empty") == ""
+    assert set(values.values()) in ({"c1.1"}, {"c2.1"})
+
+
+def test_the_rows_follow_a_long_log_and_a_new_leader() -> None:
+    session = opened("multi_paxos")
+    play_until(session, lambda: rows(session)[0].cells[-1].status is not SlotStatus.EMPTY)
+    [old] = [row.name for row in rows(session) if row.leads]
+    session.make(CrashNode(old))
+    crashed = session.lanes[old]
+    play_until(session, lambda: rows(session)[crashed].cells[-2].status is SlotStatus.EMPTY)
+    assert sorted(row.role for row in rows(session)) == ["down", "follower", "leader"]
