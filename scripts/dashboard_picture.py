@@ -153,11 +153,9 @@ def main() -> None:
         browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
         page = browser.new_page(viewport=WIDE, device_scale_factor=1.5)
         page.goto(server.url)
-        page.locator("[data-object=tickets] button").click()
-        page.evaluate("scrollTo(0, 0)")  # the click scrolls, and the header would cover a panel
         page.wait_for_timeout(1000 * arguments.seconds)
         expect(page.locator("#objects .state")).to_contain_text("sold")
-        lower = page.locator("#objects ~ section")  # with these, the picture would be too tall
+        lower = page.locator("#keys")  # with the keys, the picture would be too tall
         lower.evaluate_all("all => all.forEach(section => section.hidden = true)")
         page.screenshot(path=PICTURE, full_page=True)
         lower.evaluate_all("all => all.forEach(section => section.hidden = false)")

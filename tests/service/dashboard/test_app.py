@@ -12,7 +12,7 @@ from urllib.parse import urlencode, urlsplit
 
 import pytest
 
-from quorate import Client
+from quorate import Client, LocalCluster
 from quorate.errors import UsageError
 from quorate.service.dashboard import views
 from quorate.service.dashboard.server import DashboardServer
@@ -139,3 +139,24 @@ async def test_the_state_of_an_object_is_bounded_and_sent_only_on_request(site: 
     assert "only the beginning" in shown["note"]
     site.patch(views, "OBJECT_BYTES_MAX", 1000)
     assert list(await state(open="bank")) == ["note"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("protocol", "nodes"), [("multi_paxos", 1), ("pbft", 4)])
+def test_the_dashboard_does_not_count_its_own_reads(
+    tmp_path: Path, protocol: Any, nodes: int
+) -> None:
+    def reads() -> int:
+        replicas = view(server.url, "cluster")["replicas"]
+        return sum(each["traffic"]["reads"]["count"] for each in replicas if "traffic" in each)
+
+    with (
+        LocalCluster(tmp_path, nodes=nodes, port=0, protocol=protocol) as cluster,
+        DashboardServer(tmp_path, timeout=60) as server,
+        cluster.client(timeout=60) as client,
+    ):
+        for name in views.VIEWS:
+            view(server.url, name)
+        assert reads() == 0
+        client.get("colour")
+        assert reads() > 0

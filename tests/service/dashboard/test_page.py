@@ -19,7 +19,7 @@ from quorate.service.dashboard.server import DashboardServer
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status, status_key
 from support.servers.postgres import PASSWORD, Postgres, role_url
 from support.service.recipes.bank import Bank
-from support.waiting import HANG_S
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -141,8 +141,9 @@ def test_hostile_names_are_shown_as_text(
         )
         expect(page.locator(".lock", has_text=HOSTILE).locator(".badge")).to_have_text(["holding"])
         expect(page.locator("[data-object] small")).to_have_text("Bank")
-        page.locator("[data-object]").get_by_role("button", name=HOSTILE).click()
         expect(page.locator("#objects .state")).to_contain_text(f"{json.dumps(HOSTILE)}: 5")
+        page.locator("[data-object]").get_by_role("button", name=HOSTILE).click()
+        expect(page.locator("#objects .state")).to_have_count(0)
         assert page.locator("main img, main script").count() == 0
         with pytest.raises(Error, match="TrustedHTML"):  # even a mistake could not parse markup
             page.evaluate("document.body.innerHTML = '<b>'")
@@ -209,14 +210,19 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
 
 
 def test_the_page_follows_an_election_and_says_when_there_is_no_leader(
-    browser: Browser, cluster: LocalCluster
+    browser: Browser, cluster: LocalCluster, root: Client
 ) -> None:
     with dashboard(browser, cluster.connection_string, timeout=1) as page:
         health = page.locator("#health")
         leader = page.locator(".replica", has=page.get_by_text("leader", exact=True))
         expect(health).to_have_text("Healthy")
-        expect(page.locator("#throughput .legend")).to_contain_text(re.compile("reads[1-9]"))
-        expect(page.locator("#latency .legend")).to_contain_text(re.compile(r"reads[\d.,]+ ms"))
+
+        def plots_a_read() -> bool:
+            root.get("colour")
+            legends = " ".join(page.locator(".legend").all_text_contents())
+            return bool(re.search(r"reads[1-9].*reads[\d.,]+ ms", legends))
+
+        wait_until(plots_a_read)
         expect(page.locator("#keys .content")).to_contain_text(re.compile("Key|no keys"))
         old = cluster.leader()
         expect(leader.locator("h2")).to_have_text([old])

@@ -18,6 +18,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.config.location import Where
 from quorate.service.dashboard.app import create_app
 from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.dispatcher import IS_MONITORING
 
 SHUTDOWN_TIMEOUT_S = 0.1
 
@@ -57,6 +58,7 @@ class DashboardServer:
         self._thread.join()
 
     async def _serve(self) -> None:
+        IS_MONITORING.set(True)  # the handlers of all requests inherit this context
         runner = web.AppRunner(
             self._app,
             access_log=None,  # it would contain the secret

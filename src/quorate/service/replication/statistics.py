@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from quorate._util.histogram import Histogram
+from quorate.service.api.messages import MONITORING_ID_MIN, Query
 
 
 class Statistics:
@@ -11,6 +12,7 @@ class Statistics:
     Attributes:
         writes: The number of commands accepted from clients, including lease renewals.
         reads: The number of reads accepted from clients.
+        monitoring_reads: How many of those reads came from dashboards.
         failed_writes: The number of accepted write batches that were aborted because the replica
             lost leadership or stalled.
         leader_changes: How often the replica has learned of a new leader.
@@ -22,8 +24,15 @@ class Statistics:
     def __init__(self) -> None:
         self.writes = 0
         self.reads = 0
+        self.monitoring_reads = 0
         self.failed_writes = 0
         self.leader_changes = 0
         self.write_latency = Histogram()
         self.read_latency = Histogram()
         self.fsyncs = Histogram()
+
+    def count_reads(self, query: Query) -> None:
+        """Count the reads of a query that the replica has accepted."""
+        self.reads += len(query.reads)
+        if query.id >= MONITORING_ID_MIN:
+            self.monitoring_reads += len(query.reads)

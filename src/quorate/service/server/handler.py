@@ -164,7 +164,7 @@ class Handler:
                     if access is not None:
                         request = access.permissions.personalize(request)
                     server.query(requester, request)
-                    self._statistics.reads += len(request.reads)
+                    self._statistics.count_reads(request)
                 case messages.Status():
                     if request.scrub:
                         self._replicator.scrub()

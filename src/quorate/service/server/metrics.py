@@ -129,7 +129,7 @@ class ReplicaCollector(Collector):
             "server_requests_total",
             "Reads and writes accepted from clients.",
             "type",
-            {"read": report.reads, "write": report.writes},
+            {"read": statistics.reads, "write": report.writes},
         )
         yield _histogram(
             "server_write_duration_seconds",

@@ -316,7 +316,7 @@ class Server:
             format=machine.format,
             newest_format=FORMAT,
             writes=statistics.writes,
-            reads=statistics.reads,
+            reads=statistics.reads - statistics.monitoring_reads,
             write_latency=_latency(statistics.write_latency),
             read_latency=_latency(statistics.read_latency),
             events=[

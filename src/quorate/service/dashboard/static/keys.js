@@ -24,6 +24,10 @@ export class Keys extends Panel {
     return format.plural(total, "key");
   }
 
+  isEmpty({ total }) {
+    return !total && !this.#prefix.text;
+  }
+
   controls() {
     const oninput = ({ target: { value } }) => this.#go({ text: value, quoted: encodeURIComponent(value) });
     const up = { disabled: !this.#prefix.text, onclick: () => this.#open(parentOf(this.#prefix)) };

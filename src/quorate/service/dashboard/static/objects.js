@@ -6,6 +6,7 @@ import { Panel } from "./panel.js";
 import { badge, code, empty, note, row, table } from "./widgets.js";
 
 const HEADINGS = ["Name", "Size", "Snapshot", "Log"];
+const SMALL_BYTES = 1 << 20; // each refresh downloads the object that is open
 const PROBLEMS = {
   object_damaged: "damaged",
   object_not_compacted: "not compacted",
@@ -14,6 +15,7 @@ const PROBLEMS = {
 
 export class Objects extends Panel {
   #opened = null;
+  #hasUserChosen = false;
 
   constructor() {
     super("objects", "Replicated objects");
@@ -29,12 +31,17 @@ export class Objects extends Panel {
 
   content(objects) {
     if (!objects.length) return this.none("objects", "See ", code("client.replicated"), ".");
+    if (!this.#hasUserChosen) {
+      const { name, size_bytes } = objects[0].summary;
+      this.#opened = objects.length === 1 && size_bytes < SMALL_BYTES ? name : null;
+    }
     return table(HEADINGS, objects.map((object) => this.#rows(object)));
   }
 
   #rows({ summary, findings, state }) {
     const isOpen = this.#opened === summary.name;
     const onclick = () => {
+      this.#hasUserChosen = true;
       this.#opened = isOpen ? null : summary.name;
       this.draw();
       this.refresh();

@@ -12,11 +12,12 @@ const explain = ({ code, message }) => (code in ACCESS_ERRORS ? `${ACCESS_ERRORS
 
 /**
  * A subclass names its view, which is also the id of its section, and implements `content(data)`.
- * It may implement `summary(data)`, `controls()` and `parameters()`.
+ * It may implement `summary(data)`, `controls()`, `isEmpty(data)` and `parameters()`.
  */
 export class Panel {
   #data;
   #error;
+  #wasUsed = false;
   user = { admin: true, readable: [] };
 
   constructor(view, title) {
@@ -32,6 +33,10 @@ export class Panel {
   summary() {}
 
   controls() {}
+
+  isEmpty(data) {
+    return !data.length;
+  }
 
   refresh() {
     return this.poller.refresh();
@@ -53,6 +58,9 @@ export class Panel {
     const data = this.#data;
     const error = this.#error;
     const problem = error && (data ? `Not up to date: ${error.message}` : explain(error));
+    // A panel that has been in use stays open. Otherwise each short-lived lock would move the page.
+    this.#wasUsed ||= Boolean(data) && !this.isEmpty(data);
+    this.element.classList.toggle("folded", !this.#wasUsed && Boolean(data || !error));
     render(
       this.element,
       heading(this.title, html("small", {}, data && this.summary(data)), this.controls()),

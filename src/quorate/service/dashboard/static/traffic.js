@@ -22,7 +22,8 @@ export class Traffic {
       // A hidden page asks nothing, and a mean over all that time would mislead.
       const growth = elapsed < GAP_S ? growthOf(kind, this.#previous.replicas, replicas) : null;
       rate[kind] = growth && growth.count / elapsed;
-      latency[kind] = growth?.timed ? growth.seconds / growth.timed : null;
+      // The dashboard's own reads are timed, but not counted.
+      latency[kind] = growth?.count && growth.timed ? growth.seconds / growth.timed : null;
     }
     const isRecent = (point) => point.time >= time - SPAN_MAX_S;
     this.#rates = [...this.#rates.filter(isRecent), rate];

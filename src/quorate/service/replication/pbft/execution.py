@@ -233,7 +233,7 @@ class Executor:
         value_bytes = sum([len(item[0]) for item in items if item is not None])
         is_simple = len(items) == len(query.reads) and not machine.is_retired
         if is_simple and value_bytes <= RESPONSE_BYTES_MAX:
-            self._statistics.reads += len(items)
+            self._statistics.count_reads(query)
             return messages.ReadResponse(query.id, 0, machine.revision, items, machine.store_id)
         results = []
         size = 0
@@ -247,7 +247,7 @@ class Executor:
             size += len(encode_body(results[-1]))
             if size > RESPONSE_BYTES_MAX:
                 break  # the caller rejects the response
-        self._statistics.reads += len(results)
+        self._statistics.count_reads(query)
         return messages.ReadResponse(query.id, 0, machine.revision, results, machine.store_id)
 
     def _write(

@@ -8,6 +8,7 @@ from __future__ import annotations
 import asyncio
 import math
 from collections.abc import Callable, Iterable, Iterator
+from contextvars import ContextVar
 from itertools import count
 from typing import Any
 
@@ -50,6 +51,8 @@ CLOCK_READING_MAX_S = 1.0
 drift apart: with an old reading, the replica would eventually reject every write as expired."""
 READS_PER_FRAME_MAX = messages.FRAME_BYTES_MAX // (2 * messages.KEY_BYTES_MAX + 32)
 TIMED_OUT = "the call timed out"
+IS_MONITORING = ContextVar("is_monitoring", default=False)
+"""Whether the dispatchers that are created in this context mark their reads as a dashboard's."""
 
 
 def timeout_message(problem: str | None = None) -> str:
@@ -153,7 +156,8 @@ class Dispatcher:
         self._connector = connector
         self._ids = count(1)  # of queries and watches
         self._session = ClientSession(self._time())
-        self._reads = _PendingReads(self._ids)
+        query_ids = count(messages.MONITORING_ID_MIN) if IS_MONITORING.get() else self._ids
+        self._reads = _PendingReads(query_ids)
         self._watches = WatchTable(self._ids, self._send_if_linked)
         self._flush_is_scheduled = False
         self._timer: asyncio.TimerHandle | None = None
