@@ -2,6 +2,7 @@
 
 To try one alone, run `python examples/replicated_bank.py`. The teller makes random transfers until
 you press Enter, and prints what it has moved. After another Enter, it prints its copy of the bank.
+An optional argument is the delay between two transfers, in seconds.
 """
 
 import contextlib
@@ -37,7 +38,7 @@ class Bank:
         self.transfers += 1
 
 
-def main() -> None:
+def main(delay_s: float = 0.0) -> None:
     enter = threading.Thread(target=sys.stdin.readline, daemon=True)
     enter.start()
     moved, transfers = dict.fromkeys(ACCOUNTS, 0), 0
@@ -51,10 +52,11 @@ def main() -> None:
                 moved[payer] -= amount
                 moved[payee] += amount
                 transfers += 1
+            enter.join(delay_s)
         print(json.dumps({"moved": moved, "transfers": transfers}), flush=True)
         sys.stdin.readline()
         print(json.dumps(bank.read(lambda state: asdict(state))), flush=True)
 
 
 if __name__ == "__main__":
-    main()
+    main(*map(float, sys.argv[1:]))

@@ -1,11 +1,14 @@
 """The demonstration of `make run`."""
 
+from __future__ import annotations
+
 import os
 import re
 import signal
 import socket
 import sys
 from pathlib import Path
+from typing import TYPE_CHECKING, Any
 
 import pytest
 
@@ -15,16 +18,42 @@ from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.config.addresses import DEFAULT_PORT, address
 from support.meta.source import ROOT
 from support.servers.process import Process
-from support.waiting import wait_until
+from support.waiting import HANG_S, wait_until
+
+if TYPE_CHECKING:
+    from playwright.sync_api import Browser
+
+
+def demo_in(folder: Path, start: int = 0, **options: Any) -> Process:
+    command = [sys.executable, str(ROOT / "scripts/bank_demo.py"), str(folder / "data")]
+    environment = os.environ | {"PYTHONPATH": str(ROOT), "COLUMNS": "80"}
+    return Process(command, folder / f"log{start}", env=environment, **options)
+
+
+def await_output(demo: Process, pattern: str) -> re.Match[str]:
+    def search() -> re.Match[str] | None:
+        return re.search(pattern, " ".join(demo.output.split()))
+
+    def await_change(output: str) -> None:
+        wait_until(lambda: search() or demo.output != output or not demo.is_running)
+
+    while not search() and demo.is_running:  # a busy machine gets a timeout for each line
+        await_change(demo.output)
+    match = search()
+    assert match, demo.output
+    return match
 
 
 def banks_shown(folder: Path, start: int) -> list[str]:
-    command = [sys.executable, str(ROOT / "scripts/bank_demo.py"), str(folder / "data")]
-    environment = os.environ | {"PYTHONPATH": str(ROOT)}
-    with Process(command, folder / f"log{start}", env=environment) as demo:
-        wait_until(lambda: re.search("Ctrl-C|Wrong|quorate:|Traceback|failed", demo.output))
-        demo.stop(signal.SIGINT)
-    assert re.search("(?s)Killed.*agree.*3 replicas are up.*Dashboard: http", demo.output)
+    """Run the demo, kill two replicas with Enter, and press Ctrl-C while they are down."""
+    keyboard, terminal = socket.socketpair()
+    with keyboard, terminal, demo_in(folder, start, stdin=terminal) as demo:
+        await_output(demo, "^Dashboard: http.*Killed.*agree.*kill -9")
+        keyboard.sendall(b"\n\n")
+        await_output(demo, "2 of 3.*1 of 3")
+        assert demo.stop(signal.SIGINT) == 0, demo.output
+    assert demo.output.count("All copies agree") == 2
+    assert max(map(len, demo.output.splitlines())) <= 80
     return re.findall(r"ada \d+.* transfers", demo.output)
 
 
@@ -38,8 +67,33 @@ def test_each_start_resumes_the_bank_and_survives_a_failover(tmp_path: Path, sta
     for start in range(starts):
         first, *copies = banks_shown(tmp_path, start)
         assert first == last
-        last = copies[0]
-        assert copies == [last] * 3 != [first] * 3
+        last = copies[-1]
+        assert copies == [copies[0]] * 3 + [last] * 3
+        assert first != copies[0]
+
+
+@pytest.mark.slow
+def test_the_dashboard_follows_the_running_demo(browser: Browser, tmp_path: Path) -> None:
+    from playwright.sync_api import expect  # the quick tests run without Playwright
+
+    with browser.new_page() as page, demo_in(tmp_path) as demo:
+        page.set_viewport_size({"width": 1366, "height": 800})
+        page.set_default_timeout(1000 * HANG_S)
+        leader, pid = await_output(demo, r"\((\w+)\), press Enter.* kill -9 (\d+)").groups()
+        page.goto(await_output(demo, r"http\S+")[0])
+        bank = page.locator("#objects .state")
+        expect(bank).to_contain_text("transfers")
+        expect(bank).to_be_in_viewport(ratio=0.99)
+        expect(page.locator("#throughput .legend")).to_contain_text(re.compile("writes[1-9]"))
+        expect(page.locator(".folded h2")).to_contain_text(["Jobs", "Outboxes"])
+        top = "section => section.offsetTop"
+        assert page.locator("#jobs").evaluate(top) > page.locator("#events").evaluate(top)
+
+        os.kill(int(pid), signal.SIGKILL)
+        await_output(demo, f"2 of 3.*Restarting {leader}.*kill -9")
+        expect(page.locator("#health")).to_have_text("Healthy")
+        expect(bank).not_to_have_text(bank.inner_text())
+        assert demo.stop(signal.SIGINT) == 0, demo.output
 
 
 @pytest.mark.parametrize("listener", ["peer", "client", "http"])

@@ -35,6 +35,7 @@ class Process:
     def __init__(self, command: Sequence[str], log: Path, **options: Any) -> None:
         self.command = command
         self._log = log
+        self._stdin = options.pop("stdin", subprocess.DEVNULL)
         self._options = options
         self._is_paused = False
 
@@ -68,7 +69,7 @@ class Process:
         """Start the program, and wait until it is ready."""
         with self._log.open("a") as log:
             self._process = subprocess.Popen(
-                self.command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, **self._options
+                self.command, stdin=self._stdin, stdout=log, stderr=log, **self._options
             )
         waited_s = seconds_until(lambda: not self.is_running or self.is_ready(), self.start_max_s)
         if waited_s is None or not self.is_running:

@@ -9,7 +9,7 @@ import shutil
 import signal
 import sys
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
 from typing import Annotated, Any
@@ -98,20 +98,15 @@ def up_command(
     files = prepare(directory, nodes or 0, port, protocol, signed, etcd=etcd, http=True)
     if is_new:  # a misspelled --dir, or a restore that failed, must not pass for the user's cluster
         print(f"Created a new, empty cluster for development in {directory}/", flush=True)
-    supervise(Supervisor(directory, files, options=options), stopping)
+    _supervise(Supervisor(directory, files, options=options), stopping)
 
 
-def supervise(
-    supervisor: Supervisor,
-    stopping: threading.Event,
-    on_leader: Callable[[Supervisor], None] = lambda _: None,
-) -> None:
-    """Run a cluster and its dashboard until `stopping` is set. `on_leader` is called once."""
+def _supervise(supervisor: Supervisor, stopping: threading.Event) -> None:
+    """Run a cluster and its dashboard until `stopping` is set."""
     try:
         supervisor.spawn()
         with _dashboard(supervisor.directory) as dashboard:
             if supervisor.wait_for_leader(cancel=stopping) is not None:
-                on_leader(supervisor)
                 _announce(supervisor, dashboard)
             _keep_running(supervisor, stopping)
     finally:
