@@ -32,7 +32,11 @@ from quorate.errors import BadMessage, InvalidValue, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
 from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.items import Item
-from quorate.service.api.lock_values import LOCK_VALUE_BYTES_MAX, with_published_value
+from quorate.service.api.lock_values import (
+    LOCK_VALUE_BYTES_MAX,
+    published_value,
+    with_published_value,
+)
 from quorate.service.api.messages import replace_leased_value
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.store_ids import fencing_token
@@ -310,7 +314,7 @@ class Contender:
         taken = 0
         for lease in leases:
             item = await self.spec.core.get(lease.key)
-            taken += item is not None and holder_in(item.value) == holder_in(lease.value)
+            taken += item is not None and _has_own_value(item, lease)
         return taken >= self.spec.permits
 
     async def _wait_until_first(self, lease: LeasedKey, queued: WriteResult) -> int:
@@ -405,6 +409,13 @@ def _require_own_key(items: Sequence[Item], lease: LeasedKey) -> None:
     # ahead. The lease tells the key from one with the same name in a restored store.
     if not items or items[0].lease != lease.id:
         raise LockLost("the waiter's key was deleted")
+
+
+def _has_own_value(item: Item, lease: LeasedKey) -> bool:
+    """Check whether an item has the value of a leased key, apart from any published value."""
+    value = published_value(item.value)
+    expected = lease.value if value is None else with_published_value(lease.value, value)
+    return item.value == expected
 
 
 def holder_in(value: bytes) -> Holder:
