@@ -57,6 +57,14 @@ SECTIONS: dict[str, dict[str, Command]] = {
                 "quorate objects check game.rooms:Room --prefix rooms/ --json",
             ],
         ),
+        "objects remove-fields": Command(
+            f"{SERVICE}.field_removal:remove_fields_command",
+            "Complete a rollback by removing unknown fields.",
+            [
+                "quorate objects remove-fields bank:Bank",
+                "quorate objects remove-fields bank:Bank savings --yes",
+            ],
+        ),
         "objects export": Command(
             f"{SERVICE}.objects:export_command",
             "Export an object from the store or a backup as JSON.",

@@ -59,6 +59,7 @@ PARTS = {
     "object-tools": Part(
         (
             "admin/doctor/objects.py",
+            "admin/field_removal.py",
             "admin/object_check.py",
             "admin/object_export.py",
             "admin/object_import.py",

@@ -1,4 +1,4 @@
-"""`quorate objects check`."""
+"""`quorate objects check` and `quorate objects remove-fields`."""
 
 import json
 import sys
@@ -6,12 +6,12 @@ from collections.abc import Iterator, MutableMapping
 from dataclasses import field, make_dataclass
 from enum import Enum
 from pathlib import Path
-from types import ModuleType
+from types import ModuleType, SimpleNamespace
 from typing import Any
 
 import pytest
 
-from quorate import Client, command, schema_changes
+from quorate import Client, IncompatibleVersion, command, schema_changes
 from quorate.cli import BAD_ARGUMENTS
 from quorate.testing import temporary_store
 from support.cli.runner import Quorate
@@ -90,12 +90,69 @@ def test_a_removed_member_fails_only_where_it_is_stored(quorate: Quorate, client
     assert "Shop.items['a']" in rows["WINTER"]["errors"][0]
 
 
-def test_a_renamed_field_causes_warnings(quorate: Quorate, client: Client) -> None:
+def test_a_renamed_field_fails(quorate: Quorate, client: Client) -> None:
     old, new = (make_dataclass("Item", [(name, int, 0)]) for name in ("count", "quantity"))
     store(client, "shop", release(old), old(5))
     code, rows = check(quorate, release(new))
-    renamed, undeclared = rows["shop"]["warnings"]
-    assert (code, "quantity" in renamed, "removed_fields" in undeclared) == (0, True, True)
+    assert (code, "renamed_fields" in rows["shop"]["errors"][0]) == (1, True)
+
+
+Event, TracedEvent = make_dataclass("Event", []), make_dataclass("Event", [("ip", str, "")])
+REMOVE_FIELDS = "objects", "remove-fields", "release:Class"
+
+
+def test_a_rollback_can_be_completed(quorate: Quorate, client: Client) -> None:
+    def assert_is_protected() -> None:
+        with pytest.raises(IncompatibleVersion, match="objects remove-fields"):
+            shop.call(put, Event())
+
+    old, new = release(Event), release(TracedEvent)
+    for name, ip in ("empty", ""), ("shop", "::1"):
+        store(client, name, new, TracedEvent(ip))
+    shop = client.replicated("shop", old)
+    assert "objects remove-fields" in check(quorate, old)[1]["shop"]["warnings"][0]
+    code, out, error = quorate(*REMOVE_FIELDS)
+    assert (code, '"::1"' in out, "--yes" in error) == (BAD_ARGUMENTS, True, True)
+    assert_is_protected()
+
+    code, out, _ = quorate(*REMOVE_FIELDS, "--yes", "--json")
+    rows = [tuple(row.values()) for row in json.loads(out)]
+    assert (code, rows) == (0, [("empty", "Event.ip", 0, ""), ("shop", "Event.ip", 1, '"::1"')])
+    assert check(quorate, old)[1]["shop"]["warnings"] == []
+    shop.call(put, Event())
+    assert quorate(*REMOVE_FIELDS)[0] == 0
+    following = make_dataclass("Event", [("port", int, 0)])
+    store(client, "empty", release(following), following(1))
+
+    store(client, "shop", new, TracedEvent("::2"))
+    assert_is_protected()
+
+
+@pytest.mark.parametrize(
+    ("reply", "code", "left"), [("y", 1, ["a"]), ("", BAD_ARGUMENTS, ["a", "b"])]
+)
+def test_only_what_was_shown_and_confirmed_is_removed(
+    quorate: Quorate,
+    client: Client,
+    monkeypatch: pytest.MonkeyPatch,
+    reply: str,
+    code: int,
+    left: list[str],
+) -> None:
+    def deploy_and_reply() -> str:
+        store(client, "a", release(TracedEvent | None), TracedEvent("::2"))
+        return reply
+
+    for name in "ab":
+        store(client, name, release(TracedEvent), TracedEvent("::1"))
+    vars(sys.modules["release"])["Class"] = release(Event)
+    monkeypatch.setattr(
+        sys, "stdin", SimpleNamespace(isatty=lambda: True, readline=deploy_and_reply)
+    )
+    assert quorate(*REMOVE_FIELDS)[0] == code
+    assert [
+        name for name, row in check(quorate, release(Event))[1].items() if row["warnings"]
+    ] == left
 
 
 def test_which_objects_are_checked(quorate: Quorate, client: Client) -> None:

@@ -1,5 +1,6 @@
 """The details of a check's result. `tests/cli` covers the command as a whole."""
 
+from dataclasses import field, make_dataclass
 from fractions import Fraction
 from typing import Any
 
@@ -62,8 +63,12 @@ async def test_warnings_and_errors_are_shortened(site: Site) -> None:
     def fail(data: dict[str, Any]) -> None:
         raise KeyError(long_name)
 
-    await (await site.open()).call(Bank.deposit, "ada", 1)
-    renamed: dict[str, Any] = {long_name: (dict[str, int], dict)}
-    (warning,) = (await check(site, record("Bank", **renamed))).warnings
+    def bank_with(item: Any, *values: int) -> type:
+        extra = ("item", item, field(default_factory=lambda: item(*values)))
+        return make_dataclass("Bank", [extra], bases=(Bank,))
+
+    newer = bank_with(make_dataclass("Item", [(long_name, int, 0)]), 1)
+    await (await site.open(newer)).call(Bank.deposit, "ada", 1)
+    (warning,) = (await check(site, bank_with(record("Item")))).warnings
     (error,) = (await check(site, migrated(Bank, fail))).errors
     assert max(len(warning), len(error)) <= MESSAGE_CHARACTERS_SHOWN

@@ -223,8 +223,8 @@ async def test_a_paused_copy_cannot_append_to_a_replaced_state_machine(site: Sit
 async def test_an_imported_object_has_the_schema_of_its_export(site: Site) -> None:
     await import_object(site.log, EXPORT, force=False)
     assert (await exported(site)).all_fields() == EXPORT.all_fields()
-    with pytest.raises(IncompatibleVersion, match=r"balances.*int.*float"):
-        await site.open(record("Bank", balances=(dict[str, float], dict)))
+    with pytest.raises(IncompatibleVersion, match=r"balances.*int.*str"):
+        await site.open(record("Bank", balances=(dict[str, str], dict)))
 
 
 @on_site

@@ -10,7 +10,7 @@ import attrs
 import pytest
 
 from quorate import InvalidType, InvalidValue, schema_changes
-from quorate.service.api.schema_changes import changes_of
+from quorate.service.api.schema_changes import SchemaChanges, changes_of
 from quorate.service.recipes.replicated.definition import definition_of
 from support.service.recipes.releases import (
     change_nothing,
@@ -28,6 +28,8 @@ from support.service.recipes.releases import (
         ({"migrations": [functools.partial(change_nothing)]}, InvalidValue, "partial"),
         ({"migrations": [change_nothing] * 2}, InvalidValue, "change_nothing"),
         ({"removed_fields": "note"}, InvalidType, "removed_fields"),
+        ({"renamed_fields": ["a"]}, InvalidType, "renamed_fields"),
+        ({"converts": {change_nothing: ["a"]}}, InvalidValue, "converts"),
         ({"former_names": [int]}, InvalidType, "former_names"),
     ],
 )
@@ -45,8 +47,10 @@ def test_a_subclass_adds_to_the_declarations_of_its_base() -> None:
     class Derived(Base):
         pass
 
-    assert changes_of(Base) == ((change_nothing,), {"a"}, ("A",))
-    assert changes_of(Derived) == ((change_nothing, dict.clear), {"a", "b"}, ("A", "B"))
+    assert changes_of(Base) == SchemaChanges((change_nothing,), {"a"}, ("A",))
+    assert changes_of(Derived) == SchemaChanges(
+        (change_nothing, dict.clear), {"a", "b"}, ("A", "B")
+    )
 
 
 @pytest.mark.parametrize("decorate", [dataclass(slots=True), attrs.define])
@@ -57,9 +61,18 @@ def test_the_declarations_survive_a_decorator_that_replaces_the_class(decorate: 
 
 @pytest.mark.parametrize(
     "arguments",
-    [{"migrations": [change_nothing]}, {"former_names": ["Row"]}, {"removed_fields": ["cents"]}],
+    [
+        {"migrations": [change_nothing]},
+        {"former_names": ["Row"]},
+        {"removed_fields": ["cents"]},
+        {"removed_members": ["Plan.GOLD"]},
+        {"renamed_fields": {"cents": "price"}},
+        {"renamed_fields": {"a": "cents", "b": "cents"}},
+        {"renamed_fields": {"tax": "cents"}},
+        {"renamed_fields": {"a": "cents"}, "removed_fields": ["a"]},
+    ],
 )
 def test_a_declaration_that_would_have_no_effect_is_rejected(arguments: Any) -> None:
-    line = schema_changes(**arguments)(record("Line", cents=int))
+    line = schema_changes(**arguments)(record("Line", cents=int, tax=int))
     with pytest.raises(InvalidType, match="Line"):
         definition_of(shop(list[line], []))

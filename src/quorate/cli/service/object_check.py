@@ -60,7 +60,7 @@ def check_command(
     if names and prefix is not None:
         raise UsageError("pass either the names of objects or --prefix, got both")
     with contextlib.redirect_stdout(sys.stderr):  # the module and its migrations may print
-        definition = _import_class(target)
+        definition = import_class(target)
         with connect(endpoints, timeout, namespace, writes=False) as client:
             checks = _check_objects(client, definition, names, prefix)
     if json:
@@ -80,7 +80,8 @@ def check_command(
     return CHECK_FAILED
 
 
-def _import_class(target: str) -> ObjectDefinition:
+def import_class(target: str) -> ObjectDefinition:
+    """Import the class that MODULE:CLASS names, and return its definition."""
     module, name = import_target(
         target,
         metavar="MODULE:CLASS",

@@ -56,7 +56,7 @@ def objects_command(
 
     The total size includes the snapshot, the log, and any snapshot that is still being written. The
     subcommands show, export, import and delete act on a single object. The subcommand check
-    compares objects with a new release of your class.
+    compares objects with a new release of your class, and remove-fields completes a rollback.
     """
     with connect(endpoints, timeout, namespace, writes=False) as client:
         core = core_of(async_client_of(client))

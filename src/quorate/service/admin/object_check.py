@@ -18,6 +18,7 @@ from quorate.service.recipes.replicated.examination import (
     ExaminationAborted,
     examine,
 )
+from quorate.service.recipes.replicated.instance import advice_on_removal
 from quorate.service.recipes.replicated.runner import Runner
 from quorate.service.recipes.replicated.workspace import Workspace
 from quorate.service.recipes.state_machine.follower import damaged
@@ -95,7 +96,7 @@ async def _check(
         return ObjectCheck(log.name, status, errors=[str(not_found(log))])
     check = ObjectCheck(log.name, CheckStatus.SKIPPED, contents.class_names[-1])
     is_object = contents.stored.manifest.kind is ObjectKind.OBJECT
-    own_names = {definition.name, *definition.changes.former_names}
+    own_names = set(definition.class_names)
     if skips_other_classes and not (is_object and own_names.intersection(contents.class_names)):
         return check
     if is_object:
@@ -129,13 +130,13 @@ class _DryRun:
             return
         # A release that has removed a member of an enum or a union has a compatible schema, because
         # it looks like an older release. Only the values show whether that member is in use.
-        for name in self._definition.fields:
+        for name in self._definition.stored_fields:
             if (json := workspace.json(name)) is not None:
                 self._decode_field(name, json, Context(schema.resolution))
 
     def _decode_field(self, name: str, json: bytes, context: Context) -> None:
         try:
-            self._definition.fields[name].codec.decode(json, context)
+            self._definition.stored_fields[name].codec.decode(json, context)
         except BadMessage as error:
             self._check.errors.append(
                 f"{error}; let the class admit that value, or convert it in a migration"
@@ -145,8 +146,7 @@ class _DryRun:
             self._runner.warn_once(
                 unknown,
                 f"{class_name}.{field} has stored values, but is not declared, so a call that "
-                f"replaces such a record is rejected. If you have removed the field, decorate "
-                f"{class_name} with @quorate.schema_changes(removed_fields=[{field!r}])",
+                f"replaces such a record is rejected; {advice_on_removal(class_name, field)}",
             )
 
 

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import enum
+from collections.abc import Callable
+from typing import TypeVar
 
 import msgspec
 from msgspec import msgpack
@@ -31,6 +33,8 @@ from quorate.service.recipes.state_machine.log import (
     ObjectKind,
     new_id,
 )
+
+T = TypeVar("T")
 
 
 class ImportEffect(enum.StrEnum):
@@ -116,6 +120,20 @@ async def _update(log: MachineLog, export: ObjectExport, force: bool) -> ImportE
             workspace.set_field(name, fields.get(name))
         return ImportEffect.UPDATED if changed else ImportEffect.UNCHANGED
 
+    effect = await commit_once(log, document, work)
+    if effect is ImportEffect.UPDATED:
+        try:
+            await log.mark_imported()
+        except ServiceError as error:
+            # The error alone would tell the operator that nothing has happened.
+            raise UsageError(
+                f"{log} was imported, but the audit log may lack the import: {error}"
+            ) from error
+    return effect
+
+
+async def commit_once(log: MachineLog, document: Document, work: Callable[[Workspace], T]) -> T:
+    """Load an existing object into an empty document, and commit one transaction on it."""
     copy = LocalCopy(log, document)
     committer = Committer(copy, document)
     try:
@@ -127,16 +145,8 @@ async def _update(log: MachineLog, export: ObjectExport, force: bool) -> ImportE
         await committer.leave_queue()
     finally:
         await copy.close()
-    effect: ImportEffect = outcome.unwrap()
-    if effect is ImportEffect.UPDATED:
-        try:
-            await log.mark_imported()
-        except ServiceError as error:
-            # The error alone would tell the operator that nothing has happened.
-            raise UsageError(
-                f"{log} was imported, but the audit log may lack the import: {error}"
-            ) from error
-    return effect
+    result: T = outcome.unwrap()
+    return result
 
 
 async def _create(log: MachineLog, export: Export, effect: ImportEffect) -> ImportResult:

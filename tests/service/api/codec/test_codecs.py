@@ -253,7 +253,7 @@ def test_any_built_in_value_comes_back_the_same(value: Any) -> None:
         (Tree | None, Tree(1), '{"children":[],"weight":1}'),
         (Point | Tree, Point(1), '{"$type":"Point","x":1,"y":0}'),
         (MutableMapping[int, Colour], {2: Colour.RED, 1: Colour.RED}, '{"2":"RED","1":"RED"}'),
-        (dict[str, int] | None, {"$a": 1}, '{"$a":1}'),
+        (dict[str, int] | None, {"$a": 1}, '{"$$a":1}'),
         (set[int], {8, 0, 10}, "[0,8,10]"),
         (Decimal | None, Decimal("1.50"), '"1.50"'),
         (Any, [1, (2, 3)], '[1,{"$tuple":[2,3]}]'),
@@ -596,5 +596,8 @@ def test_the_tag_of_a_path_does_not_depend_on_the_operating_system() -> None:
     assert Codec(Path | str, "value").encode(Path("a")) == b'{"$Path":"a"}'
 
 
-def test_a_dollar_sign_is_not_doubled_if_all_keys_are_strings() -> None:
-    assert KeyCodec(str, "prices").encode("$é") == "$é"
+def test_a_dollar_sign_is_doubled_even_if_all_keys_are_strings() -> None:
+    keys = KeyCodec(str, "prices")
+    assert [keys.encode(key) for key in ("$é", "$a", "a$")] == ["$$é", "$$a", "a$"]
+    with pytest.raises(BadMessage, match=r"stored as \$\$"):
+        keys.decode("$7")

@@ -52,12 +52,18 @@ def assert_only_the_last_is_rejected(*releases: Any, match: str) -> None:
 CONFLICTS = [
     (Decimal, str, "Decimal", "str"),
     (Decimal | None, Decimal | str | None, "Decimal | None", "Decimal | str | None"),
-    (int, float, "int", "float"),
-    (Any, str, "Any", "str"),
+    (int, str, "int", "str"),
+    (float, float | str, "float", "float | str"),
+    (list[float], Any, "float", "Any"),
+    (dict[int, int], Any, "int", "Any"),
+    (dict[int, int], dict, "keys()", "Any"),
+    (dict[int, int], dict[float, int], "keys()", "float"),
+    (Colour, str, "Colour", "str"),
+    (Any, date, "Any", "date"),
     (set[int], tuple[int, ...], "set[int]", "tuple[int, ...]"),
     (tuple[int], tuple[int, int], "tuple[int]", "tuple[int, int]"),
     (tuple[int, date], tuple[int, str], "[*][1]", "date"),
-    (dict[str, int], OrderedDict[str, int], "dict[str, int]", "OrderedDict[str, int]"),
+    (dict[str, int] | Fee, OrderedDict[str, int] | Fee, "dict[str, int]", "OrderedDict[str, int]"),
     (dict[int, int], dict[str, int], "[*].keys()[*]", "str"),
     (dict[str, date], dict[str, str], "[*][*]", "date"),
     (dict[str, int], dict[str | None, int], "keys()", "str | None"),
@@ -70,7 +76,7 @@ CONFLICTS = [
     (Colour | str, Paint | str, "Colour", "Paint"),
     (Literal["a"], Literal["b"], 'Literal["a"]', 'Literal["b"]'),
     (Literal["RED"], Literal[Colour.RED], "Literal", "RED"),
-    (int, int | Deposit, "int", "Deposit | int"),
+    (Deposit, Deposit | dict, "Deposit", "dict"),
     (Deposit, dict[str, int], "Deposit", "dict"),
     (Deposit, TypedDict("Deposit", {"cents": int}), "as Deposit", "TypedDict Deposit"),
     (Deposit | Fee, Deposit | Withdrawal, "Fee", "Withdrawal"),
@@ -92,13 +98,29 @@ CONFLICTS = [
 def test_a_conflict_stops_the_release_that_comes_second(
     one: Any, other: Any, first_detail: str, second_detail: str
 ) -> None:
-    details = "Shop.value[*]", first_detail, second_detail, "migrations="
+    details = (
+        "Shop.value[*]",
+        first_detail,
+        second_detail,
+        "migrations=",
+        "objects delete shop --yes",
+    )
     has_all = "".join(f"(?=.*{re.escape(detail)})" for detail in details)
     for releases in itertools.permutations([holding(one), holding(other)]):
         assert_only_the_last_is_rejected(*releases, match=has_all)
 
 
 WIDENINGS = [
+    (int, float, 1, 0.5),
+    (bool, int, True, 2),
+    (int, int | str, 1, "1"),
+    (int, int | Deposit, 1, Deposit(1)),
+    (str, str | Decimal, "1", Decimal(1)),
+    (Deposit, Deposit | str | date, Deposit(1), date.min),
+    (Literal["a"], str, "a", "b"),
+    (list[int], list[int] | tuple[int, ...], [1], (1,)),
+    (dict[str, Any], dict, {"$a": 1}, {7: 1}),
+    (dict[str, list[int]], Any, {"$tuple": [1]}, (1,)),
     (Decimal, Decimal | None, Decimal("1.50"), None),
     (Deposit, Deposit | None, Deposit(1), None),
     (Deposit, Deposit | Withdrawal, Deposit(1), Withdrawal(1)),
@@ -197,17 +219,48 @@ def test_a_new_flag_is_not_granted_to_those_who_had_all_others() -> None:
     assert shared.read(holding(new)) == [new.READ | new.WRITE]
 
 
-@pytest.mark.parametrize(("removed", "warnings"), [([], 2), (["old"], 0)])
-def test_a_removed_field_is_not_taken_for_a_renamed_one(
-    removed: list[str], warnings: int, caplog: pytest.LogCaptureFixture
-) -> None:
-    declare = schema_changes(removed_fields=removed)
-    old_item, item = record("Item", old=(int, 0)), declare(record("Item", new=(int, 0)))
-    SharedObject(
-        record("Shop", old=(int, 0), value=(list[old_item], list)),
-        declare(record("Shop", new=(int, 0), value=(list[item], list))),
-    )
-    assert len(caplog.messages) == warnings
+@pytest.mark.parametrize(
+    ("canary", "following", "member"),
+    [
+        (MoreColours, enum.Enum("Colour", "RED BLUE LIME"), "Colour.GREEN"),
+        (Literal["a", "b"], Literal["a", "c"], "b"),
+        (Deposit | Fee, Deposit | Withdrawal, "Fee"),
+    ],
+)
+def test_a_member_can_be_declared_as_removed(canary: Any, following: Any, member: str) -> None:
+    advice = re.escape(f"removed_members={[member]}")
+    assert_only_the_last_is_rejected(holding(canary), holding(following), match=advice)
+    declared = migrated(holding(following), removed_members=[member])
+    for first, second in itertools.permutations([holding(canary), declared]):
+        assert SharedObject(first, second).read(first) == []
+
+
+def test_a_removed_member_does_not_hide_a_change_of_the_json() -> None:
+    declared = migrated(holding(str), removed_members=["Decimal"])
+    for releases in itertools.permutations([holding(Decimal), declared]):
+        assert_only_the_last_is_rejected(*releases, match="Decimal")
+
+
+@pytest.mark.parametrize("history", [["a", "b"], ["a", "ab", "b"], ["a", "", "b"], ["", "a", "b"]])
+def test_a_field_cannot_be_replaced_without_a_declaration(history: list[str]) -> None:
+    items = [record("Item", **dict.fromkeys(names, (int, 0))) for names in history]
+    advice = r"Item\.a .*Item\.b .*renamed_fields.*removed_fields"
+    assert_only_the_last_is_rejected(*map(holding, items), match=advice)
+
+
+def test_an_old_release_opens_an_object_whose_creator_has_replaced_a_field() -> None:
+    old = holding(Fee, Fee(1))
+    new = migrated(record("Shop", other=(int, 0)), removed_fields=["value"])
+    assert SharedObject(new, old, new).read(old) == [Fee(1)]
+
+
+@pytest.mark.parametrize("define", [TypedDict, lambda name, fields: record(name, **fields)])
+def test_a_renamed_field_keeps_its_stored_name(define: Any) -> None:
+    old = define("Row", {"a": int, "m": int})
+    new = schema_changes(renamed_fields={"a": "z"})(define("Row", {"z": int, "m": int}))
+    shared = SharedObject(holding(new, new(z=1, m=2)), holding(old))
+    assert shared.document.json("value") == b'[{"a":1,"m":2}]'
+    assert shared.read(holding(new)) == [new(z=1, m=2)]
 
 
 def test_a_class_that_contains_itself_can_get_a_field() -> None:

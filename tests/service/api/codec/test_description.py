@@ -1,7 +1,9 @@
 """The stored schema depends only on the user's classes, and not on Python or on a library."""
 
 import enum
+import functools
 import json
+import os
 from collections import Counter, deque
 from collections.abc import MutableMapping, Sequence
 from datetime import date, time
@@ -134,6 +136,7 @@ def test_two_classes_may_have_one_name() -> None:
     }
 
 
+Plan = enum.Enum("Plan", "FREE")
 Audit = record("Audit", created=(date, date.today))
 
 
@@ -152,8 +155,14 @@ Audit = record("Audit", created=(date, date.today))
         (Audit, Audit, False),
         (list[date], lambda: [date.today()], False),
         (str, lambda: date.today().isoformat(), False),
-        (time, lambda: time(12), False),
-        (int, lambda: 1_000_000_000, False),  # like readings of a clock within one second
+        (time, lambda: time(12), True),
+        (int, lambda: 5 << 30, True),
+        (deque[int], lambda: deque(maxlen=10), True),
+        (deque[int], functools.partial(deque, maxlen=10), True),
+        (list[Plan], lambda: [Plan.FREE], True),
+        (int, os.getpid, False),
+        (int, functools.partial(os.getpid), False),
+        (int, lambda: date.today().year, False),
         (str, None, False),
         (str, lambda: {}["request"], False),
     ],

@@ -4,6 +4,7 @@ import enum
 import functools
 from collections import Counter, OrderedDict, deque
 from collections.abc import MutableMapping
+from copy import deepcopy
 from datetime import date
 from decimal import Decimal
 from typing import Any, TypedDict
@@ -123,17 +124,22 @@ def test_the_class_of_a_record_is_never_guessed(annotation: Any, migration: Any)
         (Colour, Colour | str, Colour.RED),
         (tuple[int], tuple[int] | list[int], (1,)),
         (tuple[Fee], tuple[Fee] | list[Fee], (Fee(1),)),
-        (Fee, Fee | dict[str, int], Fee(1)),
+        (Fee, dict[str, int], Fee(1)),
+        (Colour, str, Colour.RED),
+        (str, bytes, "abcd"),
+        (list[int], set[int], [1]),
+        (dict[tuple[date], int], dict[tuple[str], int], {(date.min,): 1}),
+        (tuple[Fee, Refund], tuple[Refund, Fee], (Fee(1), Refund(1))),
         (dict[int, int], dict[int | str, int], {1: 1}),
         (Box(date), Box(date | str), Box(date)(date.min)),
     ],
 )
-def test_a_wider_union_must_not_change_a_value_that_was_left_alone(
+def test_a_new_type_must_not_change_a_value_that_was_left_alone(
     old: Any, new: Any, value: Any
 ) -> None:
     shared = SharedObject(table(old, value))
     before = shared.contents()
-    with pytest.raises(InvalidValue, match=r"value\[\*\].* tag"):
+    with pytest.raises(InvalidValue, match=r"still has.* tag.*converts="):
         after(shared, new)
     assert shared.contents() == before
 
@@ -143,8 +149,8 @@ def test_a_wider_union_must_not_change_a_value_that_was_left_alone(
     [
         (str, Decimal | str, "1", "1"),
         (Decimal, Decimal | int, Decimal(1), Decimal(1)),
-        (Decimal, int | str, Decimal(1), "1"),
-        (Colour, Any, Colour.RED, "RED"),
+        (Fee, Fee | dict[str, int], Fee(1), Fee(1)),
+        (Counter[str], dict[str, int], Counter("a"), {"a": 1}),
         (Decimal | str, Any, Decimal(1), Decimal(1)),
         (dict[int | str, int], dict[int | str, int], {1: 1, "1": 2}, {1: 1, "1": 2}),
     ],
@@ -192,3 +198,62 @@ def test_a_stored_tag_follows_a_class_that_was_renamed_in_another_field() -> Non
 
     shared = SharedObject(release(Charge), record("Shop", other=(list[Fee], list)))
     assert shared.read(migrated(release(Fee), change_nothing)) == Fee(1)
+
+
+def move(data: dict[str, Any]) -> None:
+    data["moved"] = data.pop("value")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "value", "result"),
+    [(Colour, str, Colour.RED, "RED"), (dict[int, int], dict[str, int], {1: 1}, {"1": 1})],
+)
+def test_a_moved_value_gets_a_new_type_only_by_a_declaration(
+    old: Any, new: Any, value: Any, result: Any
+) -> None:
+    shared, release = SharedObject(shop(old, value)), record("Shop", moved=(new, new))
+    with pytest.raises(InvalidValue, match="moved still has"):
+        shared.call(migrated(release, move))
+    declared = migrated(release, move, converts={move: ["moved"]})
+    assert shared.read(declared, lambda it: it.moved) == result
+
+
+def test_a_declared_conversion_does_not_extend_to_later_migrations() -> None:
+    def release(annotation: Any, value: Any) -> Any:
+        return migrated(
+            shop(annotation, value), change_nothing, converts={change_nothing: ["value"]}
+        )
+
+    shared = SharedObject(release(Colour, Colour.RED))
+    with pytest.raises(InvalidValue, match="still has 'RED'"):
+        shared.call(migrated(release(str, ""), copy_all))
+
+
+def copy_all(data: dict[str, Any]) -> None:
+    data.update(deepcopy(data))
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "value"), [(Fee, Fee | dict, Fee(1)), (tuple[int], tuple[int] | list, (1,))]
+)
+def test_a_copied_container_needs_its_tag(old: Any, new: Any, value: Any) -> None:
+    with pytest.raises(InvalidValue, match="still has"):
+        after(SharedObject(table(old, value)), new, copy_all)
+
+
+def test_a_field_that_a_migration_has_written_must_be_declared_as_removed() -> None:
+    first, second = shop(int, 1), migrated(record("Shop", moved=(int, 0)), move)
+    third = migrated(record("Shop"), move)
+    for shared in SharedObject(first, second), SharedObject(first):
+        with pytest.raises((IncompatibleVersion, InvalidValue), match=r"moved.*removed_fields"):
+            shared.call(third)
+        shared.call(migrated(third, removed_fields=["moved"]))
+
+
+@pytest.mark.parametrize("other", [int, Fee])
+def test_the_records_in_an_unknown_field_survive_a_migration(other: Any) -> None:
+    old = record("Shop", value=(Box(Fee), lambda: Box(Fee)(Fee(1))), other=(list[other], list))
+    shared = SharedObject(old)
+    shared.update(old, lambda _: Box(Fee)(Fee(2)))
+    shared.call(migrated(record("Shop", other=(list[other], list)), copy_all))
+    assert shared.read(migrated(old, copy_all)) == Box(Fee)(Fee(2))

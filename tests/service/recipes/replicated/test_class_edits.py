@@ -17,7 +17,7 @@ import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
-from quorate import IncompatibleVersion
+from quorate import IncompatibleVersion, InvalidValue, schema_changes
 from quorate.service.api.codec.compatibility import SchemaMerge
 from quorate.service.api.codec.schema import Schema
 from quorate.service.recipes.replicated import schema_resolver
@@ -110,6 +110,7 @@ class Effect(enum.Enum):
     FIELDS = enum.auto()  # when a call replaces a record
     WIDER = enum.auto()  # in the old release, after the new one has stored a value
     CONFLICT = enum.auto()  # in the release that comes second
+    TYPES = enum.auto()  # as for CONFLICT, or in either release after both have stored values
 
 
 def rename_class(union: list[Member], member: Member, _: Any) -> Effect:
@@ -152,12 +153,12 @@ def add_none(union: list[Member], _: Member, __: Any) -> Effect:
 
 def add_leaf(union: list[Member], _: Member, draw: Any) -> Effect:
     union.append(Member(draw(unused(LEAVES, union))))
-    return Effect.CONFLICT
+    return Effect.TYPES
 
 
 def retype(union: list[Member], member: Member, draw: Any) -> Effect:
     member.kind = draw(unused(CONTAINERS if member.content else LEAVES, union))
-    return Effect.CONFLICT
+    return Effect.TYPES
 
 
 def unused(kinds: Any, union: list[Member]) -> st.SearchStrategy[Any]:
@@ -267,6 +268,8 @@ class Trial:
             raise MeaningChanged(f"{self._model[key]!r} came back as {value!r}")
 
     def _may_fail(self, release: type) -> bool:
+        if self._effect is Effect.TYPES:
+            return release is self._second or self._second in self._writers
         if self._effect is Effect.WIDER:
             return release is self._old and self._new in self._writers
         return self._effect is Effect.CONFLICT and release is self._second
@@ -303,3 +306,125 @@ def test_values_change_without_the_comparison_of_schemas(
     monkeypatch.setattr(Trial, "_may_fail", lambda *_: True)
     with pytest.raises(MeaningChanged):
         search()
+
+
+# Sequences of releases.
+
+Role = enum.StrEnum("Role", "USER ADMIN")
+OWNERS: dict[str, Callable[[Any], Any]] = {
+    "Profile": lambda state: state.inner[0].inner[0],
+    "User": lambda state: state.inner[0],
+    "Forum": lambda state: state,
+}
+"""Three classes, of which each contains the previous one, and how to reach their instances."""
+
+
+@dataclass
+class Slot:
+    """The declaration of a field. The first name identifies the field in all releases."""
+
+    first_name: str
+    name: str
+    owner: str
+    annotation: Any = Role
+    is_declared_as_renamed: bool = False
+
+
+@dataclass
+class Program:
+    """The source of a release, in a form that can be edited."""
+
+    slots: list[Slot]
+    removed: list[Slot] = field(default_factory=list)
+    migrations: list[Any] = field(default_factory=list)
+
+    def edit(self, draw: Any, name: str) -> None:
+        slot, owner = draw(st.sampled_from(self.slots)), draw(st.sampled_from([*OWNERS]))
+        edits = ["add", "remove", "rename", "migrate", "move", "retype", "widen"]
+        match draw(st.sampled_from(edits)):
+            case "add":
+                self.slots.append(Slot(name, name, owner))
+            case "remove" if len(self.slots) > 1:
+                self.slots.remove(slot)
+                self.removed += [slot] * draw(st.booleans())
+            case "rename":
+                slot.name, slot.is_declared_as_renamed = name, draw(st.booleans())
+            case "move":
+                slot.owner = owner
+            case "retype":
+                slot.annotation = str
+            case "widen":
+                slot.annotation |= int
+            case _:
+                copy = draw(st.sampled_from([dict, deepcopy]))
+                self.migrations.append(lambda data: data.update(copy(data)))
+                self.migrations[-1].__name__ = name
+
+    def copy(self) -> Program:
+        return Program(deepcopy(self.slots), [*self.removed], [*self.migrations])
+
+    @functools.cached_property
+    def cls(self) -> Any:
+        inner = {}
+        for owner in OWNERS:
+            slots = [slot for slot in self.slots if slot.owner == owner]
+            specs = {slot.name: (slot.annotation | None, None) for slot in slots}
+            cls = schema_changes(
+                migrations=self.migrations if owner == "Forum" else [],
+                renamed_fields={
+                    it.first_name: it.name for it in slots if it.is_declared_as_renamed
+                },
+                removed_fields=[it.first_name for it in self.removed if it.owner == owner],
+            )(record(owner, **inner, **specs))
+            inner = {"inner": (list[cls], lambda cls=cls: [cls()])}
+        return cls
+
+
+class Forum:
+    """An object, and the fields in which a release has stored the role "admin"."""
+
+    def __init__(self, program: Program) -> None:
+        self.shared = SharedObject()
+        self._written: set[str] = set()
+        self._removed: set[str] = set()  # a rollback may find these fields empty
+        self.use(program)
+
+    def use(self, program: Program) -> None:
+        def promote(state: Any) -> None:
+            for slot in program.slots:
+                owner = OWNERS[slot.owner](state)
+                expected = "admin" if slot.first_name in self._written else None
+                assert getattr(owner, slot.name) == expected or slot.first_name in self._removed
+                is_text = isinstance("admin", slot.annotation)
+                setattr(owner, slot.name, "admin" if is_text else Role.ADMIN)
+
+        self.shared.call(program.cls, promote)
+        self._written.update(slot.first_name for slot in program.slots)
+        self._removed.update(slot.first_name for slot in program.removed)
+
+
+@pytest.mark.slow
+@settings(max_examples=settings().max_examples // 4, phases=[Phase.generate])
+@given(st.data())
+def test_no_release_resets_data_and_a_dormant_object_accepts_what_a_busy_one_does(
+    data: st.DataObject,
+) -> None:
+    running = Program([Slot(owner.lower(), owner.lower(), owner) for owner in OWNERS])
+    busy, quiet, dormant = (Forum(running) for _ in range(3))
+    for number in range(6):
+        release, before = running.copy(), busy.shared.contents()
+        for step in range(data.draw(st.integers(1, 2))):
+            release.edit(data.draw, f"name_{number}_{step}")
+        try:
+            busy.use(release)
+        except (IncompatibleVersion, InvalidValue):
+            assert busy.shared.contents() == before
+            continue
+
+        used = [busy, Forum(release), *[quiet] * data.draw(st.booleans())]
+        for forum in used:
+            forum.use(release)
+            if release.migrations == running.migrations:  # the release can be rolled back
+                forum.use(running)
+        running = release
+    dormant.use(running)

@@ -21,7 +21,7 @@ from quorate.service.recipes.state_machine import snapshotter
 from quorate.testing import World, simulate, start_service
 
 SOURCE = """
-import enum, logging, re, time, uuid
+import collections, enum, logging, re, time, typing, uuid
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -137,6 +137,18 @@ def with_migration(body: str) -> dict[str, str]:
     return {"MIGRATIONS = []": f"def migrate(data):\n    {body}\nMIGRATIONS = [migrate]"}
 
 
+def with_declaration(arguments: str) -> dict[str, str]:
+    return {"=MIGRATIONS)": f"=MIGRATIONS, {arguments})"}
+
+
+def retyped(old: str, new: str) -> Edit:
+    """Change the declaration of a mapping in which both releases store items."""
+    mark, marks = 'self.tags[f"${number}"] = 1', 'self.tags["$2"]'
+    before, after = (with_field(ROOT, f"tags: {it}", mark, marks) for it in (old, new))
+    return Edit(after, before)
+
+
+EMPTY = "field(default_factory=dict)"
 ROOT, LINE, ORDER = 'motto: str = "hello"', "gift: bool = False", 'note: str = ""'
 FIELDS = {
     "at the root": with_field(ROOT, "tag: int = 0", "self.tag = number", "self.tag"),
@@ -213,6 +225,47 @@ EDITS = {
     "add None to a field": Edit({"total: int": "total: int | None"}),
     "add None to a record": Edit({"customer: Customer": "customer: Customer | None"}),
     "add None to the items of a mapping": Edit({"[int, Order]": "[int, Order | None]"}),
+    "turn an int into a float": Edit(
+        {"total: int": "total: float", "    cents: int": "    cents: float"}
+    ),
+    "add str to an int": Edit({"total: int": "total: int | str"}),
+    "turn a str into Any": Edit({"note: str": "note: typing.Any"}),
+    "turn a list into a Sequence": Edit({"lines: list": "lines: typing.Sequence"}),
+    "turn a Literal into a str": Edit({}, before={"note: str": "note: typing.Literal['', 'a']"}),
+    "give a dict its arguments": retyped(f"dict = {EMPTY}", f"dict[str, typing.Any] = {EMPTY}"),
+    "turn a defaultdict into a MutableMapping": retyped(
+        "collections.defaultdict[str, int] = "
+        "field(default_factory=lambda: collections.defaultdict(int))",
+        f"MutableMapping[str, int] = {EMPTY}",
+    ),
+    "turn a Counter into a dict": retyped(
+        "collections.Counter[str] = field(default_factory=collections.Counter)",
+        f"dict[str, int] = {EMPTY}",
+    ),
+    "turn a set into a frozenset": Edit(
+        {ROOT: "tags: frozenset[int] = frozenset({1})"},
+        before={ROOT: "tags: set[int] = field(default_factory=lambda: {1})"},
+    ),
+    "add a large constant from a factory": Edit(
+        with_field(LINE, "quota: int = field(default_factory=lambda: 5 << 30)", "pass", "None")
+    ),
+    "replace an unused member of an enum": Edit(
+        {"SMALL": "HUGE"} | with_declaration("removed_members=['Size.SMALL']")
+    ),
+    "replace a field": Edit(
+        {ROOT: "visits: int = 0"} | with_declaration("removed_fields=['motto']")
+    ),
+    "declare fields as renamed": Edit(
+        {"total": "revenue", "orders": "sales", "history": "past"}
+        | with_declaration("renamed_fields=dict(total='revenue', orders='sales', history='past')")
+    ),
+    "declare a nested field as renamed": Edit(
+        {
+            "lines": "parts",
+            "class Order": "@quorate.schema_changes(renamed_fields={'lines': 'parts'})\n"
+            "class Order",
+        }
+    ),
     "add a class to a union": Edit({"Cash | Card": "Voucher | Cash | Card"}),
     "turn a class into a union": Edit({"deposit: Cash": "deposit: Voucher | Cash"}),
     "remove a field of records that are replaced": Edit(

@@ -149,7 +149,9 @@ def test_a_migration_may_return_its_argument() -> None:
 def test_the_result_is_stored_in_canonical_form() -> None:
     key = UUID(int=0xABC)
     shared = SharedObject(shop(dict[str, int], {str(key).upper(): 1}))
-    new = migrated(shop(MutableMapping[UUID, int], {}), change_nothing)
+    new = migrated(
+        shop(MutableMapping[UUID, int], {}), change_nothing, converts={change_nothing: ["value"]}
+    )
     assert shared.read(new, lambda it: it.value[key]) == 1
 
 
@@ -168,10 +170,10 @@ def test_a_migration_drops_a_field_only_if_it_is_declared_as_removed(is_nested: 
     quorate.schema_changes(removed_fields=["note"])(kinds[-1])
     old, undeclared, declared = (shop(kind, kind()) if is_nested else kind for kind in kinds)
     shared = SharedObject(old)
-    with pytest.raises(quorate.InvalidValue, match="note"):
-        shared.call(migrated(undeclared, change_nothing))
-    shared.call(migrated(declared, change_nothing))
-    assert "note" not in str(shared.contents())
+    shared.call(migrated(undeclared, change_nothing))
+    assert b'"a"' in shared.document.json("value" if is_nested else "note")
+    shared = SharedObject(old, migrated(declared, change_nothing))
+    assert '"a"' not in str(shared.contents())
 
 
 def test_a_dormant_object_lacks_the_fields_of_releases_that_have_not_called_it() -> None:

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Callable, MutableMapping
-from dataclasses import field, make_dataclass
+from dataclasses import dataclass, field, make_dataclass
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -12,6 +12,7 @@ from quorate import (
     IncompatibleVersion,
     InvalidType,
     UsageError,
+    schema_changes,
 )
 from quorate.service.recipes.replicated import (
     runner,
@@ -160,20 +161,19 @@ async def test_a_read_that_stores_a_default_stores_none_of_its_own_lookups(site:
     assert await new.read(lambda it: dict(it.votes)) == {"a": 1}
 
 
-@pytest.mark.parametrize("method", ["call", "read"])
-def test_a_probable_rename_causes_one_warning(
-    caplog: pytest.LogCaptureFixture, method: str
-) -> None:
-    old_item, item = (make_dataclass("Item", [(name, int, 0)]) for name in ("count", "amount"))
-    state = Document()
-    run_on(state, repr, release(item=(old_item, old_item), owner=(str, str)))
-    reader = runner_of(release(item=(item, item), keeper=(str, str)))
-    for _ in range(2):
-        reader.resolve(state)
-        getattr(reader, method)(Workspace(state), repr, (), {})
-    nested, top = caplog.messages
-    assert "Shop has no field for the stored owner, and keeper" in top
-    assert "Item has no field for the stored count, and amount" in nested
+@on_site
+async def test_changes_have_the_current_names_of_renamed_fields(site: Site) -> None:
+    @schema_changes(renamed_fields={"balances": "accounts"}, former_names=["Bank"])
+    @dataclass
+    class Renamed:
+        accounts: dict[str, int] = field(default_factory=dict)
+
+    old, new = await site.open(), await site.open(Renamed)
+    await deposit(old)
+    changes = aiter(new.changes())
+    assert (await anext(changes)).state == Renamed({"a": 1})
+    await deposit(old)
+    assert (await anext(changes)).items == {"accounts": {"a": 2}}
 
 
 @on_site

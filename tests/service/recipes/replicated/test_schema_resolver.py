@@ -43,12 +43,12 @@ def test_a_recorded_migration_cannot_be_moved_replaced_or_removed(migrations: li
 @pytest.mark.parametrize(
     ("name", "fields", "declarations"),
     [
-        ("Shop", "c", {}),
+        ("Shop", "c", {"removed_fields": ["a", "b"]}),
         ("Store", "ab", {}),
         ("Store", "a", {}),
         ("Store", "abc", {}),
         ("Store", "ac", {"removed_fields": ["b"]}),
-        ("Store", "c", {"former_names": ["Shop"]}),
+        ("Store", "c", {"former_names": ["Shop"], "removed_fields": ["a", "b"]}),
     ],
 )
 def test_a_class_is_recognized_by_its_name_or_its_fields(
@@ -60,7 +60,9 @@ def test_a_class_is_recognized_by_its_name_or_its_fields(
 
 
 def test_an_old_release_can_open_an_object_that_a_renamed_class_has_created() -> None:
-    shared = SharedObject(schema_changes(former_names=["Shop"])(with_fields("Store", "a")))
+    shared = SharedObject(
+        schema_changes(former_names=["Shop"], removed_fields=["value"])(with_fields("Store", "a"))
+    )
     assert shared.read(Shop) == 10
 
 
@@ -74,7 +76,10 @@ def test_another_class_can_neither_use_nor_migrate_an_object(fields: str, migrat
 
 def test_two_releases_that_extend_the_schema_at_once_do_not_overwrite_each_other() -> None:
     shared = SharedObject(with_fields("Shop", "a"))
-    one, other = with_fields("Shop", "ab"), with_fields("Shop", "ac")
+    one, other = (
+        with_fields("Shop", "ab"),
+        migrated(with_fields("Shop", "ac"), removed_fields=["b"]),
+    )
     transactions = [prepare(shared.document, id, kind=kind) for kind in (one, other)]
     assert [commit(shared.document, it) for it in transactions] == [True, False]
     shared.call(other)

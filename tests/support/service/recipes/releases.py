@@ -41,9 +41,11 @@ def recursive(define: Callable[[Any], Any]) -> Any:
     return type("TypeAliasType", (), {"__type_params__": (), "__value__": property(define)})()
 
 
-def migrated(kind: type, *migrations: Migration) -> Any:
-    """Return a later release of a class, which has further migrations."""
-    return quorate.schema_changes(migrations=migrations)(type(kind.__name__, (kind,), {}))
+def migrated(kind: type, *migrations: Migration, **declarations: Any) -> Any:
+    """Return a later release of a class, which has further migrations or declarations."""
+    return quorate.schema_changes(migrations=migrations, **declarations)(
+        type(kind.__name__, (kind,), {})
+    )
 
 
 def change_nothing(data: dict[str, Any]) -> None:

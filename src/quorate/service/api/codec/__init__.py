@@ -6,11 +6,12 @@ deque and the name of a time zone, and runs the class's validators on stored dat
 is compiled to a tree of converters, which check a value and convert it to and from plain data.
 
 - `codecs`: the entry points for one value, and for one key of a mapping.
-- `compiler`, `hints`, `record_classes`: what an annotation or a user's class means.
+- `compiler`, `hints`, `record_classes`, `factories`: what an annotation or a user's class means.
 - `converter`, `leaves`, `containers`, `records`, `unions`: the JSON of each kind of type.
 - `change_detection`: whether a decoded value must be encoded again.
 - `schema`, `description`: the schema that is stored with data, and that of this release.
-- `compatibility`, `plain_data`: how a release reads the data of other releases, or migrates it.
+- `compatibility`, `json_forms`: whether and how a release reads the data of other releases.
+- `plain_data`, `migrated_data`: what data means without its classes, and after a migration.
 
 Import this package only where it is needed, because most programs never use it.
 """

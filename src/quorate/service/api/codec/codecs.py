@@ -121,12 +121,12 @@ class KeyCodec:
             annotation = Compiler().converter(annotation, name, is_key=True)
         self._name = f"a key of {name}"
         self._keys = Keys(annotation)
-        self._has_plain_strings = self._keys.are_unchanged(["$"])
+        self._has_plain_strings = self._keys.are_unchanged([""])
         self.is_canonical: bool = annotation.is_canonical()
 
     def encode(self, key: object, context: Context | None = None) -> str:
         """Return a key's string. Raises InvalidType or InvalidValue if JSON would change it."""
-        if type(key) is str and self._has_plain_strings and key.isascii():
+        if type(key) is str and self._has_plain_strings and key.isascii() and "$" not in key:
             return key
         try:
             text = self._keys.dump(key, context, 1)

@@ -7,7 +7,8 @@ create an object that an old release opens afterwards.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable
+from collections import Counter
+from collections.abc import Collection, Hashable, Iterator
 from copy import deepcopy
 from typing import NamedTuple
 
@@ -15,7 +16,15 @@ from msgspec import UNSET
 
 from quorate.service.api.codec.converter import Resolution, ResolvedClass
 from quorate.service.api.codec.description import Description
+from quorate.service.api.codec.json_forms import (
+    family_of,
+    is_covered,
+    name_of,
+    tags_of,
+    untagged_members,
+)
 from quorate.service.api.codec.schema import (
+    ANY,
     NONE,
     ChoiceKind,
     Choices,
@@ -37,7 +46,30 @@ from quorate.service.api.codec.schema import (
 
 
 class SchemaConflict(Exception):
-    """Stored data would change its meaning. The message names the path and both types."""
+    """Stored data would change its meaning. The message names the path and both types.
+
+    Attributes:
+        declaration: Advice on a declaration that could replace a migration, or "".
+    """
+
+    declaration = ""
+
+
+class UnknownField(NamedTuple):
+    """A stored field that a release neither has nor declares as removed.
+
+    Attributes:
+        class_id: The argument for `Schema.owner`.
+        class_name: The name of the class in that release.
+        name: The name of the field.
+    """
+
+    class_id: str | None
+    class_name: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"{self.class_name}.{self.name}"
 
 
 class _Place(NamedTuple):
@@ -62,20 +94,16 @@ class SchemaMerge:
     Args:
         stored: The schema of the data.
         own: The annotations of this release.
-        removed_fields: The top-level fields that this release declares as removed.
 
     Attributes:
         schema: The schema that must be stored together with anything that this release writes.
         resolution: How this release reads data of either schema.
-        warnings: Descriptions of compatible changes that may be mistakes.
     """
 
-    def __init__(
-        self, stored: Schema, own: Description, removed_fields: Collection[str] = ()
-    ) -> None:
+    def __init__(self, stored: Schema, own: Description) -> None:
         self.schema = deepcopy(stored)
         self.resolution = Resolution({}, {})
-        self.warnings: list[str] = []
+        self._generation = stored.next_generation() if stored.fields else 0
         self._stored = stored
         self._own = own
         self._stored_ids: dict[str, str] = {}  # by the ids of this release's classes
@@ -86,29 +114,82 @@ class SchemaMerge:
                 self._merge_type(self.schema.fields[name], members, _Place(f"{own.name}.{name}"))
             else:
                 self.schema.fields[name] = self._copy(members)
-        self._warn_of_rename(own.name, stored.fields.keys() - removed_fields, own.schema.fields)
+        self._merge_history(self.schema, stored.fields, own.schema)
+        self.schema.removed_members = sorted({*stored.removed_members, *own.schema.removed_members})
         self._link_added_classes()
         for name, members in self.schema.all_fields():
             self._require_distinct_tags(name, members)
         for own_id, stored_id in self._stored_ids.items():
             self._resolve_class(own_id, self.schema.classes[stored_id])
 
+    # Added and removed fields.
+
+    def unknown_fields(self) -> list[UnknownField]:
+        """Return the stored fields that this release lacks, and that nobody has removed."""
+        unknown = []
+        for class_id, class_name, own in self._owners():
+            stored = self.schema.owner(class_id)
+            names = stored.fields.keys() - {*own.fields, *own.removed, *stored.discarded}
+            unknown += [UnknownField(class_id, class_name, name) for name in sorted(names)]
+        return unknown
+
+    def require_no_rename(self) -> None:
+        """Raise SchemaConflict if this release lacks a field, and has one that was added later."""
+        # After `banned` was renamed to `is_banned`, or moved to another record, each user would get
+        # the default, and no longer be banned. An old release lacks only the newest fields.
+        #
+        # The rule also applies if an earlier release has added the new field. A dormant object sees
+        # both edits at once, and must not be the first to reject them, months after the deployment.
+        #
+        # A field that some release has declared as removed is not new: an old release has added it
+        # to an object that the new release has created.
+        newest, reason = 0, "a migration has written it"
+        for class_id, class_name, own in self._owners():
+            stored = self.schema.owner(class_id)
+            for name, generation in stored.added.items():
+                if generation > newest and name in own.fields and name not in stored.removed:
+                    newest, reason = generation, f"{class_name}.{name} is newer, and may replace it"
+
+        for field in self.unknown_fields():
+            stored = self.schema.owner(field.class_id)
+            if stored.added.get(field.name, stored.generation) < newest:
+                conflict = SchemaConflict(f"{field} is stored but not declared, while {reason}")
+                conflict.declaration = (
+                    f"{_advice_on_rename(field.class_name, field.name)}; if its data may be "
+                    f"dropped, declare removed_fields=[{field.name!r}] there"
+                )
+                raise conflict
+
+    def _owners(self) -> Iterator[tuple[str | None, str, Schema | Class]]:
+        """Yield the stored id, the name and the description of each class of this release."""
+        yield None, self._own.name, self._own.schema
+        for own_id, stored_id in self._stored_ids.items():
+            own = self._own.schema.classes[own_id]
+            yield stored_id, own.names[0], own
+
+    def _merge_history(
+        self, merged: Schema | Class, stored_fields: Collection[str], own: Schema | Class
+    ) -> None:
+        for name in own.fields:
+            if self._generation and (name not in stored_fields or name in merged.discarded):
+                merged.added[name] = self._generation
+        merged.removed = sorted({*merged.removed, *own.removed})
+        # A release that was rolled back may be deployed again. Its fields then need protection
+        # again, or the old processes would drop the values that it writes.
+        merged.discarded = [name for name in merged.discarded if name not in own.fields]
+
     # Types.
 
     def _merge_type(self, stored: Type, own: Type, place: _Place) -> None:
         """Extend the type `stored` by the members that only `own` has."""
-        conflict = self._conflict(stored, own, place)
-        by_name = is_union(stored) or is_union(own)
-        stored_others = _others_by_identity(stored, by_name)
-        own_others = _others_by_identity(own, by_name)
-        # The other members of a union decide which of them need tags. For example, adding `str`
-        # to `Decimal` would turn each stored Decimal into a string.
-        if stored_others.keys() != own_others.keys():
+        conflict, before = self._conflict(stored, own, place), list(stored)
+        if (stored == [NONE]) != (own == [NONE]) or (place.is_key and not _same_keys(stored, own)):
             raise conflict
-        if place.is_key and (len(stored) != len(own) or (NONE in stored) != (NONE in own)):
-            raise conflict
-        for identity, member in own_others.items():
-            counterpart = stored_others[identity]
+
+        pairs = _paired_members(stored, own)
+        for member, counterpart in pairs.items():
+            if tags_of(member, own) != tags_of(counterpart, stored):
+                raise conflict
             if isinstance(member, Choices) and isinstance(counterpart, Choices):
                 self._merge_choices(counterpart, member, conflict)
             parts = zip(
@@ -116,9 +197,36 @@ class SchemaMerge:
             )
             for stored_part, own_part, part_place in parts:
                 self._merge_type(stored_part, own_part, part_place)
-        self._merge_references(stored, own, place, by_name, conflict)
-        if NONE in own and NONE not in stored:
-            stored.append(NONE)
+        pairs |= self._merge_references(stored, own, place, conflict)
+
+        unpaired = [member for member in stored if member not in pairs.values()]
+        covered = [member for member in unpaired if is_covered(member, own)]
+        added = [member for member in own if member not in pairs and not is_covered(member, stored)]
+        self._require_no_replacement(
+            {self._stored.format([it]) for it in unpaired if it not in (NONE, *covered)},
+            {self._own.schema.format([member]) for member in added if member != NONE},
+            conflict,
+            suggests_removal=bool(pairs.keys() - {NONE}),
+        )
+
+        remaining = [member for member in stored if member not in covered]
+        merged = remaining + added
+        if not (_keep_json(remaining, before, merged) and _keep_json(added, own, merged)):
+            raise conflict
+        stored[:] = remaining + self._copy(added)
+
+    def _require_no_replacement(
+        self, lacking: set[str], added: set[str], conflict: SchemaConflict, suggests_removal: bool
+    ) -> None:
+        """Raise `conflict` if this release both lacks and adds members, without a declaration."""
+        lacking = lacking.difference(self._own.schema.removed_members)
+        if lacking and added.difference(self._stored.removed_members):
+            if suggests_removal:
+                conflict.declaration = (
+                    f"if no stored value uses the missing members, decorate {self._own.name} with "
+                    f"@quorate.schema_changes(removed_members={sorted(lacking)})"
+                )
+            raise conflict
 
     def _conflict(self, stored: Type, own: Type, place: _Place) -> SchemaConflict:
         return SchemaConflict(
@@ -133,37 +241,32 @@ class SchemaMerge:
         stored.aliases = sorted({*stored.aliases, *own.aliases})
         # After a member was renamed, or has become an alias of another, a lookup would miss the
         # item that is stored under the old name, and a command would create a second one.
-        if (lacking and added) or not set(stored.values).isdisjoint(stored.aliases):
+        if not set(stored.values).isdisjoint(stored.aliases):
             raise conflict
+        self._require_no_replacement(
+            _labels(own, lacking), _labels(own, added), conflict, suggests_removal=True
+        )
 
     def _merge_references(
-        self, stored: Type, own: Type, place: _Place, by_name: bool, conflict: SchemaConflict
-    ) -> None:
-        """Pair the classes of two unions, and add those that only `own` has."""
+        self, stored: Type, own: Type, place: _Place, conflict: SchemaConflict
+    ) -> dict[Member, Member]:
+        """Merge the classes that both unions have. Returns the stored member for each own one."""
         candidates = classes_in(stored)
-        if bool(candidates) != bool(classes_in(own)):
-            raise conflict
-        unpaired, added = list(candidates), list[Member]()
+        by_name = is_union(stored) or is_union(own) or not candidates
+        pairs: dict[Member, Member] = {}
         for reference in classes_in(own):
             counterpart = self._named_like(reference, candidates) if by_name else candidates[0]
             if counterpart is None:
-                added.append(reference)
                 continue
             if not self._may_pair(counterpart.id, reference.id):
                 raise SchemaConflict(f"{conflict}, which stands for a different class")
-            unpaired.remove(counterpart)
+            pairs[reference] = counterpart
             self._merge_class(counterpart.id, reference.id, place)
             counterpart.is_untagged |= reference.is_untagged
             if counterpart.is_untagged and reference in self._own.unions:
                 union = self._own.unions[reference]
                 self.resolution.untagged[union] = self._own.classes[reference.id]
-        if added and unpaired:  # a class was renamed, or replaced by another
-            raise conflict
-        # Suppose that `Deposit` became `Deposit | Withdrawal`, and then `Withdrawal`. The last
-        # release would take the first one's records, which have no tags, for withdrawals.
-        if sum(candidate.is_untagged for candidate in candidates) > 1:
-            raise conflict
-        stored += self._copy(added)
+        return pairs
 
     def _named_like(self, reference: ClassRef, candidates: list[ClassRef]) -> ClassRef | None:
         name = self._own.classes[reference.id].stored_name
@@ -194,15 +297,7 @@ class SchemaMerge:
         if own_id in self._stored_ids or stored_id in self._stored_ids.values():
             return self._stored_ids.get(own_id) == stored_id
         stored, own = self._stored.classes[stored_id], self._own.schema.classes[own_id]
-        if stored.is_typed_dict != own.is_typed_dict:
-            return False
-        (name,) = own.names
-        if name in stored.names:
-            return True
-        # Changing a field from Deposit to Withdrawal is not a rename if any release has both.
-        return name not in _names_in(self._stored) and _names_in(self._own.schema).isdisjoint(
-            stored.names
-        )
+        return is_same_class(self._stored, stored, self._own.schema, own)
 
     def _merge_class(self, stored_id: str, own_id: str, place: _Place) -> None:
         if own_id in self._stored_ids:
@@ -212,12 +307,12 @@ class SchemaMerge:
         (class_name,) = own.names
         if class_name not in stored.names:
             stored.names.append(class_name)
-        removed = self._own.classes[own_id].removed
-        self._warn_of_rename(class_name, stored.fields.keys() - removed, own.fields)
+        self._merge_history(stored, stored.fields, own)
         for name, field in stored.fields.items():
             if name not in own.fields:
                 change = f"is stored as {self._stored.format(field.type)}, but is not declared"
-                _require_dispensable(field, place.then(f".{name}"), change)
+                advice = _advice_on_rename(class_name, name)
+                _require_dispensable(field, place.then(f".{name}"), change, advice)
         for name, field in own.fields.items():
             if name in stored.fields:
                 self._merge_field(stored.fields[name], field, place.then(f".{name}"))
@@ -239,15 +334,6 @@ class SchemaMerge:
         if stored.default is UNSET:
             stored.default = own.default
 
-    def _warn_of_rename(self, owner: str, stored: set[str], own: Collection[str]) -> None:
-        lacking, added = sorted(stored.difference(own)), sorted(set(own) - stored)
-        if lacking and added:
-            self.warnings.append(
-                f"{owner} has no field for the stored {', '.join(lacking)}, and "
-                f"{', '.join(added)} starts with its default. If you have renamed a field, its "
-                "data is still under the old name; move it with a migration"
-            )
-
     def _resolve_class(self, own_id: str, stored: Class) -> None:
         converter = self._own.classes[own_id]
         self.resolution.classes[converter] = ResolvedClass(
@@ -258,7 +344,7 @@ class SchemaMerge:
                 if field.default is not UNSET
             },
             unknown=stored.fields.keys() - converter.fields.keys(),
-            removed=converter.removed,
+            removed=converter.removed.union(stored.discarded),
         )
 
     # Additions.
@@ -278,41 +364,98 @@ class SchemaMerge:
             if reference.id not in self._stored_ids:
                 own = self._own.schema.classes[reference.id]
                 fields = {name: self._copy_field(field) for name, field in own.fields.items()}
-                added = Class(list(own.names), fields, own.is_typed_dict)
+                added = Class(
+                    list(own.names),
+                    fields,
+                    own.is_typed_dict,
+                    generation=self._generation,
+                    removed=list(own.removed),
+                )
                 self._stored_ids[reference.id] = self.schema.add_class(added)
             reference.id = self._stored_ids[reference.id]
 
 
-def _require_dispensable(field: ClassField, place: _Place, change: str) -> None:
+def is_same_class(stored_schema: Schema, stored: Class, own_schema: Schema, own: Class) -> bool:
+    """Check whether a class in the place of a stored class is that class, perhaps renamed."""
+    if stored.is_typed_dict != own.is_typed_dict:
+        return False
+    (name,) = own.names
+    if name in stored.names:
+        return True
+    # Changing a field from Deposit to Withdrawal is not a rename if any release has both.
+    return name not in _names_in(stored_schema) and _names_in(own_schema).isdisjoint(stored.names)
+
+
+def _advice_on_rename(class_name: str, field: str) -> str:
+    return (
+        f"if you have renamed the field, decorate {class_name} with "
+        f"@quorate.schema_changes(renamed_fields={{{field!r}: NEW_NAME}})"
+    )
+
+
+def _require_dispensable(field: ClassField, place: _Place, change: str, advice: str = "") -> None:
     """Raise SchemaConflict unless a release can write records without this field."""
-    if place.is_key:
-        raise SchemaConflict(f"{place.path} {change}, and is part of a key")
-    if field.is_required:
-        raise SchemaConflict(f"{place.path} {change}, and has no constant default of that type")
+    if place.is_key or field.is_required:
+        reason = "is part of a key" if place.is_key else "has no constant default of that type"
+        conflict = SchemaConflict(f"{place.path} {change}, and {reason}")
+        conflict.declaration = advice
+        raise conflict
 
 
-def _others_by_identity(members: Type, by_name: bool) -> dict[Hashable, Member]:
-    """Return the members of a union other than None and classes.
+def _labels(choices: Choices, values: set[str]) -> set[str]:
+    """Return what `removed_members` calls some members of an enum, or values of a `Literal`."""
+    if choices.kind is ChoiceKind.LITERAL:
+        return {value.removeprefix('"').removesuffix('"') for value in values}
+    return {f"{choices.name}.{value}" for value in values}
 
-    The key of each member consists of what must be equal in all releases, so that the members of
-    two releases can be paired by their keys.
-    """
-    others: dict[Hashable, Member] = {}
+
+def _same_keys(stored: Type, own: Type) -> bool:
+    """Check whether two types of keys agree on the string of each key that both admit."""
+    one, other = sorted(sorted(map(family_of, members)) for members in (stored, own))
+    return one == other or (one, other) == ([ANY], ["str"])
+
+
+def _keep_json(members: Type, union: Type, merged: Type) -> bool:
+    """Check whether the JSON that some members have in `union` means the same in `merged`."""
     for member in members:
-        match member:
-            case str() if member != NONE:
-                others[member] = member
-            case Elements() | Pairs():
-                others[type(member), member.name] = member
-            case Tuple():
-                others[Tuple, len(member.items)] = member
-            case Recursion():
-                others[Recursion, member.levels] = member
-            case Choices() if by_name or member.kind is ChoiceKind.LITERAL:
-                others[member.kind, member.name] = member
-            case Choices():  # outside a union, an enum can be renamed
-                others[Choices, member.kind] = member
-    return others
+        if not isinstance(member, ClassRef):
+            # The other members of a union decide which of them need tags. For example, adding
+            # `str` to `Decimal` would turn each stored Decimal into a string.
+            if tags_of(member, union) != tags_of(member, merged):
+                return False
+        elif member.is_untagged:
+            # Suppose that `Deposit` became `Deposit | Withdrawal`, and then `Withdrawal`. The last
+            # release would take the first one's records, which have no tags, for withdrawals.
+            # `Deposit | dict` would take them for dicts.
+            readers = [other for other in classes_in(merged) if other.is_untagged]
+            if readers != [member] or untagged_members(merged).get(dict, member) is not member:
+                return False
+    return True
+
+
+def _paired_members(stored: Type, own: Type) -> dict[Member, Member]:
+    """Return the stored member for each member of `own` that has one, apart from classes."""
+    # The only enum of a type can be renamed, and its only mapping can become another kind.
+    counts = Counter(map(family_of, stored)) | Counter(map(family_of, own))
+    by_name = {family for family, count in counts.items() if count > 1}
+    counterparts = _by_identity(stored, by_name)
+    return {
+        member: counterparts[identity]
+        for identity, member in _by_identity(own, by_name).items()
+        if identity in counterparts
+    }
+
+
+def _by_identity(members: Type, by_name: set[str]) -> dict[Hashable, Member]:
+    """Return the members other than classes, by what must be equal in all releases."""
+    identities: dict[Hashable, Member] = {}
+    for member in members:
+        if isinstance(member, Recursion):
+            identities[member.levels] = member
+        elif not isinstance(member, ClassRef):
+            name = name_of(member) if family_of(member) in by_name else ""
+            identities[type(member), family_of(member), name, len(parts_of(member))] = member
+    return identities
 
 
 def _places_in(member: Member, place: _Place) -> list[_Place]:

@@ -181,14 +181,13 @@ class Compiler:
         self._records.append(((annotation, is_key), converter))
         # A schema describes each field separately, so a field shares no union with another place.
         enclosing, self._unfinished = self._unfinished, []
-        errors = TypeErrors()
+        errors, fields = TypeErrors(), {}
         for name in sorted(hints):
             with errors.collecting():
-                converter.fields[name] = self.converter(
-                    hints[name], f"{cls.__name__}.{name}", is_key
-                )
+                fields[name] = self.converter(hints[name], f"{cls.__name__}.{name}", is_key)
         self._unfinished = enclosing
         errors.raise_all()
+        converter.define(fields)
         return converter
 
 

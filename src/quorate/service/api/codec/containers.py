@@ -145,23 +145,19 @@ class Keys:
     """Converts the keys of a mapping to and from the strings of a JSON object.
 
     A key whose plain data is a string is that string, and any other key is its JSON: `7`, `[1,2]`.
-    If both kinds are admitted, the JSON follows a `$`, and a string's own leading `$` is doubled.
-
-    Args:
-        converter: The converter of the keys.
-        is_beside_tags: Whether the object must be distinguishable from a tag such as `$tuple`.
+    If both kinds are admitted, the JSON follows a `$`. A string's own leading `$` is always
+    doubled, so that it looks like neither such JSON nor a tag if another release widens the type.
     """
 
-    def __init__(self, converter: Converter, *, is_beside_tags: bool = False) -> None:
+    def __init__(self, converter: Converter) -> None:
         self.converter = converter
         self._is_json = str not in converter.shapes or isinstance(converter, Float)
-        self._is_escaped = not self._is_json and (is_beside_tags or len(converter.shapes) > 1)
 
     def are_unchanged(self, keys: Collection[Any]) -> bool:
         """Return whether all keys are strings that stand for themselves."""
         if str not in self.converter.plain or not set(map(type, keys)) <= {str}:
             return False
-        return not self._is_escaped or "$" not in "".join(keys)
+        return "$" not in "".join(keys)
 
     def dump(self, key: Any, context: Context | None, depth: int) -> str:
         """Return the string of a key. Raises Mismatch."""
@@ -170,14 +166,19 @@ class Keys:
             return to_json(data).decode()
         if type(data) is not str:
             return "$" + to_json(data).decode()
-        return "$" + data if self._is_escaped and data.startswith("$") else data
+        return "$" + data if data.startswith("$") else data
 
     def load(self, text: str, context: Context | None, depth: int) -> Any:
         """Return the key of a string. Raises Mismatch."""
         is_json = self._is_json
-        if self._is_escaped and text.startswith("$"):
+        if not is_json and text.startswith("$"):
             text = text[1:]
             is_json = not text.startswith("$")
+            if is_json and self.converter.shapes == {str}:
+                raise Mismatch(
+                    f"must be {self.converter.expected}, whose leading $ is stored as $$, got "
+                    f"${text:.40}"
+                )
         try:
             data = from_json(text) if is_json else text
         except msgspec.DecodeError:
@@ -196,10 +197,6 @@ class Mapping(Converter):
         self._cls: Any = cls
         self.keys = Keys(keys)
         self.values = values
-
-    def escape_keys(self) -> None:
-        """Keep the keys distinguishable from the tags of a union that contains this mapping."""
-        self.keys = Keys(self.keys.converter, is_beside_tags=True)
 
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
         if type(value) is not self._cls:

@@ -10,6 +10,7 @@ from quorate.service.api.codec.converter import Converter, to_json
 from quorate.service.api.codec.records import Fields, TypedDictionary
 from quorate.service.api.codec.schema import ChoiceKind, Choices, ClassRef, Schema
 from quorate.service.api.codec.unions import Anything, Union
+from quorate.service.api.schema_changes import NO_CHANGES, SchemaChanges
 
 _Enclosing = list[list[Converter]]
 """The members of the types around a type, innermost first."""
@@ -18,11 +19,12 @@ _Enclosing = list[list[Converter]]
 class Description:
     """The schema of some named values, and the converters for which its parts stand.
 
-    Creating a description calls the default factories of nested records.
+    Creating a description calls the constant default factories of nested records.
 
     Args:
         name: What error messages call the owner of the values.
         codecs: The codec of each value. All of them must come from one `Compiler`.
+        changes: What the owner has declared.
 
     Attributes:
         schema: The schema.
@@ -30,9 +32,15 @@ class Description:
         unions: For each class in a union that writes `$type`, that union.
     """
 
-    def __init__(self, name: str, codecs: Mapping[str, Codec]) -> None:
+    def __init__(
+        self, name: str, codecs: Mapping[str, Codec], changes: SchemaChanges = NO_CHANGES
+    ) -> None:
         self.name = name
-        self.schema = Schema({})
+        self.schema = Schema(
+            {},
+            removed=sorted(changes.removed_fields),
+            removed_members=sorted(changes.removed_members),
+        )
         self.classes: dict[str, Fields] = {}
         self.unions: dict[ClassRef, Union] = {}
         self._ids: dict[Fields, str] = {}
@@ -82,14 +90,16 @@ class Description:
         if converter in self._ids:
             return self._ids[converter]
         is_typed_dict = isinstance(converter, TypedDictionary)
-        described = schema.Class([converter.stored_name], {}, is_typed_dict)
+        described = schema.Class(
+            [converter.stored_name], {}, is_typed_dict, removed=sorted(converter.removed)
+        )
         class_id = self._ids[converter] = self.schema.add_class(described)
         self.classes[class_id] = converter
         for name, field in converter.fields.items():
             described.fields[name] = schema.ClassField(
                 self._type(field, []),
                 default=converter.constant_default(name),
-                is_optional=is_typed_dict and name not in converter.required,
+                is_optional=is_typed_dict and converter.attributes[name] not in converter.required,
             )
         return class_id
 

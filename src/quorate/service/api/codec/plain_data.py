@@ -1,4 +1,4 @@
-"""Interprets plain data by its schema alone, before and after a migration.
+"""Interprets plain data by its schema alone, for migrations and for tools.
 
 The release that migrates no longer has the old classes, so it cannot decode the old data. A part
 that does not fit its schema is skipped, so that a migration can repair it.
@@ -6,18 +6,16 @@ that does not fit its schema is skipped, so that a migration can repair it.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from copy import deepcopy
-from typing import Any, NamedTuple
+import functools
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from typing import Any
 
-from msgspec import UNSET
-
-from quorate.errors import BadMessage
-from quorate.service.api.codec.converter import TYPE_KEY, from_json, to_json
+from quorate._util.decoding import DECODE_ERRORS
+from quorate.service.api.codec.converter import TYPE_KEY, from_json
+from quorate.service.api.codec.json_forms import family_of, name_of, shapes_of, untagged_members
 from quorate.service.api.codec.schema import (
     ANY,
-    NONE,
-    Choices,
     Class,
     ClassRef,
     Elements,
@@ -28,195 +26,158 @@ from quorate.service.api.codec.schema import (
     Tuple,
     Type,
     classes_in,
-    is_union,
+    parts_of,
 )
 
+_SHAPES = str, list, dict
+_ENCODED_KEY = "the JSON of a key"
 
-class _Part(NamedTuple):
-    """A string, an array or an object in plain data, with its type, and its class if it has one."""
+
+@dataclass(slots=True)
+class Part:
+    """A string, an array or an object in plain data. Other JSON has only one possible meaning.
+
+    Attributes:
+        path: The way to the part, without indices and keys. Its own parts continue this path.
+        field: The innermost field that contains the part, such as "users" or "User.role".
+        type: The type of the place.
+        data: The plain data.
+        family: What the data would be decoded as, or "" for a record and for unfitting data.
+        record: The class of the data, by which its own parts are found.
+        is_key: Whether the data is the key of a JSON object.
+    """
 
     path: str
+    field: str
     type: Type
     data: Any
+    family: str = ""
     record: Class | None = None
-
-    @property
-    def stands_for_itself(self) -> bool:
-        """Whether the data would be decoded as a `str`, a `list` or a `dict`."""
-        return ANY in self.type or type(self.data).__name__ in map(_name_of, self.type)
+    is_key: bool = False
 
 
-def expanded(schema: Schema, name: str, json: bytes) -> Any:
-    """Return a field's plain data with all stored defaults, and `$type` on each record of a union.
+class PartFinder:
+    """Finds the parts of data that has one schema.
 
-    The result keeps its meaning when a migration replaces the schema.
+    In the fields `only_records_in`, it finds only records and the containers around them.
     """
-    data = from_json(json)
-    for part in _parts_of_field(schema, name, data):
+
+    def __init__(self, schema: Schema, only_records_in: Collection[str] = ()) -> None:
+        self._schema = schema
+        self._untagged = functools.cache(lambda *members: untagged_members(list(members)))
+        self._skipped: set[int] = set()  # the `id` of each type whose data is not searched
+        for name, members in schema.all_fields():
+            if name in only_records_in:
+                self._skip_unless_it_has_records(members)
+
+    def _skip_unless_it_has_records(self, members: Type) -> bool:
+        """Mark a type and the types within it, and return whether the whole type is skipped."""
+        inner = [part for member in members for part in parts_of(member)]
+        are_skipped = list(map(self._skip_unless_it_has_records, inner))
+        if all(are_skipped) and not any(isinstance(it, ClassRef | Recursion) for it in members):
+            self._skipped.add(id(members))
+        return id(members) in self._skipped
+
+    def parts(self, fields: dict[str, Any]) -> Iterator[Part]:
+        """Yield each part of an object before the parts within it. The caller may change it."""
+        for name, members in list(self._schema.fields.items()):
+            if type(fields.get(name)) in _SHAPES and id(members) not in self._skipped:
+                yield from self._parts(Part(name, name, members, fields[name]), [])
+
+    def _parts(self, part: Part, enclosing: list[Type]) -> Iterator[Part]:
+        """Complete and yield a part, and then its own. `enclosing` has the innermost type first."""
+        types = [part.type, *enclosing]
+        if part.type and isinstance(part.type[0], Recursion):
+            types = types[part.type[0].levels :]
+            part.type = types[0]
+        if part.is_key and (json := _json_in_key(part)) is not None:
+            yield from self._parts_of_key(part, json, types[1:])
+            return
+
+        member, content = None, part.data
+        part.record = self._class_of(part)
         if part.record is None:
-            continue
-        if TYPE_KEY in part.data or len(classes_in(part.type)) > 1:
-            part.data[TYPE_KEY] = part.record.names[-1]
-        for key, field in part.record.fields.items():
-            if key not in part.data and field.default is not UNSET:
-                part.data[key] = deepcopy(field.default)
-    return data
+            member, part.family, content = self._member_of(part)
+        yield part
 
+        if part.record is not None:
+            for name, field in part.record.fields.items():
+                if (
+                    type(item := part.data.get(name)) in _SHAPES
+                    and id(field.type) not in self._skipped
+                ):
+                    label = f"{part.record.names[-1]}.{name}"
+                    yield from self._parts(Part(f"{part.path}.{name}", label, field.type, item), [])
+        elif type(content) is not str:
+            for step, item_type, item, is_key in _items_of(member, part.type, content):
+                if type(item) in _SHAPES and id(item_type) not in self._skipped:
+                    inner = Part(part.path + step, part.field, item_type, item, is_key=is_key)
+                    yield from self._parts(inner, types)
 
-class RecordOrigins:
-    """Remembers the stored class of each record in the expanded data of all fields.
+    def _parts_of_key(self, key: Part, json: str, enclosing: list[Type]) -> Iterator[Part]:
+        try:
+            data = from_json(json)
+        except DECODE_ERRORS:
+            return
+        key.family = _ENCODED_KEY
+        yield key
+        if type(data) in _SHAPES:
+            yield from self._parts(Part(key.path, key.field, key.type, data), enclosing)
 
-    A release may turn `Deposit` into `Deposit | Withdrawal`, and also have an unrelated migration.
-    Stored deposits then need a `$type`, which the author of that migration has no reason to add.
-    """
-
-    def __init__(self, schema: Schema, fields: dict[str, Any]) -> None:
-        # The table keeps the data alive, so that no `id` in it can be reused.
-        self._records = {
-            id(part.data): (part.data, part.record.names)
-            for name, data in fields.items()
-            for part in _parts_of_field(schema, name, data)
-            if part.record is not None
-        }
-
-    def add_tags(self, new: Schema, name: str, data: Any) -> None:
-        """Name the class of each remembered record that the new schema would not recognize."""
-        for part in _parts_of_field(new, name, data):
-            if part.record or part.stands_for_itself or id(part.data) not in self._records:
-                continue
-            _, names = self._records[id(part.data)]
-            if TYPE_KEY in part.data and part.data[TYPE_KEY] not in names:
-                continue  # the migration has chosen another class
-            declared = {new.classes[reference.id].names[-1] for reference in classes_in(part.type)}
-            if len(matches := declared.intersection(names)) == 1:
-                part.data[TYPE_KEY] = matches.pop()
-
-
-def require_same_types(name: str, old: Schema, old_json: bytes, new: Schema, data: Any) -> None:
-    """Raise BadMessage if a wider union gives another type to a value that was not migrated."""
-    # A release widens `Decimal` to `Decimal | str`, and its migration does nothing about that.
-    # The new annotation still admits a Decimal, but would read each stored one as a string.
-    suspects = {
-        (part.path, to_json(part.data)): part
-        for part in _parts_of_field(new, name, data)
-        if is_union(part.type) and part.stands_for_itself and not _has_tag(part.data)
-    }
-    if not suspects:
-        return
-    for part in _parts_of_field(old, name, expanded(old, name, old_json)):
-        if part.stands_for_itself:
-            continue
-        suspect = suspects.get((part.path, to_json(part.data)))
-        if suspect is not None and all(_admits(suspect.type, member) for member in part.type):
-            raise BadMessage(
-                f"{part.path} still has {part.data!r:.40}, which was stored as "
-                f"{old.format(part.type)}, and needs a tag in {new.format(suspect.type)}, or else "
-                f"becomes a {type(part.data).__name__}"
-            )
-
-
-def _has_tag(data: Any) -> bool:
-    return type(data) is dict and any(key.startswith("$") for key in data)
-
-
-def _admits(members: Type, member: Member) -> bool:
-    if member == NONE or (ANY in members and not isinstance(member, Choices | ClassRef)):
-        return True
-    return _name_of(member) in map(_name_of, members)
-
-
-def _name_of(member: Member) -> str:
-    match member:
-        case str():
-            return member
-        case Elements() | Pairs() | Choices():
-            return member.name
-        case Tuple():
-            return "tuple"
-    return ""
-
-
-def _parts_of_field(schema: Schema, name: str, data: Any) -> Iterator[_Part]:
-    return _parts(schema, name, [schema.fields.get(name, [])], data)
-
-
-def _parts(schema: Schema, path: str, types: list[Type], data: Any) -> Iterator[_Part]:
-    """Yield `data`, and then each string, array and object within it, with their types.
-
-    `types[0]` is the type of `data`. The other entries are the enclosing types, innermost first, to
-    which a `Recursion` refers.
-    """
-    if type(data) not in (str, list, dict) or not types[0]:
-        return
-    if isinstance(types[0][0], Recursion):
-        types = types[types[0][0].levels :]
-    members = types[0]
-    yield _Part(path, members, data, _class_of(schema, members, data))
-    record = _class_of(schema, members, data)  # the caller may have added a tag
-    if record is not None:
-        for name, field in record.fields.items():
-            yield from _parts(schema, f"{path}.{name}", [field.type], data.get(name))
-    elif type(data) is not str:
-        for step, item_type, item in _items_of(members, data):
-            yield from _parts(schema, path + step, [item_type, *types], item)
-
-
-def _class_of(schema: Schema, members: Type, data: Any) -> Class | None:
-    if type(data) is not dict:
+    def _class_of(self, part: Part) -> Class | None:
+        if type(part.data) is not dict:
+            return None
+        for reference in classes_in(part.type):
+            described = self._schema.classes[reference.id]
+            has_tag = TYPE_KEY in part.data and TYPE_KEY not in described.fields
+            if part.data.get(TYPE_KEY) in described.names or (
+                reference.is_untagged and not has_tag
+            ):
+                return described
         return None
-    for reference in classes_in(members):
-        described = schema.classes[reference.id]
-        if data.get(TYPE_KEY) in described.names or (
-            TYPE_KEY not in data and reference.is_untagged
-        ):
-            return described
-    return None
+
+    def _member_of(self, part: Part) -> tuple[Member | None, str, Any]:
+        """Return the member that a part belongs to, its family, and the data without its tag."""
+        if type(part.data) is dict and len(part.data) == 1:
+            ((tag, content),) = part.data.items()
+            for member in part.type:
+                if tag == f"${name_of(member)}" or (member == ANY and _is_tag(tag)):
+                    return member, tag, content
+        shape = type(part.data)
+        if (untagged := self._untagged(*part.type).get(shape)) is None:
+            return None, "", part.data
+        return untagged, shape.__name__ if untagged == ANY else family_of(untagged), part.data
 
 
-def _items_of(members: Type, data: Any) -> Iterator[tuple[str, Type, Any]]:
-    """Yield the step of the path, the type and the data of each key and item of a container."""
-    if ANY in members:  # each item in `Any` has the same type again
-        items = data.values() if type(data) is dict else data
-        yield from (("[*]", members, item) for item in items)
-        return
-    match _container_of(members, data):
+def _is_tag(key: object) -> bool:
+    if type(key) is not str or key in ("$true", "$false", "$null"):
+        return False
+    return key.startswith("$") and key[1:].isidentifier()
+
+
+def _json_in_key(key: Part) -> str | None:
+    """Return the JSON that a key consists of, unless it is a string. See `containers.Keys`."""
+    text: str = key.data
+    if key.type == ["float"] or not any(str in shapes_of(member) for member in key.type):
+        return text
+    return text[1:] if text.startswith("$") and not text.startswith("$$") else None
+
+
+def _items_of(
+    member: Member | None, members: Type, data: Any
+) -> Iterator[tuple[str, Type, Any, bool]]:
+    """Yield each key and item of a container: its step, its type, its data, and if it is a key."""
+    if member == ANY:  # each item in `Any` has the same type again
+        member = (
+            Pairs("dict", members, members) if type(data) is dict else Elements("list", members)
+        )
+    match member, data:
         case Elements() as container, list(items) | {"items": list(items)}:
-            yield from (("[*]", container.items, item) for item in items)
+            yield from (("[*]", container.items, item, False) for item in items)
         case Tuple() as fixed, list(items):
             for index, (item_type, item) in enumerate(zip(fixed.items, items, strict=False)):
-                yield f"[{index}]", item_type, item
+                yield f"[{index}]", item_type, item, False
         case Pairs() as mapping, dict(pairs):
             for key, item in pairs.items():
-                yield ".keys()[*]", mapping.keys, key
-                yield "[*]", mapping.values, item
-
-
-def _container_of(members: Type, data: Any) -> tuple[Member | None, Any]:
-    """Return the member of a union that `data` belongs to, and the data without its tag."""
-    containers = {
-        _name_of(member): member
-        for member in members
-        if isinstance(member, Elements | Tuple | Pairs)
-    }
-    if type(data) is dict and len(data) == 1:
-        ((tag, content),) = data.items()
-        for name, member in containers.items():
-            if tag == f"${name}" and _can_have_tag(member, members):
-                return member, content
-    # As in `unions`, JSON's own class needs no tag, and nor does the only member of its shape.
-    if (own := containers.get(type(data).__name__)) is not None:
-        return own, data
-    for name, member in containers.items():
-        if name == "deque" or isinstance(member, Pairs) == (type(data) is dict):
-            return member, data
-    return None, data
-
-
-def _can_have_tag(container: Member, members: Type) -> bool:
-    """Check whether another member of a union may have JSON of the same shape as a container.
-
-    Only then does the union use tags. Otherwise, "$set" is an ordinary key of a mapping.
-    """
-    names = list(map(_name_of, members))
-    rivals = (Pairs, ClassRef) if isinstance(container, Pairs) else (Elements, Tuple)
-    return "deque" in names or sum(isinstance(member, rivals) for member in members) > 1
+                yield ".keys()[*]", mapping.keys, key, True
+                yield "[*]", mapping.values, item, False

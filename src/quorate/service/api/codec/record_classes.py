@@ -51,13 +51,13 @@ class Declaration(NamedTuple):
     Attributes:
         name: The name of the attribute.
         make_default: Returns a fresh default, given the values of the other fields.
-        has_factory: Whether the default comes from a function of the user.
+        factory: The function of the user from which the default comes, if any.
         depends_on_fields: Whether that function gets the values of the other fields.
     """
 
     name: str
     make_default: Callable[[Values], Any] | None
-    has_factory: bool = False
+    factory: Callable[..., Any] | None = None
     depends_on_fields: bool = False
 
 
@@ -98,7 +98,7 @@ def declarations(cls: Any) -> Iterator[Declaration]:
     if is_pydantic_model(cls):
         for name, info in cls.model_fields.items():
             make = None if info.is_required() else functools.partial(_model_default, info)
-            yield Declaration(name, make, info.default_factory is not None, _takes_values(info))
+            yield Declaration(name, make, info.default_factory, _takes_values(info))
     elif dataclasses.is_dataclass(cls):
         for field in dataclasses.fields(cls):
             yield _declare(field.name, field.default, field.default_factory)
@@ -285,7 +285,7 @@ def spare_slots(cls: type) -> list[str]:
 
 def _declare(name: str, default: Any, factory: Any) -> Declaration:
     if callable(factory):
-        return Declaration(name, lambda _: factory(), has_factory=True)
+        return Declaration(name, lambda _: factory(), factory)
     if default is dataclasses.MISSING or default is msgspec.NODEFAULT:
         return Declaration(name, None)
     return Declaration(name, lambda _: copy.deepcopy(default))
@@ -301,7 +301,7 @@ def _declare_attrs(cls: type, name: str, default: Any) -> Declaration:
     return Declaration(
         name,
         lambda values: default.factory(record_builder(cls)(values)),
-        has_factory=True,
+        factory=default.factory,
         depends_on_fields=True,
     )
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
 from msgspec import UNSET
@@ -17,22 +16,20 @@ from quorate.service.api.codec.converter import (
     from_json,
     to_json,
 )
+from quorate.service.api.codec.factories import has_constant_default
 from quorate.service.api.codec.hints import stable_name
 from quorate.service.api.codec.record_classes import (
+    Declaration,
     Values,
     declarations,
     is_frozen,
     record_builder,
     require_only_fields,
 )
-from quorate.service.api.schema_changes import changes_of
+from quorate.service.api.schema_changes import changes_of, stored_names
 
-FACTORY_SAMPLES = 20
-"""A default factory counts as constant if this many of its results are equal."""
-UNIX_TIME_MIN = 1e9
 UNSET_KEY = "$unset"
 
-_DATE_OR_TIME = re.compile(r"\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d")
 _MISSING = "has neither a stored value nor a default"
 
 
@@ -40,9 +37,9 @@ class Fields(Converter):
     """A JSON object with one key for each field.
 
     Attributes:
-        fields: The converter of each field, sorted by name. The compiler fills it in later,
-            because a field may refer to its own class.
-        required: The fields without a default.
+        fields: The converter of each field, sorted by its stored name.
+        attributes: The name that each of these fields has in the class.
+        required: The attributes without a default.
         removed: The fields that the class declares as removed.
     """
 
@@ -53,6 +50,18 @@ class Fields(Converter):
         self.expected = stable_name(cls)
         self.fields: dict[str, Converter] = {}
         self.removed = changes_of(cls).removed_fields
+        self.attributes: dict[str, str] = {}
+        self._stored_names: dict[str, str] = {}
+        self._entries: list[tuple[str, str, Converter]] = []
+        self._cls: Any = cls
+
+    def define(self, converters: dict[str, Converter]) -> None:
+        """Set the converter of each attribute. A field may refer to its own class."""
+        self._stored_names = stored_names(self._cls, converters)
+        for attribute, name in sorted(self._stored_names.items(), key=lambda pair: pair[1]):
+            self.fields[name] = converters[attribute]
+            self.attributes[name] = attribute
+            self._entries.append((name, attribute, converters[attribute]))
 
     def constant_default(self, name: str) -> Any:
         """Return the plain data of a field's default, or UNSET unless all records get the same."""
@@ -93,7 +102,6 @@ class RecordConverter(Fields):
         super().__init__(cls)
         self._has_tag = is_named
         self.classes = frozenset({cls})
-        self._cls: Any = cls
         self._declarations = {field.name: field for field in declarations(cls)}
         self.required = frozenset(
             name for name, field in self._declarations.items() if field.make_default is None
@@ -106,15 +114,15 @@ class RecordConverter(Fields):
             raise self.wrong_value(value)
         if context and self._is_mutable:
             context.require_unshared(value)
-        require_only_fields(value, self.fields)
+        require_only_fields(value, self._stored_names)
         depth = deeper(depth)
         data = {TYPE_KEY: self.stored_name} if self._has_tag else {}
         try:
-            for name, converter in self.fields.items():
+            for key, name, converter in self._entries:
                 item = getattr(value, name)
                 if type(item) not in converter.plain:
                     item = converter.dump(item, context, depth)
-                data[name] = item
+                data[key] = item
         except Mismatch as error:
             raise error.within(f".{name}") from None
         except AttributeError:
@@ -131,9 +139,9 @@ class RecordConverter(Fields):
         depth = deeper(depth)
         values = {}
         try:
-            for name, converter in self.fields.items():
-                if name in data:
-                    item = data[name]
+            for key, name, converter in self._entries:
+                if key in data:
+                    item = data[key]
                     if type(item) not in converter.plain:
                         item = converter.load(item, context, depth)
                     values[name] = item
@@ -152,26 +160,25 @@ class RecordConverter(Fields):
     def _missing_value(self, name: str, values: Values, context: Context | None, depth: int) -> Any:
         if context and not context.resolution.makes_defaults:
             defaults = context.resolution.classes[self].defaults
-            if name in defaults:
-                return self.fields[name].load(defaults[name], context, depth)
+            if (key := self._stored_names[name]) in defaults:
+                return self.fields[key].load(defaults[key], context, depth)
         elif make_default := self._declarations[name].make_default:
             return make_default(values)
         raise Mismatch(_MISSING)
 
     def constant_default(self, name: str) -> Any:
-        field, dump = self._declarations[name], self.fields[name].dump
-        if field.make_default is None or field.depends_on_fields:
-            return UNSET
-        try:
-            json = to_json(dump(field.make_default({}), None, 0))
-            if field.has_factory:
-                samples = (field.make_default({}) for _ in range(FACTORY_SAMPLES - 1))
-                varies = any(to_json(dump(sample, None, 0)) != json for sample in samples)
-                if varies or _may_be_clock(from_json(json)):
-                    return UNSET
-            return from_json(json)
-        except Exception:  # the default has another type, or its factory works only in a request
-            return UNSET
+        json = constant_json(self._declarations[self.attributes[name]], self.fields[name])
+        return UNSET if json is None else from_json(json)
+
+
+def constant_json(field: Declaration, converter: Converter) -> bytes | None:
+    """Return the JSON of a field's default, or None unless all instances get the same."""
+    if field.make_default is None or not has_constant_default(field):
+        return None
+    try:
+        return to_json(converter.dump(field.make_default({}), None, 0))
+    except Exception:  # the default has another type, or its class rejects it
+        return None
 
 
 class FieldsSetConverter(RecordConverter):
@@ -181,8 +188,8 @@ class FieldsSetConverter(RecordConverter):
         # A command applies a patch with `exclude_unset`. If all fields came back as set, their
         # defaults would overwrite the values that the patch was meant to leave alone.
         data = super().dump(value, context, depth)
-        if unset := self.fields.keys() - value.model_fields_set:
-            data[UNSET_KEY] = sorted(unset)
+        if unset := self._stored_names.keys() - value.model_fields_set:
+            data[UNSET_KEY] = sorted(self._stored_names[name] for name in unset)
         return data
 
     def load(self, data: Any, context: Context | None, depth: int) -> Any:
@@ -190,20 +197,10 @@ class FieldsSetConverter(RecordConverter):
         stored = dict(data)
         unset = stored.pop(UNSET_KEY, ())
         instance = super().load(stored, context, depth)
-        instance.model_fields_set.intersection_update(stored.keys() - unset)
+        instance.model_fields_set.intersection_update(
+            map(self.attributes.get, stored.keys() - unset)
+        )
         return instance
-
-
-def _may_be_clock(data: Any) -> bool:
-    """Check whether plain data contains a time. Readings of a clock in a row are often equal."""
-    match data:
-        case str():
-            return _DATE_OR_TIME.match(data) is not None
-        case list():
-            return any(map(_may_be_clock, data))
-        case dict():
-            return any(map(_may_be_clock, data.values()))
-    return data is not None and data >= UNIX_TIME_MIN
 
 
 class TypedDictionary(Fields):
@@ -228,9 +225,10 @@ class TypedDictionary(Fields):
         data = {}
         for name, item in value.items():
             try:
-                if type(name) is not str or name not in self.fields:
+                if type(name) is not str or name not in self._stored_names:
                     raise Mismatch(f"is not a key of {self.expected}; declare it there")
-                data[name] = self.fields[name].dump(item, context, depth)
+                key = self._stored_names[name]
+                data[key] = self.fields[key].dump(item, context, depth)
             except Mismatch as error:
                 raise error.within(f"[{name!r:.40}]") from None
         if context and context.partial:
@@ -239,14 +237,14 @@ class TypedDictionary(Fields):
 
     def load(self, data: Any, context: Context | None, depth: int) -> Any:
         self._check_data(data, context)
-        if missing := self.required - data.keys():
+        if missing := self.required.difference(map(self.attributes.get, data)):
             raise Mismatch(_MISSING).within(f"[{min(missing)!r}]")
         depth = deeper(depth)
         value = {}
         for name, item in data.items():
             try:
                 if name in self.fields:
-                    value[name] = self.fields[name].load(item, context, depth)
+                    value[self.attributes[name]] = self.fields[name].load(item, context, depth)
             except Mismatch as error:
                 raise error.within(f"[{name!r}]") from None
         if context:

@@ -18,6 +18,9 @@ from quorate.errors import BadMessage
 ANY = "Any"
 NONE = "None"
 NAME_CHARACTERS_SHOWN = 200
+WRITTEN_BY_MIGRATION = -1
+"""The generation of a field that a migration has created. No release with that migration is older
+than the field, so a release that lacks the field has removed it."""
 
 
 class _Node(msgspec.Struct, omit_defaults=True, forbid_unknown_fields=True, eq=False):
@@ -107,7 +110,25 @@ class ClassField(_Node):
         return self.default is msgspec.UNSET and not self.is_optional
 
 
-class Class(_Node):
+class FieldHistory(_Node, kw_only=True):
+    """When the fields of a class, or those of the object itself, were added and removed.
+
+    The fields that one release adds to a schema have one *generation*, which exceeds all others.
+
+    Attributes:
+        generation: The generation of the fields with which the class was first stored.
+        added: The generation of each later field.
+        removed: The names that any release has had in `removed_fields`.
+        discarded: The fields that an operator has removed. Any release may drop their data.
+    """
+
+    generation: int = 0
+    added: dict[str, int] = {}
+    removed: list[str] = []
+    discarded: list[str] = []
+
+
+class Class(FieldHistory):
     """A class, with all names and all fields that any release has given it."""
 
     names: list[str]
@@ -115,11 +136,16 @@ class Class(_Node):
     is_typed_dict: bool = False
 
 
-class Schema(_Node):
-    """The types of some named values, such as the fields of an object, and their classes."""
+class Schema(FieldHistory):
+    """The types of some named values, such as the fields of an object, and their classes.
+
+    Attributes:
+        removed_members: The names that any release has had in `removed_members`.
+    """
 
     fields: dict[str, Type]
     classes: dict[str, Class] = {}
+    removed_members: list[str] = []
 
     def add_class(self, added: Class) -> str:
         """Add a class, and return its id. Different classes may have the same name."""
@@ -136,13 +162,14 @@ class Schema(_Node):
             for name, field in described.fields.items():
                 yield f"{described.names[-1]}.{name}", field.type
 
-    def has_unions(self) -> bool:
-        """Check whether any place admits several classes, not counting None."""
-        types = [members for _, members in self.all_fields()]
-        for members in types:
-            for member in members:
-                types += parts_of(member)
-        return any(map(is_union, types))
+    def next_generation(self) -> int:
+        """Return the generation for the fields that are added next."""
+        owners: list[FieldHistory] = [self, *self.classes.values()]
+        return 1 + max(max([owner.generation, *owner.added.values()]) for owner in owners)
+
+    def owner(self, class_id: str | None) -> Schema | Class:
+        """Return a class, or for None the schema itself, which has the top-level fields."""
+        return self if class_id is None else self.classes[class_id]
 
     def check(self) -> None:
         """Raise BadMessage if a decoded schema refers to something that it lacks."""

@@ -77,7 +77,6 @@ class Union(Converter):
         # which escapes its keys. Otherwise the dict {"$tuple": []} would come back as a tuple.
         self.shapes.add(dict)
         if isinstance(mapping := self._untagged.pop(dict, None), Mapping):
-            mapping.escape_keys()
             self._untagged[dict] = mapping
         for member in dict.fromkeys(self._by_class.values()):
             name = member.stored_name

@@ -87,11 +87,11 @@ class ChangeFeed:
         fields, deleted, items = dict[str, bytes](), dict[str, list[str]](), dict[str, Table]()
         size = OVERHEAD_BYTES
         for name, write in transaction.writes.items():
-            if (field := self._definition.fields.get(name)) is None:  # only another release has it
-                continue
+            if (field := self._definition.stored_fields.get(name)) is None:
+                continue  # only another release has this field
             if field.items is None or not isinstance(write, UpdateTable) or write.clears:
                 fields[name] = self._document.json(name) or self.copy.runner.default(
-                    self._document, name
+                    self._document, field.name
                 )
                 size += len(fields[name])
                 continue
@@ -154,16 +154,16 @@ class ChangeFeed:
     def _decode(self, stored: _StoredChange) -> ObjectChange[Any]:
         change = ObjectChange[Any]()
         context = Context(stored.resolution)
-        for name, field in self._definition.fields.items():
+        for name, field in self._definition.stored_fields.items():
             if name in stored.fields:
-                change.fields[name] = field.codec.decode(stored.fields[name], context)
+                change.fields[field.name] = field.codec.decode(stored.fields[name], context)
             if field.items is not None:
                 keys, values = field.items
                 if name in stored.deleted:
-                    change.deleted[name] = [keys.decode(key) for key in stored.deleted[name]]
+                    change.deleted[field.name] = [keys.decode(key) for key in stored.deleted[name]]
                 if name in stored.items:
                     items = stored.items[name].items()
-                    change.items[name] = {
+                    change.items[field.name] = {
                         keys.decode(key): values.decode(json, context) for key, json in items
                     }
         return change

@@ -26,9 +26,10 @@ from quorate.service.api.codec import (
 from quorate.service.api.codec.containers import Array, Mapping
 from quorate.service.api.codec.leaves import Choice, Float, Scalar, Text
 from quorate.service.api.codec.record_classes import declarations
+from quorate.service.api.codec.records import constant_json
 from quorate.service.api.codec.type_errors import TypeErrors
 from quorate.service.api.codec.unions import Union
-from quorate.service.api.schema_changes import changes_of
+from quorate.service.api.schema_changes import changes_of, stored_names
 from quorate.service.recipes.replicated import saved_arguments
 from quorate.service.recipes.replicated.commands import MARK
 from quorate.service.recipes.replicated.saved_arguments import ArgumentCodec
@@ -48,6 +49,7 @@ class FieldDefinition:
 
     Attributes:
         name: The name of the field.
+        stored_name: Its name in the store, which differs if the field was renamed.
         label: The names of the class and the field, for messages.
         codec: The encoding of the whole field.
         items: The encoding of single items, if the field is a mapping of any kind.
@@ -58,7 +60,10 @@ class FieldDefinition:
         is_lazy: Whether the field is a `MutableMapping`, whose items are loaded one by one.
     """
 
-    def __init__(self, owner: str, name: str, annotation: Any, compiler: Compiler) -> None:
+    def __init__(
+        self, owner: str, name: str, stored_name: str, annotation: Any, compiler: Compiler
+    ) -> None:
+        self.stored_name = stored_name
         self.name = name
         self.label = f"{owner}.{name}"
         converter = compiler.converter(annotation, self.label)
@@ -146,11 +151,13 @@ class ObjectDefinition:
     Attributes:
         cls: The class.
         name: The name of the class.
+        class_names: Its former names, and then its name.
         changes: What the class has declared with `schema_changes`.
         fields: Its fields, by name.
+        stored_fields: Its fields, by their stored names.
         commands: Its commands, by name.
         build: Creates an instance from the values of all fields, without calling `__init__`.
-        first_defaults: The result of `defaults` when the class was first used.
+        constant_defaults: The JSON of the default of each field; None unless that is constant.
         constructor_error: Why the class cannot be called without arguments; None if it can.
     """
 
@@ -158,17 +165,22 @@ class ObjectDefinition:
         self.cls: type = typing.get_origin(cls) or cls
         self.name = self.cls.__name__
         self.changes = changes_of(self.cls)
+        self.class_names = [*self.changes.former_names, self.name]
         compiler = Compiler()
         self.fields: dict[str, FieldDefinition] = {}
         errors = TypeErrors()
-        for name, annotation in field_annotations(cls).items():
+        annotations = field_annotations(cls)
+        for name, stored_name in stored_names(self.cls, annotations).items():
             with errors.collecting():
-                self.fields[name] = FieldDefinition(self.name, name, annotation, compiler)
+                self.fields[name] = FieldDefinition(
+                    self.name, name, stored_name, annotations[name], compiler
+                )
         for used_class in (self.cls, *compiler.classes):
             with errors.collecting():
                 self._check_declarations(used_class)
         errors.raise_all()
 
+        self.stored_fields = {field.stored_name: field for field in self.fields.values()}
         self.commands = {
             name: CommandDefinition(self.name, name, member)
             for name, member in inspect.getmembers_static(self.cls, inspect.isfunction)
@@ -177,14 +189,21 @@ class ObjectDefinition:
         self.build = record_builder(self.cls)
         self._by_method = {command.method: command for command in self.commands.values()}
         self.constructor_error: str | None = None
-        self.first_defaults = self.defaults()
+        self.defaults()  # rejects a default that cannot be stored
+        self.constant_defaults = {
+            field.name: constant_json(field, self.fields[field.name].codec.converter)
+            for field in declarations(self.cls)
+        }
 
     def _check_declarations(self, cls: type) -> None:
         changes = changes_of(cls)
-        if cls is not self.cls and (changes.migrations or changes.former_names):
+        if cls is not self.cls and (
+            changes.migrations or changes.former_names or changes.removed_members
+        ):
             raise InvalidType(
-                f"only the class of the object can have migrations and former names, got them on "
-                f"the nested {cls.__name__}; add a migration to {self.name} instead"
+                "only the class of the object can have migrations, former names and removed "
+                f"members, got them on the nested {cls.__name__}; declare a migration or the "
+                f"removed members on {self.name} instead"
             )
         if not is_record(cls):
             return

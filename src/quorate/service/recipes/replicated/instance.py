@@ -96,7 +96,7 @@ class TemporaryInstance:
         If the function could change that value, the field is also added to `_fields`, which are
         checked for changes afterwards.
         """
-        loading, source, name = self._loading, self._loading.source, field.name
+        loading, source, name = self._loading, self._loading.source, field.stored_name
         loaded: LoadedField
         if field.is_lazy and source.is_table(name):
             loaded = MappingField(field, loading)
@@ -105,11 +105,11 @@ class TemporaryInstance:
         elif source.size_of(name) < CACHED_FIELD_BYTES:
             loading.caches.by_name.pop(name, None)
             if (json := source.json(name)) is None:
-                self.absent.append(name)
+                self.absent.append(field.name)
             loaded = SmallField(
-                field, loading, json or default(source, name), is_stored=json is not None
+                field, loading, json or default(source, field.name), is_stored=json is not None
             )
-        elif loading.is_read and not self._can_reach(name):
+        elif loading.is_read and not self._can_reach(field.name):
             return _NotLoaded()
         elif field.items is not None and source.is_table(name):
             loaded = DictField(field, loading)
@@ -205,7 +205,8 @@ class TemporaryInstance:
                     id(record.instance): record for item in loaded.items for record in item.partial
                 }
         writes = {
-            loaded.field.name: loaded.encode(value, context) for loaded, value in values.items()
+            loaded.field.stored_name: loaded.encode(value, context)
+            for loaded, value in values.items()
         }
         if context.mutable:
             self._require_unshared(context)
@@ -277,6 +278,15 @@ def would_lose(class_name: str, field: str) -> IncompatibleVersion:
     return IncompatibleVersion(
         f"the call replaces a {class_name} by a new instance, and would lose the stored value of "
         f"{class_name}.{field}, which this process does not know",
-        "upgrade this process, or change the record in place; if you have removed the field, "
-        f"decorate {class_name} with @quorate.schema_changes(removed_fields=[{field!r}])",
+        "upgrade this process, or change the record in place; "
+        + advice_on_removal(class_name, field),
+    )
+
+
+def advice_on_removal(class_name: str, field: str) -> str:
+    """Return how a release can be allowed to drop the values of a field that it does not know."""
+    return (
+        "after a rollback, run `quorate objects remove-fields MODULE:CLASS` with the class of the "
+        f"object; if you have removed the field, decorate {class_name} with "
+        f"@quorate.schema_changes(removed_fields=[{field!r}])"
     )

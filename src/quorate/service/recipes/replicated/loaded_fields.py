@@ -151,12 +151,12 @@ class _CachedField(LoadedField):
 
     def __init__(self, field: FieldDefinition, loading: Loading, codec: Codec) -> None:
         super().__init__(field, loading, codec)
-        self.cache = loading.caches.acquire(field.name, loading.schema)
+        self.cache = loading.caches.acquire(field.stored_name, loading.schema)
         # An earlier function may have kept an item, for example in a global variable, and the
         # program may have changed that item since. This command would then commit that change.
         if not loading.is_read:
             self.cache.evict_changed(is_read=False)
-        self.cache.update(loading.source, field.name, self._fetch, self._decode)
+        self.cache.update(loading.source, field.stored_name, self._fetch, self._decode)
         self.items = self.cache.items
 
     @abc.abstractmethod
@@ -168,7 +168,7 @@ class _CachedField(LoadedField):
         """Decode the item with a stored key or an index."""
 
     def _json(self) -> bytes:
-        return self._loading.source.json(self.field.name) or b""
+        return self._loading.source.json(self.field.stored_name) or b""
 
     def _raise_misfit(self) -> None:
         """Raise the error for stored items that do not form a valid value of the field.
@@ -259,7 +259,7 @@ class DictField(_CachedField):
             self._factory = getattr(self.value, "default_factory", None)
 
     def _fetch(self) -> Table:
-        return self._loading.source.table(self.field.name)
+        return self._loading.source.table(self.field.stored_name)
 
     def _decode(self, position: str, json: bytes) -> DecodedItem:
         decoder = self._loading.decoder

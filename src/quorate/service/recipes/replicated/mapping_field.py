@@ -47,25 +47,25 @@ class MappingField(LoadedField, StoredItems):
         self.items = self._loaded.values()
         self.value = LazyMapping(field.label, self)
         # Nothing else evicts an item that was deleted, if no read goes through the whole mapping.
-        cache = loading.caches.by_name.get(field.name)
-        if cache is not None and cache.size > 2 * loading.source.size_of(field.name):
-            loading.caches.by_name.pop(field.name, None)
+        cache = loading.caches.by_name.get(field.stored_name)
+        if cache is not None and cache.size > 2 * loading.source.size_of(field.stored_name):
+            loading.caches.by_name.pop(field.stored_name, None)
 
     # For the mapping.
 
     def length(self) -> int:
-        return self._loading.source.length(self.field.name)
+        return self._loading.source.length(self.field.stored_name)
 
     def json(self, text: str) -> bytes | None:
         if self._table is not None:
             return self._table.get(text)
-        return self._loading.source.item(self.field.name, text)
+        return self._loading.source.item(self.field.stored_name, text)
 
     def table(self) -> Table:
-        if self.cache is None and self.field.name in self._loading.caches.by_name:
+        if self.cache is None and self.field.stored_name in self._loading.caches.by_name:
             self._use_cache()
         if self._table is None:
-            self._table = self._loading.source.table(self.field.name)
+            self._table = self._loading.source.table(self.field.stored_name)
         return self._table
 
     def key(self, text: str) -> Any:
@@ -104,7 +104,7 @@ class MappingField(LoadedField, StoredItems):
         # The table is fetched again, because `_table` may be older than the version that the cache
         # records. If the event loop has replaced the table since this thread began its scan, later
         # reads would otherwise get the old items until the field changes again.
-        source, name = self._loading.source, self.field.name
+        source, name = self._loading.source, self.field.stored_name
         # The function may stop before it reaches an item that this release cannot decode.
         with contextlib.suppress(IncompatibleVersion):
             cache.update(source, name, lambda: source.table(name), self._decode)
@@ -113,7 +113,7 @@ class MappingField(LoadedField, StoredItems):
         return None
 
     def _use_cache(self) -> None:
-        self.cache = self._loading.caches.acquire(self.field.name, self._loading.schema)
+        self.cache = self._loading.caches.acquire(self.field.stored_name, self._loading.schema)
         for item in self._loaded.values():
             self.cache.add(item)
 

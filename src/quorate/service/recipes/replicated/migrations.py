@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Callable
 from typing import Any
 
@@ -12,55 +11,73 @@ from quorate._util.comparison import first_difference
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import BadMessage, InvalidType, InvalidValue
 from quorate.service.api.codec import Context, Resolution
-from quorate.service.api.codec.plain_data import RecordOrigins, expanded, require_same_types
+from quorate.service.api.codec.migrated_data import MigratedData, Reinterpreted
 from quorate.service.recipes.replicated.definition import ObjectDefinition
-from quorate.service.recipes.replicated.schema_resolver import ResolvedSchema
+from quorate.service.recipes.replicated.schema_resolver import ResolvedSchema, SchemaResolver
 from quorate.service.recipes.replicated.stored_schema import SCHEMA_FIELD, decode_schema
 from quorate.service.recipes.replicated.workspace import Workspace
 
 
 def migrate(
-    name: str, definition: ObjectDefinition, target: ResolvedSchema, workspace: Workspace
-) -> None:
-    """Run the migrations that are due. If one raises, the workspace stays as it was.
+    name: str, definition: ObjectDefinition, resolver: SchemaResolver, workspace: Workspace
+) -> ResolvedSchema:
+    """Run the due migrations, and return the new schema. An error leaves the workspace as it was.
 
     Args:
         name: The name of the object.
         definition: The class.
-        target: The schema of a new object of that class, which replaces the stored one.
+        resolver: Compares that class with schemas.
         workspace: The data.
     """
     stored = decode_schema(workspace.json(SCHEMA_FIELD) or b"")
-    old_fields = {field: workspace.json(field) or b"" for field in workspace.names()}
+    target = decode_schema(_resolved(resolver, None).json)
+    old_names = workspace.names()
     try:
-        data = {field: expanded(stored.types, field, json) for field, json in old_fields.items()}
+        data = {field: msgspec.json.decode(workspace.json(field) or b"") for field in old_names}
+        migrated = MigratedData(stored.types, target.types, data)
     except DECODE_ERRORS as error:
         raise BadMessage(f"object {name!r} has a field that is not JSON: {error}") from None
-    new_types = decode_schema(target.json).types
-    # Only a union needs tags. Each pass over the data makes the other writers wait longer.
-    has_unions = stored.types.has_unions() or new_types.has_unions()
-    origins = RecordOrigins(stored.types, data) if has_unions else None
-    for migration in definition.changes.migrations[len(stored.migrations) :]:
+
+    due, converted = definition.changes.migrations[len(stored.migrations) :], set[str]()
+    for migration in due:
         _run(name, migration, data)
-    if origins is not None:
-        for field, value in data.items():
-            with contextlib.suppress(RecursionError):  # encoding the value reports a cycle
-                origins.add_tags(new_types, field, value)
+        converted.update(definition.changes.converts.get(migration, ()))
+    for field, value in data.items():
+        _require_plain(field, value)
+
+    failure = f"the migrations of object {name!r} were not committed, because after them"
+    advice = "convert or delete that value in a migration"
     try:
-        new_fields = _canonical_fields(definition, target.resolution, data)
-        if has_unions:
-            for field, json in old_fields.items():
-                require_same_types(field, stored.types, json, new_types, data.get(field))
+        migrated.finish(converted)
+        schema = _resolved(resolver, target.encode())
+        for field in data:
+            if field not in target.types.fields:
+                raise BadMessage(f"{field!r:.60} is not a field of {definition.name}")
+        new_fields = _canonical_fields(definition, schema.resolution, data)
+    except Reinterpreted as error:
+        raise InvalidValue(
+            f"{failure} {error}; {advice}, which must also add any tag that a union needs. If the "
+            f"JSON is right as it is, declare converts={{{due[-1].__name__}: [{error.field!r}]}}"
+        ) from None
     except BadMessage as error:
         raise InvalidValue(
-            f"the migrations of object {name!r} were not committed, because after them {error}; "
-            "convert or delete that value in a migration"
+            f"{failure} {error}; {advice}, or list a former field in removed_fields"
         ) from None
-    for field in old_fields:
+    except RecursionError:
+        raise InvalidValue(f"{failure} a value is nested too deeply; {advice}") from None
+
+    for field in old_names:
         workspace.set_field(field, None)
     for field, json in new_fields.items():
         workspace.set_field(field, json)
-    workspace.set_field(SCHEMA_FIELD, target.json)
+    workspace.set_field(SCHEMA_FIELD, schema.json)
+    return schema
+
+
+def _resolved(resolver: SchemaResolver, json: bytes | None) -> ResolvedSchema:
+    schema = resolver.resolve(json)
+    assert schema is not None, "neither a new nor a migrated object has due migrations"
+    return schema
 
 
 def _run(name: str, migration: Callable[..., object], data: dict[str, Any]) -> None:
@@ -89,24 +106,21 @@ def _canonical_fields(
     # load, a mistake in it would leave the object unusable for both. Data that can be loaded is
     # encoded again, because a lookup would miss a key in another spelling, such as a UUID in
     # uppercase.
-    classes = {
-        converter: resolved._replace(unknown=resolved.removed)
-        for converter, resolved in resolution.classes.items()
-    }
-    context = Context(Resolution(classes, {}, makes_defaults=True))
-    fields = definition.defaults()
-    for name, value in data.items():
-        if name in definition.fields:
-            codec = definition.fields[name].codec
-            fields[name] = codec.encode(codec.decode(_plain_json(name, value), context))
-        elif name not in definition.changes.removed_fields:
-            raise BadMessage(f"{name!r:.60} is not a field of {definition.name}")
-    for name in sorted(definition.fields.keys() - fields.keys()):
-        raise BadMessage(f"{definition.fields[name].label} has neither a value nor a default")
+    defaults = definition.defaults()
+    fields = {name: msgspec.json.encode(value) for name, value in data.items()}
+    for name, field in definition.stored_fields.items():
+        if name in fields:
+            context = Context(Resolution(resolution.classes, {}, makes_defaults=True))
+            value = field.codec.decode(fields[name], context)
+            fields[name] = field.codec.encode(value, context if context.partial else None)
+        elif field.name in defaults:
+            fields[name] = defaults[field.name]
+        else:
+            raise BadMessage(f"{field.label} has neither a value nor a default")
     return fields
 
 
-def _plain_json(name: str, value: Any) -> bytes:
+def _require_plain(name: str, value: Any) -> None:
     advice = "a migration must leave only dicts with str keys, lists, str, numbers, bool and None"
     try:
         json = msgspec.json.encode(value)
@@ -115,4 +129,3 @@ def _plain_json(name: str, value: Any) -> bytes:
         raise InvalidType(f"{advice}, but {name} cannot be encoded: {error}") from None
     if difference is not None:
         raise InvalidType(f"{advice}, but {name}{difference.path} is {difference.one!r:.60}")
-    return json

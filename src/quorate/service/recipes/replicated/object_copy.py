@@ -194,7 +194,7 @@ class ObjectCopy(LocalCopy):
             await self._journal.flush()
 
     def _warn_about_contention(self, name: str) -> None:
-        if (field := self.runner.definition.fields.get(name)) is not None:
+        if (field := self.runner.definition.stored_fields.get(name)) is not None:
             self.runner.warn_once(
                 ("conflicts", name),
                 f"most calls conflict with other processes on {field.label}, and are slow because "

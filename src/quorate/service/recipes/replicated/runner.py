@@ -56,7 +56,7 @@ class Runner:
         initial: dict[str, bytes] | None = None,
     ) -> None:
         self.definition = definition
-        self._resolver = SchemaResolver(name, definition, lambda text: self.warn_once(text, text))
+        self._resolver = SchemaResolver(name, definition)
         self._name = name
         self._initial = initial
         self._defaults: dict[str, bytes] | None = None
@@ -80,12 +80,9 @@ class Runner:
 
         Raises the same errors as `resolve`.
         """
-        schema = self.resolve(workspace)
-        if schema is None:
-            schema = self._resolver.resolve(None)
-            assert schema is not None, "a new object needs no migrations"
-            migrate(self._name, self.definition, schema, workspace)
-        return schema
+        return self.resolve(workspace) or migrate(
+            self._name, self.definition, self._resolver, workspace
+        )
 
     # Commands.
 
@@ -149,9 +146,9 @@ class Runner:
     def require_all_fields(self, source: Source) -> None:
         """Raise IncompatibleVersion if an existing object lacks a field that has no default."""
         if source.json(SCHEMA_FIELD) is not None:
-            for name in self.definition.fields:
+            for name, field in self.definition.stored_fields.items():
                 if not source.is_table(name) and source.json(name) is None:
-                    self.default(source, name)
+                    self.default(source, field.name)
 
     def default(self, source: Source, name: str) -> bytes:
         """Return the JSON for a field that is not stored.
@@ -235,16 +232,16 @@ class Runner:
         return self.read(workspace, function, args, kwargs)
 
     def _has_varying_default(self, source: Source, absent: list[str]) -> bool:
-        """Check whether an existing object lacks a field whose default differs between copies."""
+        """Check whether an existing object lacks a field whose default is not constant."""
         if source.json(SCHEMA_FIELD) is None:
             return False
-        first = self.definition.first_defaults
-        return any(self.default(source, name) != first.get(name) for name in absent)
+        constants = self.definition.constant_defaults  # the constructor may still replace them
+        return any(self.default(source, name) != constants[name] for name in absent)
 
     # Warnings.
 
     def _warn_about_large_fields(self, source: Source) -> None:
-        for name, field in self.definition.fields.items():
+        for name, field in self.definition.stored_fields.items():
             if not field.is_lazy and (size := source.size_of(name)) >= LARGE_FIELD_BYTES:
                 self.warn_once(
                     ("large", name),

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import shlex
 from typing import NamedTuple
 
 from quorate.errors import BadMessage, InvalidType
 from quorate.service.api.codec import Resolution
-from quorate.service.api.codec.compatibility import SchemaConflict, SchemaMerge
+from quorate.service.api.codec.compatibility import SchemaConflict, SchemaMerge, UnknownField
 from quorate.service.api.codec.description import Description
 from quorate.service.api.codec.schema import Schema
 from quorate.service.api.errors import IncompatibleVersion
@@ -24,11 +24,13 @@ class ResolvedSchema(NamedTuple):
         json: The schema that must be stored together with anything that this release writes.
         resolution: How this release reads the data.
         decoder: Decodes items by that resolution.
+        unknown_fields: The stored fields whose data this release must keep without knowing them.
     """
 
     json: bytes
     resolution: Resolution
     decoder: ItemDecoder
+    unknown_fields: list[UnknownField]
 
 
 class SchemaResolver:
@@ -37,20 +39,15 @@ class SchemaResolver:
     Args:
         name: The name of the object.
         definition: The class.
-        warn: Called with a warning for each change of the class that is compatible with the stored
-            schema, but may be a mistake.
     """
 
-    def __init__(
-        self, name: str, definition: ObjectDefinition, warn: Callable[[str], None]
-    ) -> None:
+    def __init__(self, name: str, definition: ObjectDefinition) -> None:
         self._name = name
         self._definition = definition
-        self._warn = warn
-        self._class_names = [*definition.changes.former_names, definition.name]
+        self._class_names = definition.class_names
         self._migrations = [migration.__name__ for migration in definition.changes.migrations]
-        codecs = {name: field.codec for name, field in definition.fields.items()}
-        self._description = Description(definition.name, codecs)
+        codecs = {name: field.codec for name, field in definition.stored_fields.items()}
+        self._description = Description(definition.name, codecs, definition.changes)
         self._known: dict[bytes | None, ResolvedSchema] = {}
 
     def resolve(self, json: bytes | None) -> ResolvedSchema | None:
@@ -85,7 +82,7 @@ class SchemaResolver:
         # A renamed class may also have gained fields, or lost some. If both the name and the fields
         # differ otherwise, two programs have probably chosen the same name for their objects.
         stored_fields = stored.types.fields.keys() - self._definition.changes.removed_fields
-        own_fields = self._definition.fields.keys()
+        own_fields = self._definition.stored_fields.keys()
         if (stored_fields & own_fields) and (
             stored_fields <= own_fields or own_fields <= stored_fields
         ):
@@ -94,7 +91,8 @@ class SchemaResolver:
         raise InvalidType(
             f"object {self._name!r} is a {class_name}, got {self._definition.name}, which has "
             "other fields; choose another name for the object, or, if you have renamed the class, "
-            f"decorate it with @quorate.schema_changes(former_names=[{class_name!r}])"
+            f"decorate it with @quorate.schema_changes(former_names=[{class_name!r}]). "
+            + self._advice_on_deletion()
         )
 
     def _has_due_migrations(self, stored: StoredSchema) -> bool:
@@ -117,20 +115,26 @@ class SchemaResolver:
         return len(stored.migrations) < len(self._migrations)
 
     def _merge(self, stored: StoredSchema) -> ResolvedSchema:
-        removed_fields = self._definition.changes.removed_fields
         try:
-            merge = SchemaMerge(stored.types, self._description, removed_fields)
+            merge = SchemaMerge(stored.types, self._description)
+            merge.require_no_rename()
         except SchemaConflict as conflict:
+            declaration = conflict.declaration and f"{conflict.declaration}; otherwise, "
             raise IncompatibleVersion(
                 f"object {self._name!r} does not fit its class, because {conflict}",
-                "undo that change, or convert the data with "
-                "@quorate.schema_changes(migrations=[...])",
+                f"{declaration}undo that change, or convert the data with "
+                f"@quorate.schema_changes(migrations=[...]). {self._advice_on_deletion()}",
             ) from None
-        for warning in merge.warnings:
-            self._warn(warning)
+
         # Operators are shown the last name, so a former name must not be appended.
         former = [name for name in self._class_names[:-1] if name not in stored.class_names]
         class_names = list(dict.fromkeys([*former, *stored.class_names, self._definition.name]))
         merged = StoredSchema(class_names, stored.migrations, merge.schema)
         decoder = ItemDecoder(self._definition.name, merge.resolution)
-        return ResolvedSchema(merged.encode(), merge.resolution, decoder)
+        return ResolvedSchema(merged.encode(), merge.resolution, decoder, merge.unknown_fields())
+
+    def _advice_on_deletion(self) -> str:
+        return (
+            "To start from scratch and lose the object's data, run "
+            f"`quorate objects delete {shlex.quote(self._name)} --yes`"
+        )

@@ -17,6 +17,7 @@ from types import NoneType
 from typing import Any
 
 from quorate.service.api.codec.record_classes import declarations, is_record
+from quorate.service.api.schema_changes import stored_names
 
 TypeChecksums = dict[int, int]
 
@@ -50,11 +51,11 @@ def _typed_paths(value: Any, group: int, path: str) -> Iterator[tuple[int, str]]
     if cls not in (list, dict):
         yield group, f"{path}:{_stable_name(cls)}"
     if is_record(cls):
-        names = [field.name for field in declarations(cls)]
-        fields_group = _checksum(path, *names)
+        names = stored_names(cls, [field.name for field in declarations(cls)])
+        fields_group = _checksum(path, *names.values())
         yield fields_group, ""  # the group must exist even if all fields have JSON's own types
-        for name in names:
-            yield from _typed_paths(getattr(value, name), fields_group, f"{path}.{name}")
+        for name, stored in names.items():
+            yield from _typed_paths(getattr(value, name), fields_group, f"{path}.{stored}")
     elif isinstance(value, dict):
         for key, item in value.items():
             if type(key) is not str:

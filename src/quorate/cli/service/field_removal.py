@@ -1,0 +1,118 @@
+"""`quorate objects remove-fields`: completes the rollback of a release that has added fields."""
+
+from __future__ import annotations
+
+import contextlib
+import sys
+from collections.abc import Iterator
+from typing import Annotated, Any
+
+from quorate._util import terminal
+from quorate._util.escaping import escaped, shortened
+from quorate._util.parameters import Argument, Json, Option
+from quorate._util.sizes import format_count
+from quorate.cli.service.connection import connect
+from quorate.cli.service.object_check import CHECK_FAILED, import_class
+from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.errors import UsageError
+from quorate.service.admin.field_removal import FieldRemoval, plan_removal
+from quorate.service.api.errors import IncompatibleVersion, PermissionDenied
+from quorate.service.client.async_client import core_of
+from quorate.service.client.blocking.client import async_client_of, loop_of
+from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.recipes.replicated.examination import ExaminationAborted
+from quorate.service.recipes.state_machine.inspection import MESSAGE_CHARACTERS_SHOWN
+from quorate.service.recipes.state_machine.log import MachineLog
+
+_COLUMNS = "object", "field", "values", "example"
+
+
+def remove_fields_command(
+    target: Annotated[
+        str, Argument(metavar="MODULE:CLASS", help="The class in the release that is running.")
+    ],
+    names: Annotated[
+        list[str] | None,
+        Argument(metavar="NAME…", help="The objects. Default: all objects of the class."),
+    ] = None,
+    yes: Annotated[bool, Option(help="Confirm that the listed values may be lost.")] = False,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
+    timeout: Timeout = 5.0,
+    json: Json = False,
+) -> int:
+    """Complete a rollback: mark the stored fields that a class does not know as removed.
+
+    Until then, a call that could lose a value of such a field is rejected. The command lists the
+    fields, counts the values that may be lost, and asks before it changes anything. Without a
+    terminal, it needs --yes.
+
+    Stop the newer release first, because its next call protects its fields again. The older
+    release can keep running.
+
+    The exit code is 1 if an object was left out because of an error, or if none was found.
+    """
+    with contextlib.redirect_stdout(sys.stderr):  # the module may print
+        definition = import_class(target)
+    failed: list[str] = []
+    with connect(endpoints, timeout, namespace) as client:
+        core, loop = core_of(async_client_of(client)), loop_of(client)
+        found = []
+        for name in terminal.progress(names or client.list_objects(""), escaped):
+            with _reporting_errors(name, failed):
+                log = MachineLog(core, name, None)
+                work = plan_removal(
+                    log, definition, skips_other_classes=not names, is_limited=not names
+                )
+                if (removal := loop.call(work)) is not None:
+                    found.append(removal)
+
+        removals = [removal for removal in found if removal.losses]
+        _print_losses(removals, json)
+        if removals and not yes:
+            _require_confirmation()
+        for removal in removals:
+            with _reporting_errors(removal.log.name, failed):
+                loop.call(removal.commit())
+
+    if not found:
+        terminal.warn(
+            f"Found no object that fits {definition.name}. Check the store and the namespace."
+        )
+    elif not json:
+        changed = sum(removal.log.name not in failed for removal in removals)
+        terminal.say(f"Removed fields in {changed} of {format_count(len(found), 'object')}.")
+    return CHECK_FAILED if failed or not found else 0
+
+
+@contextlib.contextmanager
+def _reporting_errors(name: str, failed: list[str]) -> Iterator[None]:
+    """Report an error that concerns only one object, so that the others are still handled."""
+    try:
+        yield
+    except (ExaminationAborted, IncompatibleVersion, PermissionDenied, UsageError) as error:
+        failed.append(name)
+        reason = shortened(str(error), MESSAGE_CHARACTERS_SHOWN)
+        terminal.warn(escaped(f"{name} was left out: {reason}"))
+
+
+def _print_losses(removals: list[FieldRemoval], json: bool) -> None:
+    rows: list[tuple[Any, ...]] = [
+        (removal.log.name, str(loss.field), loss.values, loss.example)
+        for removal in removals
+        for loss in removal.losses
+    ]
+    if json:
+        terminal.print_json([dict(zip(_COLUMNS, row, strict=True)) for row in rows])
+    elif rows:
+        terminal.table(_COLUMNS, ([escaped(str(cell)) for cell in row] for row in rows))
+
+
+def _require_confirmation() -> None:
+    if sys.stdin.isatty():
+        sys.stdout.flush()
+        question = "These values may be lost permanently. Remove the fields? [y/N] "
+        print(question, end="", file=sys.stderr, flush=True)
+        if sys.stdin.readline().strip().lower() in ("y", "yes"):
+            return
+    raise UsageError("nothing was changed; if the listed values may be lost, confirm with --yes")
