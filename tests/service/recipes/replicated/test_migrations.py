@@ -195,3 +195,11 @@ def test_a_result_that_is_not_json_is_rejected(annotation: Any, key: Any) -> Non
     old = shop(annotation, {})
     with pytest.raises(quorate.InvalidType, match="value"):
         SharedObject(old).call(migrated(old, link))
+
+
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_an_unrelated_migration_does_not_hide_a_rename(is_nested: bool) -> None:
+    kinds = [record("Shop", banned=(bool, False)), record("Shop", is_banned=(bool, False))]
+    old, new = (shop(kind, kind()) if is_nested else kind for kind in kinds)
+    with pytest.raises(IncompatibleVersion, match="renamed_fields"):
+        SharedObject(old).call(migrated(new, change_nothing))
