@@ -63,10 +63,19 @@ class Timers:
         armed.handle = loop.call_at(due_s, self._wake, name, armed)
         armed.handle_s = due_s
 
-    def _wake(self, name: Name, armed: _Armed) -> None:
+    def _due_s(self, name: Name, armed: _Armed) -> float:
         extension = self.extensions.get(name[1])
-        due_s = armed.deadline_s + (0.0 if extension is None else extension())
-        if asyncio.get_running_loop().time() + CLOCK_S < due_s:
+        return max(armed.deadline_s + (0.0 if extension is None else extension()), armed.handle_s)
+
+    def _wake(self, name: Name, armed: _Armed) -> None:
+        due_s = self._due_s(name, armed)
+        # The event loop orders the handles, but a postponed timer keeps its earlier handle. After a
+        # pause, many timers are overdue at once, and each must wait for those with earlier
+        # deadlines, whose handlers may cancel it.
+        if asyncio.get_running_loop().time() + CLOCK_S < due_s or any(
+            other is not armed and other.handle_s < due_s and self._due_s(other_name, other) < due_s
+            for other_name, other in self._armed.items()
+        ):
             self._schedule(name, armed, due_s)
             return
         del self._armed[name]

@@ -1,0 +1,22 @@
+"""Timers fire in the order of their deadlines."""
+
+import asyncio
+
+from quorate.runtime.timers import Timers
+from support.waiting import eventually
+
+
+def test_postponed_and_extended_timers_keep_their_order_after_a_pause() -> None:
+    async def pause() -> None:
+        timers = Timers(lambda _role, timer: fired.append(timer))
+        timers.extensions["c"] = lambda: 2500
+        for timer, after_s in [("b", 600), ("c", 500), ("a", 1000), ("b", 2000), ("d", 4000)]:
+            timers.set("node", timer, (after_s * 1000, after_s * 1000))
+        loop = asyncio.get_running_loop()
+        time = loop.time
+        loop.time = lambda: time() + 5000
+        await eventually(lambda: len(fired) == 4)
+
+    fired: list[str] = []
+    asyncio.run(pause())
+    assert fired == list("abcd")
