@@ -142,6 +142,18 @@ def pytest_runtest_setup() -> None:
     gc.freeze()
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_teardown(item: pytest.Item) -> Generator[None]:
+    """Keep pytest from reusing the name of a `tmp_path` that it has removed after a passed test.
+
+    The background process of a folder, or a cache of imports, may still refer to that path.
+    """
+    path = (getattr(item, "funcargs", None) or {}).get("tmp_path")
+    yield
+    if path is not None:
+        path.mkdir(exist_ok=True)
+
+
 @pytest.fixture(scope="session", autouse=True)
 def _heap_stays_frozen() -> Iterator[None]:
     """`simulate` freezes the heap for its runs and unfreezes all of it afterwards, which would

@@ -17,17 +17,20 @@ FILES = {
     "conftest.py": """
 import os
 from support import tiers
-tiers.MEASURED_AS_SLOW.add("test_mixed.py::test_measured")
+tiers.MEASURED_AS_SLOW.update(["test_mixed.py::test_measured", "test_mixed.py::test_property"])
 def pytest_configure(config):
     config.pluginmanager.register(tiers.TierTests(tiers.Tier(os.environ["TIER"])))
 """,
     "test_mixed.py": """
 import pytest
+from hypothesis import given, strategies
 from support.prerequisites import program
 @pytest.fixture
 def browser(): ...
 def test_page(browser): ...
 def test_measured(): ...
+@given(strategies.none())
+def test_property(value): ...
 def test_unmarked(): program("git")
 @pytest.mark.slow("long", "kept")
 @pytest.mark.essential("kept")
@@ -43,7 +46,7 @@ def test_case(name): ...
 @pytest.mark.parametrize(
     ("tier", "passed", "failed"),
     [
-        ("quick", "case[plain] case[kept]", ["unmarked"]),
+        ("quick", "property case[plain] case[kept]", ["unmarked"]),
         ("rest", "page measured case[long] case[tool] case[psycopg-async] file", []),
     ],
     ids=["quick", "rest"],

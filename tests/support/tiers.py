@@ -51,10 +51,17 @@ def tier_of(item: pytest.Item) -> Tier:
     )
     if is_external or _is_file_of_rest(item.path):
         return Tier.REST
-    is_slow = is_marked(item, "slow") or item.nodeid.partition("[")[0] in MEASURED_AS_SLOW
+    is_slow = is_marked(item, "slow") or _is_measured_as_slow(item)
     if is_slow and not is_marked(item, "essential"):
         return Tier.REST
     return Tier.QUICK
+
+
+def _is_measured_as_slow(item: pytest.Item) -> bool:
+    # The limit of CPU time is for one case. A property test runs about a hundred examples as one
+    # case, so nearly all of them exceed that limit. Only a mark moves such a test.
+    is_property_test = getattr(getattr(item, "obj", None), "is_hypothesis_test", False)
+    return not is_property_test and item.nodeid.partition("[")[0] in MEASURED_AS_SLOW
 
 
 class TierTests:
