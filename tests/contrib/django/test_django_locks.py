@@ -8,6 +8,7 @@ from unittest import mock
 import pytest
 
 from quorate.contrib.django import locks
+from quorate.service.recipes.locks.lock_ownership import Hold
 from support.contrib.django_project import manage, write_project
 from support.servers.server import HOST, Database
 
@@ -221,7 +222,22 @@ def test_a_transaction_takes_a_lock_again_without_queuing_only_if_it_is_still_he
     with mock.patch.object(locks, "connections", mock.Mock(all=lambda **_: [connection])):
         assert scope.defer(contender, contender.release)
         contender.held = is_held
-        assert scope.reclaim(contender.spec) is (contender if is_held else None)
+        hold = Hold(mock.Mock(spec_set=["spec"]), None, in_block=True)
+        hold.contender.spec = contender.spec
+        assert scope.reclaim(hold) == (hold.contender is contender) == is_held
+
+
+def test_an_interrupted_release_does_not_keep_the_other_locks_of_a_transaction() -> None:
+    block = mock.Mock(_from_testcase=False)
+    connection = mock.Mock(closed_in_transaction=False, in_atomic_block=True, atomic_blocks=[block])
+    releases = [mock.Mock(side_effect=[KeyboardInterrupt, None]), mock.Mock()]
+    scope = locks.TransactionScope()
+    with mock.patch.object(locks, "connections", mock.Mock(all=lambda **_: [connection])):
+        for release in releases:
+            assert scope.defer(mock.Mock(), release)
+        with pytest.raises(KeyboardInterrupt):
+            scope.end(connection)
+    assert [release.call_count for release in releases] == [2, 1]
 
 
 WITHOUT_APP = """

@@ -23,7 +23,8 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 from quorate.errors import InvalidType
 from quorate.service.api.errors import LockLost
 from quorate.service.client.blocking.lock import set_lock_scope
-from quorate.service.recipes.locks.lock_queue import Contender, LockSpec
+from quorate.service.recipes.locks.lock_ownership import Hold
+from quorate.service.recipes.locks.lock_queue import Contender
 from quorate.service.sql.drivers import in_transaction
 
 
@@ -42,21 +43,22 @@ class TransactionScope:
             self._deferred.setdefault(connection, {})[contender] = release
         return bool(waiting_for)
 
-    def reclaim(self, spec: LockSpec) -> Contender | None:
-        """Cancel the deferred release of this lock, if there is one, and return its holder.
+    def reclaim(self, hold: Hold) -> bool:
+        """Move the caller's deferred acquisition of this lock to `hold`; False if there is none.
 
         Without this, a view that calls a locked function twice would wait for its own commit.
         """
-        entries = self._own_entries()
+        entries, spec = self._own_entries(), hold.contender.spec
         for contender in [contender for entry in entries for contender in entry]:
             own = contender.spec
             # The lease may have expired since the first block, and another process may hold the
             # lock now. The second block must then queue, or it would run beside that holder.
             if (own.core, own.prefix) == (spec.core, spec.prefix) and contender.held:
+                hold.contender = contender  # first, so that an interrupt cannot lose the lock
                 for entry in entries:
                     entry.pop(contender, None)
-                return contender
-        return None
+                return True
+        return False
 
     def check(self, connection: Any) -> None:
         """Before a commit: roll back and raise LockLost if one of the locks has been lost."""
@@ -73,7 +75,16 @@ class TransactionScope:
 
     def end(self, connection: Any) -> None:
         """After a transaction: release the locks that no other transaction still needs."""
-        for contender, release in self._deferred.pop(connection, {}).items():
+        releases = self._deferred.get(connection, {})
+        try:
+            self._release(connection, releases)
+        except BaseException:  # after an interrupt, the remaining locks would be renewed forever
+            self._release(connection, releases)
+            raise
+
+    def _release(self, connection: Any, releases: dict[Contender, Callable[[], None]]) -> None:
+        self._deferred.pop(connection, None)
+        for contender, release in releases.items():
             if not any(contender in entry for entry in self._own_entries()):
                 release()
 

@@ -252,6 +252,11 @@ class _Batch:
         self._members.pop(renewal, None)
         if not self._members:
             self._timer.cancel()
+            # Otherwise, the weak dictionary's callback would run in whichever thread collects the
+            # batch, and Python would ignore a Ctrl-C or a time limit that arrived at that moment.
+            key = id(self.loop), self._ttl_s
+            if self._newest.get(key) is self:
+                del self._newest[key]
 
     def _accepts(self, count: int, due_at: float) -> bool:
         """Return whether there is room for more leases, whose renewal is due by `due_at`."""

@@ -12,6 +12,7 @@ from contextvars import ContextVar
 from typing import Any, TypeVar
 from weakref import WeakValueDictionary
 
+from quorate._util.interrupts import reraise_interrupt
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.values import (
@@ -189,7 +190,8 @@ async def run_atomically(
             result = await attempt.call(function)
         except ServiceError:
             raise
-        except Exception:
+        except Exception as error:
+            reraise_interrupt(error)  # a retry would swallow the caller's time limit
             if await attempt.reads_were_consistent():
                 raise  # the error is the function's own
         else:

@@ -9,6 +9,7 @@ from unittest import mock
 import pytest
 
 import quorate
+from quorate._util.threads import Event
 from quorate.service.api.codec.records import RecordConverter
 from quorate.service.recipes.replicated import document, thread_reads
 from quorate.service.recipes.replicated.decoded_items import DecodedItem
@@ -190,19 +191,24 @@ def test_a_read_waits_for_the_end_of_a_commit(monkeypatch: pytest.MonkeyPatch) -
 @pytest.mark.parametrize(
     "make_progress",
     [
-        lambda shared: shared.unlock(),
+        lambda shared: shared.unlock(shared._queue[0]),
         lambda shared: shared.acquire("tasks", b"").add(DecodedItem("a", "a", b"1", 1)),
     ],
     ids=["other reads", "decoding"],
 )
 def test_a_thread_waits_for_the_caches_while_others_make_progress(make_progress: Any) -> None:
-    def acquire(**_options: Any) -> bool:
+    def wait(_timeout: float) -> bool:
         make_progress(shared)
-        return next(results)
+        if ticket.wait.call_count == len(ahead):
+            for other in ahead:
+                shared.unlock(other)
+        return ticket.set.called
 
-    shared, results = thread_reads._SharedCaches(), iter([False, False, False, True])
-    shared._lock = mock.Mock(acquire=acquire)
-    assert shared.lock()
+    shared, ahead = thread_reads._SharedCaches(), [Event() for _ in range(3)]
+    shared._queue += ahead
+    ticket = mock.Mock(**{"wait.side_effect": wait})
+    assert shared.lock(ticket)
+    assert ticket.set.called
 
 
 def test_a_thread_gives_up_behind_a_stalled_one_but_takes_a_free_lock(
@@ -210,9 +216,11 @@ def test_a_thread_gives_up_behind_a_stalled_one_but_takes_a_free_lock(
 ) -> None:
     monkeypatch.setattr(thread_reads, "STALL_S", 0)
     shared = thread_reads._SharedCaches()
-    with shared._turnstile:
-        assert not shared.lock()
-    assert shared.lock()
+    stalled = Event()
+    assert shared.lock(stalled)
+    assert not shared.lock(Event())
+    shared.unlock(stalled)
+    assert shared.lock(Event())
 
 
 def test_a_read_of_two_fields_locks_the_caches_once() -> None:
@@ -220,4 +228,4 @@ def test_a_read_of_two_fields_locks_the_caches_once() -> None:
     caches = thread_reads._CachesOfRead(shared)
     assert {name: caches.acquire(name, b"") for name in "ab"} == shared.by_name
     caches.release()
-    assert shared.lock()
+    assert shared.lock(Event())

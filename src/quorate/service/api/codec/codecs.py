@@ -7,6 +7,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.interrupts import reraise_interrupt
 from quorate.errors import BadMessage, InvalidType, InvalidValue, QuorateError
 from quorate.service.api.codec.compiler import Compiler
 from quorate.service.api.codec.containers import Array, DefaultMapping, FixedTuple, Keys, Mapping
@@ -164,6 +165,7 @@ def _has_defaultdict(converter: Converter, visited: set[Converter]) -> bool:
 
 
 def _rejection(name: str, error: Exception) -> QuorateError:
+    reraise_interrupt(error)
     if isinstance(error, Mismatch):
         error_class = InvalidValue if isinstance(error, Unrepresentable) else InvalidType
         return error_class(f"{name}{error.path} {error}")
@@ -176,6 +178,7 @@ def _rejection(name: str, error: Exception) -> QuorateError:
 
 
 def _bad_message(name: str, error: Exception) -> BadMessage:
+    reraise_interrupt(error)
     if isinstance(error, Mismatch):
         return BadMessage(f"{name}{error.path} {error}")
     if isinstance(error, RecursionError):

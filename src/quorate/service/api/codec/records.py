@@ -6,6 +6,7 @@ from typing import Any
 
 from msgspec import UNSET
 
+from quorate._util.interrupts import reraise_interrupt
 from quorate.service.api.codec.converter import (
     TYPE_KEY,
     Context,
@@ -177,7 +178,8 @@ def constant_json(field: Declaration, converter: Converter) -> bytes | None:
         return None
     try:
         return to_json(converter.dump(field.make_default({}), None, 0))
-    except Exception:  # the default has another type, or its class rejects it
+    except Exception as error:  # the default has another type, or its class rejects it
+        reraise_interrupt(error)
         return None
 
 

@@ -24,7 +24,7 @@ from quorate.service.api.values import Duration, as_bytes, optional_seconds, req
 from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, core_of
 from quorate.service.client.async_state_machine import S
 from quorate.service.client.blocking.background_jobs import BackgroundJobs
-from quorate.service.client.blocking.group import Group, joined_group
+from quorate.service.client.blocking.group import Group, GroupBlock
 from quorate.service.client.blocking.jobs import Jobs
 from quorate.service.client.blocking.lease import Lease
 from quorate.service.client.blocking.lock import Lock
@@ -1315,7 +1315,7 @@ class Client:
             [{'url': 'http://host1:8000'}]
         """
         # Custom body: the result is a context manager.
-        return joined_group(
+        return GroupBlock(
             self._loop, self._async.join_group(group, info, messages=messages, ttl=ttl)
         )
 

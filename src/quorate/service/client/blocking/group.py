@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import Awaitable, Iterator
+from collections.abc import Awaitable
 from typing import Generic, Self
 
+from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, Unavailable
 from quorate.service.api.values import Duration, optional_seconds
 from quorate.service.client.async_group import AsyncGroup
+from quorate.service.client.blocking.loop_block import LoopBlock
 from quorate.service.client.blocking.loop_thread import LoopThread
+from quorate.service.client.blocking.with_statement import calling_statement, guarded_exit
 from quorate.service.recipes.multicast.events import (
     Excluded,
     GroupMember,
@@ -20,13 +23,26 @@ from quorate.service.recipes.multicast.events import (
 )
 
 
-@contextlib.contextmanager
-def joined_group(
-    loop: LoopThread, block: contextlib.AbstractAsyncContextManager[AsyncGroup[M]]
-) -> Iterator[Group[M]]:
-    """Enter the block of `AsyncClient.join_group` for the duration of a `with` block."""
-    with loop.within(block) as group:
-        yield Group(loop, group)
+class GroupBlock(Generic[M]):
+    """Enters the block of `AsyncClient.join_group` for the duration of a `with` block."""
+
+    _block: LoopBlock[AsyncGroup[M]]
+
+    def __init__(
+        self, loop: LoopThread, manager: contextlib.AbstractAsyncContextManager[AsyncGroup[M]]
+    ) -> None:
+        self._loop = loop
+        self._unused = [manager]
+
+    def __enter__(self) -> Group[M]:
+        if not self._unused:
+            raise UsageError("a group's block can be entered only once; call join_group() again")
+        self._block = LoopBlock(self._loop, self._unused.pop())
+        return Group(self._loop, self._block.enter(calling_statement()))
+
+    @guarded_exit
+    def __exit__(self, error_class: type[BaseException] | None, *_: object) -> None:
+        self._block.exit(error_class)
 
 
 async def _unknown_if_cancelled(send: Awaitable[None]) -> None:

@@ -13,11 +13,13 @@ from collections.abc import Callable
 from typing import ClassVar, ParamSpec, Protocol, Self, TypeVar
 from weakref import WeakKeyDictionary
 
+from quorate._util.interrupts import reraise_interrupt
 from quorate.errors import InvalidType
 from quorate.service.api.errors import LockLost, RequestFailed
 from quorate.service.api.values import Duration, require_callable
 from quorate.service.client.blocking.lock_changes import LockChanges
 from quorate.service.client.blocking.loop_thread import LoopThread
+from quorate.service.client.blocking.with_statement import calling_statement, guarded_exit
 from quorate.service.recipes.locks.lock_base import BaseLock, wait_seconds
 from quorate.service.recipes.locks.lock_ownership import Hold, Owner, own_leases
 from quorate.service.recipes.locks.lock_queue import Contender, LockSpec, is_locked
@@ -38,8 +40,8 @@ class LockScope(Protocol):
     def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
         """Take over the duty to call `release`, or return False to have it called now."""
 
-    def reclaim(self, spec: LockSpec) -> Contender | None:
-        """Cancel the caller's deferred release of this lock, if any, and return its holder."""
+    def reclaim(self, hold: Hold) -> bool:
+        """Move the caller's deferred acquisition of this lock to `hold`; False if there is none."""
 
 
 class _BlockScope:
@@ -62,8 +64,8 @@ class _BlockScope:
             )
         return False
 
-    def reclaim(self, spec: LockSpec) -> Contender | None:
-        return None
+    def reclaim(self, hold: Hold) -> bool:
+        return False
 
 
 def _is_in_django_transaction() -> bool:
@@ -139,9 +141,15 @@ class Lock(BaseLock):
             False
             >>> lock.release()
         """
+        wait_s = wait_seconds(blocking, timeout)
+        hold = Hold(Contender(self._spec), self._caller(), in_block=False)
         try:
-            self._acquire(wait_seconds(blocking, timeout), in_block=False)
-        except TimeoutError:
+            self._acquire(hold, wait_s)
+        except BaseException as error:
+            self._end(hold)  # see `__enter__`
+            if not isinstance(error, TimeoutError):
+                raise
+            reraise_interrupt(error)
             return False
         return True
 
@@ -154,7 +162,11 @@ class Lock(BaseLock):
         Raises:
             UsageError: If this thread has not acquired the lock.
         """
-        self._release_or_defer(self._holds.take_for_release(self._caller()).contender)
+        hold = self._holds.find_for_release(self._caller())
+        if hold.in_block:  # the end of the block must still find the acquisition
+            self._release_or_defer(hold.contender)
+        else:
+            self._end(hold)
 
     def locked(self) -> bool:
         """Ask the service whether the lock is held by anyone.
@@ -241,46 +253,76 @@ class Lock(BaseLock):
         return guarded
 
     def __enter__(self) -> Self:
-        return self._view_of(self._acquire(None, in_block=True))
+        statement = calling_statement()
+        hold = Hold(Contender(self._spec), self._caller(), in_block=True)
+        hold.has_statement = statement is not None
+        try:
+            self._acquire(hold, None)
+            if statement is not None:
+                statement.guard(
+                    functools.partial(self._exit, hold), functools.partial(self._abandon, hold)
+                )
+            return self._view_of(hold)
+        except BaseException:
+            # Ctrl-C may interrupt this thread just after the loop thread has acquired the lock.
+            # Nobody would release that hold, and the loop thread would renew it forever.
+            self._end(hold)
+            raise
 
+    @guarded_exit
     def __exit__(self, error_class: type[BaseException] | None, *_: object) -> None:
-        contender = self._holds.take_for_exit(self._caller()).contender
-        was_held = contender.held
-        self._release_or_defer(contender)
+        self._exit(None, error_class)
+
+    def _exit(self, hold: Hold | None, error_class: type[BaseException] | None, *_: object) -> None:
+        if hold is None or hold.has_ended:  # the block was entered by hand
+            hold = self._holds.take_for_exit(self._caller())
+        try:
+            was_held = hold.contender.held
+        finally:
+            self._end(hold)
         if not was_held and error_class is None:
             raise LockLost(f"lock {self.name!r} was lost during the `with` block")
 
     def _caller(self) -> Owner:
         return threading.current_thread()
 
-    def _acquire(self, wait_s: float | None, *, in_block: bool) -> Hold:
-        owner = self._caller()
-        self._holds.note_attempt(owner)
-        contender = self._scope.reclaim(self._spec) or self._wait_for_lock(wait_s)
-        if not in_block:
-            _acquired.setdefault(self._loop, {})[contender] = owner
-        return self._record(Hold(contender, owner, in_block))
+    def _acquire(self, hold: Hold, wait_s: float | None) -> None:
+        """Wait for the lock. If this raises, the caller must call `_end`."""
+        self._holds.note_attempt(hold.owner)
+        if not self._scope.reclaim(hold):
+            own = own_leases(self.name, blocks_thread=True)
+            self._loop.call(hold.contender.acquire(wait_s, own))
+        if not hold.in_block:
+            _acquired.setdefault(self._loop, {})[hold.contender] = hold.owner
+        self._record(hold)
 
-    def _wait_for_lock(self, wait_s: float | None) -> Contender:
-        contender = Contender(self._spec)
+    def _end(self, hold: Hold) -> None:
+        """End an acquisition, and wait for its release."""
         try:
-            self._loop.call(contender.acquire(wait_s, own_leases(self.name, blocks_thread=True)))
+            self._holds.discard(hold)
+            self._release_or_defer(hold.contender)
+            hold.has_ended = True
         except BaseException:
-            # Ctrl-C may interrupt this thread just after the loop thread has acquired the lock.
-            # Nobody would release that hold, and the loop thread would renew it forever.
-            self._release(contender)
+            self._abandon(hold)
             raise
-        return contender
 
-    def _release_or_defer(self, contender: Contender) -> None:
+    def _abandon(self, hold: Hold) -> None:
+        """End an acquisition without waiting, however far an interrupted `_end` has come."""
+        if not hold.has_ended:
+            self._holds.discard(hold)
+            self._release_or_defer(hold.contender, waits=False)
+            hold.has_ended = True
+
+    def _release_or_defer(self, contender: Contender, *, waits: bool = True) -> None:
         release = functools.partial(self._release, contender)
         if not (contender.held and self._scope.defer(contender, release)):
-            release()
+            release(waits=waits)
 
-    def _release(self, contender: Contender) -> None:
+    def _release(self, contender: Contender, *, waits: bool = True) -> None:
         _acquired.get(self._loop, {}).pop(contender, None)
+        finish = self._loop.finish if waits else self._loop.finish_in_background
         with contextlib.suppress(RequestFailed):  # the client is closed: keep the caller's error
-            self._loop.call(contender.release())
+            finish(contender.release())
         contender.token = 0  # even if the release has failed
 
 

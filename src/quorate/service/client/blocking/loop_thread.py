@@ -12,15 +12,16 @@ import contextlib
 import functools
 import sys
 import threading
-from collections.abc import Callable, Coroutine, Iterator
+from collections.abc import Callable, Coroutine
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from quorate._util import greenlets
-from quorate._util.fork import PerProcess, this_process
-from quorate._util.threads import Event, native_mutex, new_thread_loop
+from quorate._util.fork import PerProcess
+from quorate._util.threads import Event, native_mutex
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, core_of
+from quorate.service.client.blocking.client_loop import new_client_loop
 
 T = TypeVar("T")
 
@@ -28,12 +29,16 @@ T = TypeVar("T")
 class LoopFuture(Generic[T]):
     """A coroutine that runs on the event loop of another thread."""
 
-    _task: asyncio.Task[T]
-
-    def __init__(self, loop: asyncio.AbstractEventLoop, work: Coroutine[Any, Any, T]) -> None:
-        self._loop = loop
+    def __init__(self, work: Coroutine[Any, Any, T]) -> None:
+        self._work = work
+        self._loop: asyncio.AbstractEventLoop | None = None
+        self._task: asyncio.Task[T] | None = None
         self._ended = Event()
-        loop.call_soon_threadsafe(self._begin, work)
+
+    def start(self, loop: asyncio.AbstractEventLoop) -> None:
+        """Start the coroutine. A caller that was interrupted may safely call this again."""
+        self._loop = loop
+        loop.call_soon_threadsafe(self._begin)
 
     @property
     def has_ended(self) -> bool:
@@ -47,21 +52,35 @@ class LoopFuture(Generic[T]):
     def result(self) -> T:
         """Wait for the coroutine, and return or raise what it does."""
         self.wait()
-        if self._task.cancelled():
+        if self._task is None or self._task.cancelled():
             raise Unavailable("the client was closed", retryable=False)
         return self._task.result()
 
     def cancel(self) -> None:
         """Cancel the coroutine, and do not wait for its end."""
-        self.call_soon(lambda: self._task.cancel())
+        # Once `start` has been called, only the event loop knows whether the coroutine is running.
+        # Closing a running coroutine here would execute its cleanup in the wrong thread.
+        if self._loop is None:
+            self._cancel()
+        else:
+            self.call_soon(self._cancel)
 
     def call_soon(self, callback: Callable[[], object]) -> None:
         """Schedule a callback on the same event loop. This is safe in a signal handler."""
+        assert self._loop is not None
         with contextlib.suppress(RuntimeError):  # the event loop is closed
             self._loop.call_soon_threadsafe(callback)
 
-    def _begin(self, work: Coroutine[Any, Any, T]) -> None:
-        self._task = self._loop.create_task(work)
+    def _cancel(self) -> None:
+        if self._task is None:
+            self._work.close()  # otherwise Python would warn that it was never awaited
+        else:
+            self._task.cancel()
+
+    def _begin(self) -> None:
+        if self._task is not None:
+            return
+        self._task = asyncio.create_task(self._work)
         self._task.add_done_callback(self._end)
 
     def _end(self, task: asyncio.Task[T]) -> None:
@@ -89,7 +108,7 @@ class LoopThread:
 
     def __del__(self) -> None:
         if (thread := self._live_thread()) and not self._closed:
-            LoopFuture(thread.loop, _shut_down(self._client))
+            LoopFuture(_shut_down(self._client)).start(thread.loop)
 
     @property
     def mutex(self) -> threading.RLock:
@@ -115,45 +134,52 @@ class LoopThread:
 
     def call(self, work: Coroutine[Any, Any, T]) -> T:
         """Run a coroutine on the event loop, and wait for its result."""
-        call = self.submit(work)
+        call = LoopFuture(work)
         try:
+            self._schedule(call)
             call.wait()
-        except BaseException:  # this thread was interrupted
+        except BaseException:  # the call was rejected, or this thread was interrupted
             call.cancel()
             raise
         return call.result()
 
     def submit(self, work: Coroutine[Any, Any, T]) -> LoopFuture[T]:
         """Start a coroutine on the event loop."""
+        call = LoopFuture(work)
         try:
-            if sys.is_finalizing():
-                raise Unavailable(
-                    "cannot use the client during interpreter shutdown", retryable=False
-                )
-            with self.mutex:
-                loop = self._started_loop()
-                if asyncio._get_running_loop() is loop:
-                    raise UsageError(
-                        "a blocking call on the client's own event loop would deadlock. A command "
-                        "or a read function must not use the client. Define a job with `def` "
-                        "instead of `async def`, or use another client in it"
-                    )
-                return LoopFuture(loop, work)
+            self._schedule(call)
         except BaseException:
-            work.close()  # otherwise Python would warn that it was never awaited
+            call.cancel()
             raise
+        return call
 
-    @contextlib.contextmanager
-    def within(self, block: contextlib.AbstractAsyncContextManager[T]) -> Iterator[T]:
-        """Enter an `async with` block for the duration of a `with` block."""
-        process = this_process()
-        value = self.call(block.__aenter__())
+    def finish(self, cleanup: Coroutine[Any, Any, None]) -> None:
+        """Run a coroutine as `call` does, but let it continue if this thread is interrupted."""
+        call = LoopFuture(cleanup)
         try:
-            yield value
-        finally:
-            if process.is_current:  # a forked child leaves the block to its parent
-                with contextlib.suppress(Unavailable):  # the client was closed
-                    self.call(block.__aexit__(None, None, None))
+            self._schedule(call)
+        except (Unavailable, UsageError):
+            call.cancel()
+            raise
+        call.result()
+
+    def finish_in_background(self, cleanup: Coroutine[Any, Any, None]) -> None:
+        """Start a coroutine whose outcome nobody needs, unless the client cannot be used."""
+        with contextlib.suppress(Unavailable, UsageError):
+            self.submit(cleanup)
+
+    def _schedule(self, call: LoopFuture[Any]) -> None:
+        if sys.is_finalizing():
+            raise Unavailable("cannot use the client during interpreter shutdown", retryable=False)
+        with self.mutex:
+            loop = self._started_loop()
+            if asyncio._get_running_loop() is loop:
+                raise UsageError(
+                    "a blocking call on the client's own event loop would deadlock. A command "
+                    "or a read function must not use the client. Define a job with `def` "
+                    "instead of `async def`, or use another client in it"
+                )
+            call.start(loop)
 
     def start(self) -> asyncio.AbstractEventLoop:
         """Return this process's event loop, starting it if needed. Raises Unavailable if closed."""
@@ -169,7 +195,7 @@ class LoopThread:
         return self._thread.get_or_create(self._start_thread).loop
 
     def _start_thread(self) -> _StartedThread:
-        loop = new_thread_loop()
+        loop = new_client_loop()
         return _StartedThread(loop, _start_thread(loop, self._client))
 
     def close(self) -> None:
@@ -182,8 +208,13 @@ class LoopThread:
         with self.mutex:
             if self._closed:
                 return
-            self._closed = True
-            shutdown = LoopFuture(thread.loop, _shut_down(self._client))
+            shutdown = LoopFuture(_shut_down(self._client))
+            try:
+                self._closed = True
+                shutdown.start(thread.loop)
+            except BaseException:  # a client that counts as closed must not keep renewing leases
+                shutdown.start(thread.loop)
+                raise
         if not self.is_current:
             shutdown.wait()
             thread.join()

@@ -36,12 +36,16 @@ class Hold:
     Attributes:
         in_block: Whether the end of a `with` block releases the lock, rather than `release`.
         watchdog: For an `async with` block, cancels the block when the lock is lost.
+        has_statement: Whether a blocking `with` statement will end exactly this acquisition.
+        has_ended: Whether a blocking lock has started or deferred the release.
     """
 
     contender: Contender
     owner: Owner
     in_block: bool
     watchdog: Watchdog | None = None
+    has_statement: bool = False
+    has_ended: bool = False
 
 
 class Watchdog:
@@ -96,6 +100,11 @@ class Holds:
         """Record an acquisition."""
         self._holds.append(hold)
 
+    def discard(self, hold: Hold) -> None:
+        """Remove an acquisition, if it is recorded."""
+        if hold in self._holds:
+            self._holds.remove(hold)
+
     def seen_by(self, caller: Owner) -> Hold | None:
         """Return the acquisition whose `token` and `held` the caller sees, if any."""
         holds = self._holds.copy()
@@ -115,6 +124,13 @@ class Holds:
 
         Raises UsageError if the caller has no acquisition to release.
         """
+        hold = self.find_for_release(caller)
+        if not hold.in_block:  # otherwise the end of the block must still find it
+            self._holds.remove(hold)
+        return hold
+
+    def find_for_release(self, caller: Owner) -> Hold:
+        """Return the acquisition that `release` ends, without removing it. Raises UsageError."""
         holds = [hold for hold in self._holds.copy() if hold.contender.token]
         own = [hold for hold in holds if hold.owner is caller]
         # Up to Python 3.11, `wait_for(lock.acquire(), …)` acquires in a task of its own.
@@ -126,10 +142,7 @@ class Holds:
             raise UsageError(
                 f"cannot release lock {self.spec.name!r}: this {kind} has not acquired it"
             )
-        hold = own[-1] if own else orphans[0]
-        if not hold.in_block:  # otherwise the end of the block must still find it
-            self._holds.remove(hold)
-        return hold
+        return own[-1] if own else orphans[0]
 
     def take_for_exit(self, caller: Owner) -> Hold:
         """Remove and return the acquisition of the `with` block that is exiting.
@@ -139,7 +152,8 @@ class Holds:
         """
         blocks = [hold for hold in self._holds.copy() if hold.in_block]
         own = [hold for hold in reversed(blocks) if hold.owner is caller]
-        for hold in own + blocks:
+        # A block that was entered by hand must not end a `with` statement that is still running.
+        for hold in sorted(own + blocks, key=lambda hold: hold.has_statement):
             with contextlib.suppress(ValueError):  # another thread has just taken it
                 self._holds.remove(hold)
                 return hold

@@ -309,6 +309,8 @@ class Contender:
         This asks the store, because a lock of the same name may belong to another cluster, and two
         clients may spell the addresses of one cluster differently.
         """
+        # After an interrupt, the caller's previous hold may still be on its way out of the store.
+        leases = [lease for lease in leases if lease.remaining_s > 0]
         if len(leases) < self.spec.permits:
             return False
         taken = 0

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Callable, Collection
 from copy import deepcopy
 from typing import Any
 
+from quorate._util.interrupts import reraise_interrupt
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.codec import Context, check_attributes
 from quorate.service.api.errors import IncompatibleVersion
@@ -134,8 +134,10 @@ class TemporaryInstance:
         try:
             result = self._function(self._state, *args, **kwargs)
         except Exception as error:
-            with contextlib.suppress(Exception):
+            try:
                 error.args, error.__dict__ = deepcopy((error.args, error.__dict__))
+            except Exception as copy_error:
+                reraise_interrupt(copy_error)
             raise
         else:
             if type(result) in IMMUTABLE_TYPES or self._is_uncached_item(result):

@@ -7,6 +7,7 @@ import logging
 from collections.abc import Callable
 from typing import Any
 
+from quorate._util.interrupts import reraise_interrupt
 from quorate.errors import UsageError
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.recipes.replicated.definition import CommandDefinition, ObjectDefinition
@@ -204,6 +205,7 @@ class Runner:
             try:
                 result = instance.run(*arguments)
             except Exception as error:
+                reraise_interrupt(error)
                 failure = error
             finally:
                 instance.close()

@@ -6,11 +6,12 @@ leases, neither waits for a reading thread, nor does that thread's work.
 
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Callable
 from typing import Any
 
+from quorate._util.interrupts import reraise_interrupt
+from quorate._util.threads import Event
 from quorate.service.recipes.replicated.document import Document
 from quorate.service.recipes.replicated.item_cache import ItemCache, ItemCaches
 from quorate.service.recipes.replicated.runner import Runner, WriteNeeded
@@ -40,32 +41,42 @@ class ThreadReader:
         """Apply a function to a committed state. Returns None if that needs the event loop."""
         caches = _CachesOfRead(self._shared)
         try:
-            for attempt in range(ATTEMPTS_MAX):
-                # A read of cached items is long, so the next commit would overlap it again.
-                uses_clone = caches.is_used or attempt >= DIRECT_ATTEMPTS_MAX
-                state = self._clone() if uses_clone else self._document
-                if state is None or (sequence := state.sequence) % 2:
-                    time.sleep(COMMIT_POLL_S)
-                    continue
-                try:
-                    outcome = CommandOutcome(
-                        self._runner.read(state, function, args, kwargs, caches)
-                    )
-                except WriteNeeded:
-                    return None
-                except Exception as error:
-                    outcome = CommandOutcome(error=error)
-                # The event loop may commit a transaction while this thread reads, and the function
-                # could then see a transfer's withdrawal without its deposit. Whatever the function
-                # returns or raises counts only if no commit has overlapped with it.
-                if state.sequence == sequence:
-                    return outcome
-            return None
-        except BaseException:  # Ctrl-C may have interrupted the update of a cache
-            caches.by_name.clear()
-            raise
-        finally:
+            outcome = self._read_committed(function, args, kwargs, caches)
+            caches.release()  # not in a `finally` clause, where an interrupt could skip it
+            return outcome
+        except BaseException:
+            if caches.is_used:  # the interrupt may have come during the update of a cache
+                caches.by_name.clear()
             caches.release()
+            raise
+
+    def _read_committed(
+        self,
+        function: Callable[..., Any],
+        args: tuple[Any, ...],
+        kwargs: dict[str, Any],
+        caches: _CachesOfRead,
+    ) -> CommandOutcome | None:
+        for attempt in range(ATTEMPTS_MAX):
+            # A read of cached items is long, so the next commit would overlap it again.
+            uses_clone = caches.is_used or attempt >= DIRECT_ATTEMPTS_MAX
+            state = self._clone() if uses_clone else self._document
+            if state is None or (sequence := state.sequence) % 2:
+                time.sleep(COMMIT_POLL_S)
+                continue
+            try:
+                outcome = CommandOutcome(self._runner.read(state, function, args, kwargs, caches))
+            except WriteNeeded:
+                return None
+            except Exception as error:
+                reraise_interrupt(error)  # a time limit must not be discarded with the attempt
+                outcome = CommandOutcome(error=error)
+            # The event loop may commit a transaction while this thread reads, and the function
+            # could then see a transfer's withdrawal without its deposit. Whatever the function
+            # returns or raises counts only if no commit has overlapped with it.
+            if state.sequence == sequence:
+                return outcome
+        return None
 
     def _clone(self) -> Document | None:
         """Return a clone of the document, or None if a commit has overlapped with the cloning."""
@@ -77,38 +88,38 @@ class ThreadReader:
 
 
 class _SharedCaches(ItemCaches):
-    """The caches of all threads, and the lock that lets one thread use them at a time."""
+    """The caches of all threads, and the lock that lets one thread use them at a time.
+
+    The lock is a queue of tickets, of which the first is the holder's. With a `threading.Lock`, a
+    thread that was interrupted right after `acquire` could not tell whether it must release the
+    lock. Also, a thread that reads in a loop would take such a lock again before a waiter woke up.
+    """
 
     def __init__(self) -> None:
         super().__init__()
-        self._lock = threading.Lock()
-        self._turnstile = threading.Lock()
+        self._queue: list[Event] = []
         self._unlocks = 0
         self._stalled_at: tuple[int, int] | None = None
 
-    def lock(self) -> bool:
+    def lock(self, ticket: Event) -> bool:
         """Wait for the lock. Returns False if its holder is blocked in a function of the user."""
-        # Python's locks are not fair. Without the turnstile, a thread that reads in a loop would
-        # take the lock again before a waiting thread has woken up.
-        if not self._wait_for(self._turnstile):
-            return False
-        try:
-            return self._wait_for(self._lock)
-        finally:
-            self._turnstile.release()
+        self._queue.append(ticket)
+        while self._queue[0] is not ticket:
+            if (progress := self._progress()) == self._stalled_at:
+                self.unlock(ticket)
+                return False
+            if not ticket.wait(STALL_S):
+                self._stalled_at = progress
+        return True
 
-    def unlock(self) -> None:
-        self._unlocks += 1
-        self._lock.release()
-
-    def _wait_for(self, lock: threading.Lock) -> bool:
-        if lock.acquire(blocking=False):
-            return True
-        while (progress := self._progress()) != self._stalled_at:
-            if lock.acquire(timeout=STALL_S):
-                return True
-            self._stalled_at = progress
-        return False
+    def unlock(self, ticket: Event) -> None:
+        """Release the lock, or stop waiting for it. This may be repeated after an interrupt."""
+        if ticket in self._queue:
+            if self._queue[0] is ticket:
+                self._unlocks += 1
+            self._queue.remove(ticket)
+        for first in self._queue[:1]:
+            first.set()
 
     def _progress(self) -> tuple[int, int]:
         return self._unlocks, sum(cache.additions for cache in list(self.by_name.values()))
@@ -125,16 +136,18 @@ class _CachesOfRead(ItemCaches):
         self.is_used = False
         self._shared = shared
         self._private: ItemCaches | None = None
+        self._ticket: Event | None = None
 
     def acquire(self, name: str, schema: bytes) -> ItemCache:
         # A read function may change an item, which is undone only when the function has returned.
         # Without the lock, another thread could see that change in the meantime.
         if not self.is_used:
-            if not self._shared.lock():
+            self._ticket = Event()
+            if not self._shared.lock(self._ticket):
                 self._private = ItemCaches()
             self.is_used = True
         return (self._private or self._shared).acquire(name, schema)
 
     def release(self) -> None:
-        if self.is_used and self._private is None:
-            self._shared.unlock()
+        if self._ticket is not None:
+            self._shared.unlock(self._ticket)

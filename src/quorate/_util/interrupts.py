@@ -1,0 +1,56 @@
+"""Tells an interrupt from an error of the code that was interrupted.
+
+An interrupt is an exception that a signal handler raises, such as Celery's soft time limit. It can
+have any class, so an `except` clause that retries or translates errors may catch one by accident.
+"""
+
+from __future__ import annotations
+
+import inspect
+import signal
+import traceback
+from types import FrameType
+
+
+def reraise_interrupt(error: BaseException) -> None:
+    """Raise if a caught exception is an interrupt, or is the consequence of one.
+
+    If Quorate has replaced the interrupt with another error, the original exception is raised. If
+    the user's code has replaced it, the user's exception is raised.
+    """
+    to_raise = error
+    while True:
+        frames = [frame for frame, _ in traceback.walk_tb(error.__traceback__)]
+        if any(map(_is_signal_handler, frames)):
+            raise to_raise
+
+        context = error.__context__
+        if context is None or context.__traceback__ is None:
+            return
+        # A task may use the client while it cleans up after its time limit. That old interrupt is
+        # then the context of every error, but was caught further up, and must not be raised again.
+        caught_in = context.__traceback__.tb_frame
+        if caught_in not in frames:
+            return
+        if to_raise is error and caught_in.f_globals.get("__name__", "").startswith("quorate."):
+            to_raise = context
+        error = context
+
+
+def _is_signal_handler(frame: FrameType) -> bool:
+    """Recognize a handler by its arguments, one of which is the frame that it has interrupted.
+
+    Unlike a comparison with the installed handlers, this also finds a handler that is a callable
+    object, or that has uninstalled itself.
+    """
+    names, rest_name, _, values = inspect.getargvalues(frame)
+    rest = values.get(rest_name or "")
+    for argument in (*map(values.get, names), *(rest if type(rest) is tuple else ())):
+        if argument is not None and argument is frame.f_back:
+            return True
+    if set(names).issubset(values):
+        return False
+
+    # The function has deleted arguments, as some style guides demand for unused ones.
+    handlers = map(signal.getsignal, signal.valid_signals())
+    return frame.f_code in [getattr(handler, "__code__", None) for handler in handlers]

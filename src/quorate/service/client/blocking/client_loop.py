@@ -1,0 +1,41 @@
+"""The event loop of a blocking client, adapted so that asyncio swallows no interrupt (ADR 102)."""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+import socket
+import sys
+from typing import Any
+
+from quorate._util.interrupts import reraise_interrupt
+from quorate._util.threads import new_thread_loop
+
+
+def new_client_loop() -> asyncio.AbstractEventLoop:
+    """Create an event loop for calls from threads that a signal handler may interrupt."""
+    loop = new_thread_loop()
+    if (wakeup_socket := getattr(loop, "_csock", None)) is not None:
+        vars(loop)["_write_to_self"] = functools.partial(_wake_loop, wakeup_socket)
+    if sys.version_info < (3, 14) and loop.get_task_factory() is None:
+        loop.set_task_factory(_create_task)
+    return loop
+
+
+def _wake_loop(wakeup_socket: socket.socket) -> None:
+    """Replace the method with which asyncio wakes an event loop from another thread.
+
+    The original ignores every OSError, including a TimeoutError that a signal handler raises.
+    """
+    try:
+        wakeup_socket.send(b"\0")
+    except OSError as error:  # the loop is closed, or has enough wakeups pending
+        reraise_interrupt(error)
+
+
+def _create_task(loop: asyncio.AbstractEventLoop, work: Any, **options: Any) -> asyncio.Task[Any]:
+    # Before Python 3.14, asyncio keeps its tasks in a WeakSet. The set's callback would run in the
+    # caller's thread when that thread frees a task, and Python ignores an interrupt in a callback.
+    task = asyncio.Task(work, loop=loop, **options)
+    task.add_done_callback(asyncio._unregister_task)
+    return task

@@ -1,0 +1,55 @@
+"""Raises an exception at each point of a function in turn, as a signal handler could."""
+
+from __future__ import annotations
+
+import gc
+import itertools
+import opcode
+import sys
+from collections.abc import Callable, Iterator
+from types import FrameType
+
+
+class TimeLimit(TimeoutError, ValueError):
+    """An interrupt. Its base classes are the ones that Quorate is most likely to catch."""
+
+
+def interrupt_everywhere(action: Callable[[], object]) -> Iterator[TimeLimit]:
+    """Run an action once for each point, and yield after checking that it raised the interrupt.
+
+    The points are those at which Python runs signal handlers, apart from the end of a loop's body:
+    the start of each function, and the return from each built-in function.
+    """
+    for point in itertools.count():
+        interrupt = _interrupt_at(point, action)
+        if interrupt is None:
+            assert point > 0
+            return
+        yield interrupt  # its traceback stays alive, as in a notebook
+
+
+def _interrupt_at(point: int, action: Callable[[], object]) -> TimeLimit | None:
+    interrupt, points = TimeLimit(point), itertools.count()
+
+    def handler(frame: FrameType, event: str, _argument: object) -> None:
+        # Closing a generator counts as a call, too, but runs no signal handlers.
+        is_start = event == "call" and frame.f_code.co_code[frame.f_lasti] == opcode.opmap["RESUME"]
+        if (is_start or event == "c_return") and next(points) == point:
+            raise interrupt
+
+    # Python would ignore an interrupt in an unrelated finalizer, or in a callback of Hypothesis.
+    callbacks, gc.callbacks[:] = gc.callbacks[:], []
+    gc.collect(0)
+    gc.disable()
+    try:
+        sys.setprofile(handler)
+        action()
+    except TimeLimit:
+        return interrupt
+    finally:
+        sys.setprofile(None)
+        gc.enable()
+        gc.callbacks[:] = callbacks
+    if interrupt.__traceback__ is not None:
+        raise AssertionError("the interrupt was swallowed") from interrupt
+    return None
