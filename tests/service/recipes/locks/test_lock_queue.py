@@ -381,7 +381,7 @@ async def test_a_timeout_tells_a_lock_that_is_taken_from_an_outage(world: World)
     core.positions = [1]
     core.get = never
     with pytest.raises(TimeoutError) as taken:
-        await Contender(LockSpec(core, "a", TTL_S)).acquire(1, own=[mock.Mock()])
+        await Contender(LockSpec(core, "a", TTL_S)).acquire(1, own=[mock.Mock(remaining_s=TTL_S)])
     assert not isinstance(taken.value, Unavailable)
     core.grant_s = 60
     with pytest.raises(Unavailable):
@@ -419,6 +419,7 @@ async def test_a_caller_that_holds_all_permits_is_told_instead_of_waiting(world:
     core.read_queue.return_value = RangeResult((MINE,))
     core.get = mock.AsyncMock(return_value=AHEAD)
     here, elsewhere = mock.Mock(value=AHEAD.value), mock.Mock(value=b"in another cluster")
+    here.remaining_s = elsewhere.remaining_s = TTL_S
     core.positions = [1, 1, 1]
     with pytest.raises(UsageError):
         await Contender(LockSpec(core, "a", TTL_S)).acquire(None, [here])
@@ -461,7 +462,7 @@ async def test_a_cancellation_that_coincides_with_the_timeout_is_not_swallowed(
     core.get = cancelled_twice
     contender = Contender(LockSpec(core, "a", TTL_S))
     with mock.patch.object(contender, "release"):  # which would be cancelled, too
-        acquiring = asyncio.create_task(contender.acquire(1, [mock.Mock()]))
+        acquiring = asyncio.create_task(contender.acquire(1, [mock.Mock(remaining_s=TTL_S)]))
         await asyncio.wait({acquiring})
     assert acquiring.cancelled()
 
