@@ -1,7 +1,9 @@
 """An interrupt reaches the caller, leaves no lease behind, and does not harm the client."""
 
 import contextlib
+import functools
 import gc
+import operator
 import signal
 import threading
 from collections.abc import Iterator, MutableMapping
@@ -111,9 +113,8 @@ def test_a_group_is_left_wherever_it_is_interrupted(client: quorate.Client, mess
 
 def test_a_block_that_was_entered_by_hand_keeps_its_lock(client: quorate.Client) -> None:
     lock = client.lock("by hand", ttl=TTL_S)
-    enter = lock.__enter__
-    _ = lock.__exit__, enter()
-    del _
+    # As in a `with` statement, one instruction looks up `__exit__` and calls `__enter__`.
+    list(map(operator.call, [functools.partial(getattr, lock, "__exit__"), lock.__enter__]))
     assert lock.held
     lock.__exit__(None, None, None)
 

@@ -427,6 +427,9 @@ async def test_a_caller_that_holds_all_permits_is_told_instead_of_waiting(world:
         await Contender(LockSpec(core, "a", TTL_S)).acquire(60, [here])
     await Contender(LockSpec(core, "a", TTL_S)).acquire(None, [elsewhere])
 
+    core.positions, here.remaining_s = [1], 0  # the caller's hold is being released
+    await Contender(LockSpec(core, "a", TTL_S)).acquire(None, [here])
+
 
 @simulate(seeds=1)
 async def test_the_first_keys_of_a_semaphore_are_its_holders(world: World) -> None:
