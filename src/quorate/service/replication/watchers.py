@@ -275,6 +275,7 @@ class Watchers:
             # revision 12. The client would conclude that its watch is complete up to 12, and resume
             # from there after a reconnect. The change at 11 would be lost.
             page = messages.Changes(request.id, before, False, [], True, self._machine.store_id)
+        # Held pages are merged, which would lose the notice that the watch lags.
         if watch.hold is not None and not page.more and watch.requester not in writers:
             return watch.hold(page)
         watch.requester.send(page)

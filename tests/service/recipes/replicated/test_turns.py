@@ -143,6 +143,18 @@ def test_a_writer_that_has_lost_its_place_asks_for_more_time_until_it_commits() 
     assert mine.request(None, None).timeout_ms == 200
 
 
+@pytest.mark.parametrize(("had_reserved", "timeout_ms"), [(False, 14_400), (True, 28_400)])
+def test_a_slow_writer_reserves_more_only_after_it_has_lost_a_reservation(
+    had_reserved: bool, timeout_ms: int
+) -> None:
+    mine, reads = new_turns(state := Document()), {"count": FieldRead(0)}
+    mine.running_s = 7
+    state.apply(msgpack.encode(mine.request(None, reads, reserves=had_reserved)))
+    mine.note_response(0)
+    state.queue.clear()
+    assert mine.request(None, reads, reserves=True).timeout_ms == timeout_ms
+
+
 def test_a_writer_claims_more_after_repeated_conflicts() -> None:
     mine, reads = new_turns(Document()), {"items": FieldRead(items={"a": b""})}
     for _ in range(turns.EXACT_CLAIMS):
@@ -317,6 +329,11 @@ async def test_a_large_call_with_a_conflict_sends_only_its_first_part(site: Site
         await call_slowly_beside_a_writer(site, [], "x" * 1500)
     parts = {(call.args[2].version, call.args[2].index) for call in add_part.call_args_list}
     assert sorted(index for _, index in parts) == [0, 0, 1]
+    requests = (call.args[1] for call in add_part.call_args_list)
+    reserving = {
+        (it.transaction.version, it.transaction.index) for it in requests if it.timeout_ms > 6000
+    }
+    assert [index for _, index in reserving] == [0]  # only in its turn, and not with the last part
 
 
 @on_site

@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+import math
 from collections.abc import Awaitable, Callable
 from typing import Any
 from unittest import mock
@@ -10,9 +11,12 @@ import pytest
 
 from quorate import AsyncClient, InvalidValue
 from quorate.service.recipes.state_machine import pacer, snapshotter
+from quorate.service.recipes.state_machine.log import MachineLog
+from quorate.service.replication.watchers import Watchers
 from quorate.testing import World, simulate
+from support.service.client.helpers import spy
 from support.service.recipes.bank import Bank, Counter
-from support.service.recipes.object_faults import balance, deposit, store_snapshot
+from support.service.recipes.object_faults import balance, delayed, deposit, store_snapshot
 from support.service.recipes.objects import Site, copy_of, on_site
 from support.service.recipes.simulated_stores import PACING_STORES, SimulatedStore, simulated_store
 
@@ -235,6 +239,33 @@ async def test_a_lagging_copy_does_not_repeat_the_snapshot_of_another(site: Site
     assert copy_of(idle)._snapshotter._is_due()
     await copy_of(idle).prepare_to_write()
     entries.assert_not_called()
+
+
+@on_site
+async def test_a_call_that_needs_room_sees_the_snapshot_of_another_at_once(site: Site) -> None:
+    writer, waiting = await site.open(), await site.open()
+    await keep_busy(writer)
+    site.intercept_once(MachineLog, "write_snapshot", delayed(0.1))
+    snapshot = asyncio.create_task(store_snapshot(writer))
+    await asyncio.sleep(0.02)
+    await waiting.read(balance)
+    room = asyncio.create_task(copy_of(waiting)._snapshotter.make_room(math.inf))
+    await snapshot
+    assert await asyncio.wait_for(room, PROMPT_S)
+
+
+@on_site
+async def test_a_congested_client_is_told_that_its_paced_watch_lags(site: Site) -> None:
+    writer, idle = await site.open(), await site.open()
+    with spy(Watchers, "pace") as pace:
+        await keep_busy(writer)
+    connection = pace.call_args.args[1]
+    connection.congested = True
+    total = await deposit(writer)
+    await asyncio.sleep(PROMPT_S)
+    assert copy_of(idle).follower._watch.is_catching_up
+    connection.congested = False
+    assert await idle.read(balance) == total
 
 
 def take_turns(name: str, interval_s: float) -> tuple[float, float, float]:

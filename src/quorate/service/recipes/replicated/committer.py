@@ -446,7 +446,9 @@ class Committer:
         """Send a transaction in several entries. Returns whether it has committed."""
         reads = batch.transaction.reads
         for part in _parts_of(batch.transaction):
-            request = self._turns.request(part, reads)
+            # A writer that has its turn keeps its reservation until it sends the last part.
+            reserves = self._turns.is_first and not part.is_last
+            request = self._turns.request(part, reads, reserves=reserves)
             if part.index == 0:
                 request.expired = expired_writers
             if not await self._send(batch, msgpack.encode(request), may_commit=part.is_last):

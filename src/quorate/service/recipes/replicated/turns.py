@@ -93,6 +93,8 @@ class Turns:
         self._written: Footprint = {}
         self._expired: list[int] = []
         self._had_place = False
+        self._has_reserved = False
+        self._lost_reservations = 0
         self._lost_places = 0
         self._conflicts = 0
 
@@ -243,7 +245,8 @@ class Turns:
         """
         if self._had_place and not self.has_place:  # the others have stopped waiting for it
             self._lost_places += 1
-        self._had_place = False
+            self._lost_reservations += self._has_reserved
+        self._had_place, self._has_reserved = False, reserves
         claim = None
         if reads is not None and (
             not isinstance(transaction, ObjectTransaction) or self._conflicts >= EXACT_CLAIMS
@@ -254,7 +257,9 @@ class Turns:
         # A writer that only waits must not ask for its running time. Suppose that workers wait with
         # a migration of 7 s, time out after 5 s, and are restarted. Each would leave a place of
         # 14 s behind, at which the next workers would time out in turn, and none would ever commit.
-        running_s = self.running_s if reserves else min(self.running_s, SLOW_RUN_S)
+        running_s = min(self.running_s, SLOW_RUN_S)
+        if reserves:
+            running_s = self.running_s * (1 << min(self._lost_reservations, DOUBLINGS_MAX))
         timeout_ms = self._timeout_ms(running_s)
         return Request(
             self._writer, transaction, claim, timeout_ms, queues_again, expired, time.time()
@@ -264,7 +269,7 @@ class Turns:
         """Return how long the other writers should wait for this one; see TIMEOUT_LATENCIES."""
         factor = 1 << min(self._lost_places, DOUBLINGS_MAX)
         sending_s = factor * (TIMEOUT_MIN_S + TIMEOUT_LATENCIES * self.latency_s)
-        timeout_s = min(sending_s, self._half_timeout_s) + factor * TIMEOUT_RUNS * running_s
+        timeout_s = min(sending_s, self._half_timeout_s) + TIMEOUT_RUNS * running_s
         return int(1000 * min(max(timeout_s, 0), TIMEOUT_MAX_S))
 
     def _claim(self, reads: dict[str, FieldRead]) -> Footprint:
@@ -292,6 +297,6 @@ class Turns:
     def note_outcome(self, *, is_committed: bool) -> None:
         """Record whether a transaction has committed."""
         if is_committed:
-            self._conflicts = self._lost_places = 0
+            self._conflicts = self._lost_places = self._lost_reservations = 0
         else:
             self._conflicts += 1
