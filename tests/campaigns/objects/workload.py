@@ -46,11 +46,12 @@ def lagging_on_etcd(lag_s: float, only: MachineFollower | None = None) -> Any:
     """Return a context in which copies on etcd, which paces no watches, apply entries late."""
     advance = MachineFollower._advance_batch
 
-    async def advance_later(follower: MachineFollower, *args: Any) -> None:
+    async def advance_later(follower: MachineFollower, first: Any, watch: Any) -> None:
         is_on_etcd = isinstance(follower._log.core._transport, EtcdTransport)
-        if is_on_etcd and only in (None, follower) and not follower.submissions:
+        is_idle = not (follower.submissions or watch.changes)  # the delays must not add up
+        if is_on_etcd and is_idle and only in (None, follower):
             await asyncio.sleep(lag_s)
-        await advance(follower, *args)
+        await advance(follower, first, watch)
 
     return mock.patch.object(MachineFollower, "_advance_batch", advance_later)
 
