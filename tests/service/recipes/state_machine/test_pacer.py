@@ -19,6 +19,7 @@ from support.service.recipes.bank import Bank, Counter
 from support.service.recipes.object_faults import balance, delayed, deposit, store_snapshot
 from support.service.recipes.objects import Site, copy_of, on_site
 from support.service.recipes.simulated_stores import PACING_STORES, SimulatedStore, simulated_store
+from support.service.simulated_pbft import SimulatedCluster
 
 INTERVAL_S = 0.5
 PROMPT_S = 0.06
@@ -149,6 +150,9 @@ async def test_a_watch_is_paced_again_on_a_new_connection(
     await pair.make_lag(bank)
     for host in pair.store.hosts:
         pair.world.link("app", host).reset_connections()
+        if isinstance(pair.store.server, SimulatedCluster):  # its feeds outlast a connection
+            for feed in pair.store.server.replicator(host).feeds._feeds.values():
+                feed.sent += 1  # as if a message had been lost
     await pair.write(30)
     await pair.make_lag(bank)
     woken = wake_ups(bank)
