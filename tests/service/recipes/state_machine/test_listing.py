@@ -121,3 +121,14 @@ async def test_a_listing_reads_one_key_of_each_object(site: Site) -> None:
     with spy(type(site.log.core), "page") as page:
         assert await names_with_keys(site.log.core, "", None) == names
     assert page.call_count == len(names) + 1  # the last request finds no further object
+
+
+@on_site
+async def test_stray_keys_do_not_stop_a_listing(site: Site) -> None:
+    client = site.new_client(namespace="n" * 64)
+    await site.open(Bank, client)
+    for stray in " " * 2000, " " * 2000 + "/id", "%ff/id", "plain":
+        await client.put(f"quorate/objects/{stray}", "x")
+    assert await names_with_keys(site.log.core, "", None) == ["n" * 64 + "/bank"]
+    await client.put(f"quorate/objects/{'a' * 3996}/id", "x")
+    assert await client.list_objects() == ["bank"]

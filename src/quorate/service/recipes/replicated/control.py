@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import contextlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import msgspec
@@ -125,7 +124,7 @@ async def list_objects(core: ClientCore, *, verifies: bool = False) -> list[Obje
         verifies: Whether to download and replay each object, which finds all kinds of damage.
     """
     describe = _verify if verifies else read_summary
-    logs = _logs(core, await names_with_keys(core, "", None))
+    logs = [MachineLog(core, name, None) for name in await names_with_keys(core, "", None)]
     return [summary for log in logs if (summary := await describe(log))]
 
 
@@ -139,12 +138,6 @@ async def list_with_current_classes(core: ClientCore) -> list[ObjectSummary]:
         if summary.size_bytes <= REPLAYED_BYTES_MAX:
             summaries[index] = await _verify(MachineLog(core, summary.name, None)) or summary
     return summaries
-
-
-def _logs(core: ClientCore, names: list[str]) -> Iterator[MachineLog]:
-    for name in names:
-        with contextlib.suppress(UsageError):  # a stray key, whose name no object can have
-            yield MachineLog(core, name, None)
 
 
 async def _verify(

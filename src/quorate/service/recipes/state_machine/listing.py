@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import contextlib
+
+from quorate.errors import InvalidValue
 from quorate.service.api.errors import PermissionDenied
 from quorate.service.api.messages import OBJECTS_PREFIX, Range
 from quorate.service.api.values import prefix_end
@@ -39,7 +42,10 @@ async def _names(core: ClientCore, prefix: bytes, timeout: float | None) -> list
     names = []
     start, end = prefix, prefix_end(prefix)
     while start < end and (items := (await core.page(Range(start, end, limit=1), timeout)).items):
-        names.append(name_in(items[0].key))
+        name = name_in(items[0].key)
+        with contextlib.suppress(InvalidValue):  # a stray key, whose name no object can have
+            if items[0].key.startswith(key_prefix(OBJECTS_PREFIX, name)):
+                names.append(name)
         start = key_after_object(items[0].key)
     return names
 
