@@ -102,7 +102,9 @@ def _store_usage(report: Report) -> str:
 
 def _low_memory(report: Report) -> Iterator[str]:
     # PBFT ignores the f smallest limits, and a limit may have been lowered below the data.
-    overshoot_bytes = compaction_reserve(report.quota_bytes) + OVERSHOOT_BYTES
+    overshoot_bytes = (
+        compaction_reserve(report.quota_bytes, report.capacity_bytes) + OVERSHOOT_BYTES
+    )
     needed_bytes = max(report.quota_bytes, report.used_bytes - overshoot_bytes)
     if 0 < report.capacity_bytes < needed_bytes and not _is_default_on_large_machine(report):
         yield f"{_memory(report)}, but the store may use {format_size(needed_bytes)}"

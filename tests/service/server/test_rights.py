@@ -89,6 +89,7 @@ CASES: list[tuple[Any, set[str]]] = [
     (m.Get(b""), ALL),
     (m.Info(), ALL),
     (m.WhoAmI(), ALL),
+    (m.GetSpace(), ALL),
     (m.ListUsers(), ADMIN),
     (m.ListLeases(), ADMIN),
     (m.DescribeLeases(), ADMIN),

@@ -122,3 +122,10 @@ def test_a_sequential_put_needs_the_permissions_for_the_longer_keys(
 ) -> None:
     user = Identity("ada", read=(read,), write=(write,))
     assert is_permitted(user, m.Put(b"a", b"", sequential=True)) is expected
+
+
+@pytest.mark.parametrize(("prefix", "kept"), [(b"a", b"a"), (b"r", b""), (b"w", b"")])
+def test_space_is_described_only_for_readable_and_writable_keys(prefix: bytes, kept: bytes) -> None:
+    bob = Permissions(Identity("bob", read=(b"a*", b"r*"), write=(b"a*", b"w*")))
+    query = m.Query(1, [m.GetSpace(prefix, "root")])
+    assert bob.personalize(query).reads == [m.GetSpace(kept, "bob")]

@@ -313,12 +313,52 @@ def test_beyond_a_quota_an_object_may_write_only_what_frees_space(
 def test_compaction_has_a_limit_and_leaves_the_reserve_of_the_locks(user: str) -> None:
     store, code = limited_store(user)
     parts = [
-        store.run(user, m.Put(b"quorate/objects/a/snapshots/%d" % n, LARGE)) for n in range(12)
+        store.run(user, m.Put(b"quorate/objects/a/snapshots/%d" % n, LARGE)) for n in range(14)
     ]
     assert parts.index(code) == compaction_reserve(QUOTA) // QUOTA + 1
     assert store.run(user, m.Put(b"quorate/jobs/a", b"")).succeeded
     assert not isinstance(store.run(user, m.Grant(1000)), Code)
 
 
-def test_the_reserve_for_compaction_is_half_the_quota_within_bounds() -> None:
-    assert [compaction_reserve(mib << 20) >> 20 for mib in (0, 10, 4096)] == [1, 5, 64]
+@pytest.mark.parametrize("user", ["root", "alice"])
+def test_calls_that_shrink_an_object_leave_room_for_its_snapshot(user: str) -> None:
+    store, code = limited_store(user)
+    entries = b"quorate/objects/a/log/entries/01/"
+    assert [store.run(user, m.Put(entries + b"%d-" % n, LARGE)) for n in range(14)][-1] is code
+    assert store.run(user, m.Put(entries + b"ab+", b"x")).succeeded
+    assert store.run(user, m.Put(b"quorate/objects/a/snapshots/1", LARGE)).succeeded
+
+
+def test_the_reserve_for_compaction_is_twice_the_quota_within_bounds() -> None:
+    assert [compaction_reserve(mib << 20) >> 20 for mib in (0, 10, 4096)] == [1, 21, 256]
+
+
+def test_the_reserve_for_compaction_fits_into_the_memory_of_the_replicas() -> None:
+    assert [compaction_reserve(mib << 20, 40 << 20) >> 20 for mib in (10, 30, 40)] == [21, 30, 20]
+    assert compaction_reserve(300 << 20, 300 << 20) == 64 << 20
+
+
+@pytest.mark.parametrize("user", ["root", "alice"])
+def test_puts_of_data_report_low_space_above_half_of_a_quota(user: str) -> None:
+    store, _ = limited_store(user)
+    put = m.Put(b"a", b"")
+    for share in 0.45, 0.55:
+        store.run(user, m.Delete(b"ballast"), m.Put(b"ballast", bytes(int(share * QUOTA))))
+        for command in put, m.Txn([], [put]):
+            assert store.run(user, command).is_space_low == (share > 0.5)
+        space: Any = store.machine.read(m.GetSpace(user=user))
+        assert space.used_share == pytest.approx(share, abs=0.02)
+        assert not store.run(user, m.Put(b"quorate/jobs/a", b"")).is_space_low
+
+
+def test_keys_belong_to_the_user_who_is_charged_most_and_then_to_administrators() -> None:
+    def is_own(user: str) -> bool:
+        space: Any = store.machine.read(m.GetSpace(b"a/", user))
+        return bool(space.is_own)
+
+    store, users = Store(), ("alice", "bob", "root")
+    store.run("alice", m.Put(b"a/2", LARGE))
+    store.run("bob", m.Put(b"a/1", b""), m.Put(b"a/3", b""))
+    assert list(filter(is_own, users)) == ["alice"]
+    store.run("root", m.RemoveUser("alice"))
+    assert list(filter(is_own, users[1:])) == ["root"]

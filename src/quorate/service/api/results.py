@@ -6,6 +6,9 @@ import msgspec
 
 from quorate.service.api.items import Item
 
+LOW_SPACE_SHARE = 0.5
+"""Space is low above this share of a quota. Results depend on it, so it is part of the format."""
+
 
 class RangeResult(
     msgspec.Struct, frozen=True, array_like=True, tag=1, gc=False, forbid_unknown_fields=True
@@ -58,6 +61,8 @@ class WriteResult(
         position: If a put has added a key to a queue, such as the waiters for a lock, this is the
             number of keys ahead of the new key.
         granted_ms: The full TTL of a lease in milliseconds, if it was requested.
+        is_space_low: Whether data was put while the store or the user had used more than half of
+            its quota. The client then reclaims the garbage of objects in the background.
     """
 
     succeeded: bool
@@ -71,6 +76,30 @@ class WriteResult(
     ttl_ms: int = 0
     position: int = 0
     granted_ms: int = 0
+    is_space_low: bool = False
+
+
+class Space(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """How much room a user has, and who is charged for the keys with some prefix.
+
+    Attributes:
+        user: The user's name; "" if authentication is disabled.
+        used_share: The used share of the store's quota or of the user's, whichever is higher.
+        is_own: Whether the keys exist, and are mostly charged to this user.
+        size_bytes: The memory that the keys use.
+        revision: The latest revision at which one of the keys was put.
+    """
+
+    user: str
+    used_share: float
+    is_own: bool = False
+    size_bytes: int = 0
+    revision: int = 0
+
+    @property
+    def is_full(self) -> bool:
+        """Whether the user's puts are rejected."""
+        return self.used_share > 1
 
 
 class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -2,6 +2,7 @@
 
 - `async_*` is the asyncio API. It checks arguments, builds commands with `operations`, and leaves
   everything else to `service.recipes`.
+- `housekeeping` schedules the reclamation of space, and finishes open copies when a client closes.
 - `blocking` wraps that API for programs without an event loop.
 
 Invariants:

@@ -38,6 +38,7 @@ from quorate.service.api.values import (
     require_callable,
     seconds,
 )
+from quorate.service.client import housekeeping
 from quorate.service.client.async_group import AsyncGroup, joined_group, message_codec
 from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.async_lease import AsyncLease
@@ -153,6 +154,7 @@ class AsyncClient:
         timeout: Duration = 5.0,
     ) -> None:
         self._core = ClientCore(endpoints, timeout, namespace)
+        self._core.on_low_space = housekeeping.note_low_space
         self._updater = Updater(self._core)
         self._scheduler = Scheduler(self._core)
         live_async_clients.add(self)
@@ -176,14 +178,21 @@ class AsyncClient:
         return self
 
     async def __aexit__(self, *_: object) -> None:
-        await self._core.__aexit__()
+        try:
+            if self._core.is_in_last_block:
+                await housekeeping.finish(self._core)
+        finally:
+            await self._core.__aexit__()
 
     async def close(self) -> None:
-        """Close the connection.
+        """Close the objects and state machines that are still open, and then the connection.
 
         Pending and later calls fail, until the client is reopened with `async with`.
         """
-        await self._core.close()
+        try:
+            await housekeeping.finish(self._core)
+        finally:
+            await self._core.close()
 
     def health(self) -> Health:
         """Return the current problems of this client's background work in this process.

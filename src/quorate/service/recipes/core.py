@@ -11,7 +11,7 @@ import contextlib
 import math
 import os
 import sys
-from collections.abc import AsyncIterator, Container, Iterator, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Container, Iterator, Mapping
 from typing import Any, Self
 from weakref import WeakKeyDictionary
 
@@ -23,9 +23,9 @@ from quorate._util.tasks import require_asyncio
 from quorate._util.type_preparation import prepared
 from quorate.errors import InvalidValue
 from quorate.service.api import messages
-from quorate.service.api.errors import Unavailable, WrongStore
+from quorate.service.api.errors import StoreFull, Unavailable, WrongStore
 from quorate.service.api.items import Item
-from quorate.service.api.results import RangeResult, WriteResult
+from quorate.service.api.results import LOW_SPACE_SHARE, RangeResult, Space, WriteResult
 from quorate.service.api.values import Duration, seconds
 from quorate.service.config.addresses import redact
 from quorate.service.config.files import Members
@@ -72,6 +72,10 @@ class ClientCore:
         target: The store, which answers everything that depends on its kind.
         health: The problems of the client's background work.
         renewed_at: When the store last responded to a lease renewal, according to `clock.now()`.
+        is_space_low: Whether space is low, as far as writes and calls of `space` have shown.
+        on_low_space: Is called with this core when a write finds the store low on space, or full.
+        has_written_objects: Whether a copy of an object has become a writer on this connection.
+        open_copies: The functions that close the copies that write on this connection, as keys.
     """
 
     _transport: ClientTransport | None = None  # for `__del__`, even if `__init__` raises
@@ -81,6 +85,8 @@ class ClientCore:
     ) -> None:
         self.health = HealthRegistry()
         self.renewed_at = -math.inf
+        self.on_low_space: Callable[[ClientCore], None] = lambda _core: None
+        self._forget_writes()
         self._locate(endpoints)
         is_resolved = endpoints is not None and TEST_STORE_VARIABLE not in os.environ
         self._endpoints = self.target.location() if is_resolved else endpoints
@@ -95,6 +101,13 @@ class ClientCore:
         self._must_locate = endpoints is None
         self._open_blocks = 0
         self._transports = PerProcess[ClientTransport | None]()  # keeps inherited ones alive
+
+    def _forget_writes(self) -> None:
+        """Reset what is known about the writes of a connection."""
+        self.is_space_low = False
+        self.has_written_objects = False
+        self.open_copies: dict[Callable[[], Awaitable[None]], None] = {}
+        self._is_sampling = False
 
     def _locate(self, endpoints: Where | Members) -> None:
         """Find the store, and check that a client can use it. Raises UsageError."""
@@ -149,6 +162,11 @@ class ClientCore:
         self._bind()
         self._open_blocks += 1
         return self
+
+    @property
+    def is_in_last_block(self) -> bool:
+        """Whether the end of an `async with` block would close the core."""
+        return self._open_blocks <= 1
 
     async def __aexit__(self, *_: object) -> None:
         self._open_blocks -= 1
@@ -227,6 +245,7 @@ class ClientCore:
             if self._endpoints is None:
                 warn_about_default_folder()
         self._open_blocks = 0  # those on an earlier event loop will never end
+        self._forget_writes()
         self._namespace = self.namespace
         self.target.attach()  # again, after a fork or `close`
         self._transport = self.target.transport()
@@ -262,9 +281,23 @@ class ClientCore:
         """Send a command, and return its result. Raises RequestFailed and OutcomeUnknown."""
         transport = self._bind()
         messages.validate(command)
-        return transport.write(
+        result = transport.write(
             command, self.timeout if timeout is None else seconds(timeout, "timeout")
         )
+        if not self._is_sampling and isinstance(command, (messages.Put, messages.Txn)):
+            self._is_sampling = True  # one of many concurrent writes is enough
+            result.add_done_callback(self._note_space)
+        return result
+
+    def _note_space(self, write: asyncio.Future[WriteResult]) -> None:
+        self._is_sampling = False
+        if write.cancelled():
+            return
+        error = write.exception()
+        is_low = write.result().is_space_low if error is None else isinstance(error, StoreFull)
+        if is_low and self.loop is write.get_loop() and not self.closed:
+            self.is_space_low = True
+            self.on_low_space(self)
 
     def read(self, request: messages.Read, timeout: Duration | None = None) -> asyncio.Future[Any]:
         """Send a read, and return the response in its wire format. Raises RequestFailed."""
@@ -468,6 +501,12 @@ class ClientCore:
             raise Unavailable(self.timeout_message) from None
 
     # The cluster.
+
+    async def space(self, prefix: bytes = b"") -> Space:
+        """Read the user's room, and the owner of some keys. Raises Unsupported on etcd."""
+        space = msgspec.convert(await self.read(messages.GetSpace(prefix)), prepared(Space))
+        self.is_space_low = space.used_share > LOW_SPACE_SHARE
+        return space
 
     async def readable_below(self, prefix: bytes, timeout: float | None) -> list[bytes]:
         """The longer prefixes, beginning with this one, whose keys the client's user may read."""

@@ -75,11 +75,12 @@ class Keyspace:
         self._items: Any = items if isinstance(items, SortedDict) else SortedDict(items or {})
         self._cursors: list[Cursor | _ChangedKeys] = []
         self.memory_bytes = size_bytes + ITEM_BYTES * len(self._items)
-        self.owners = KeyOwners(owners or {}, self._memory_of)
+        self.owners = KeyOwners(owners or {}, self.memory_of)
         self.writer = ""
         self.is_retired = RETIRED_KEY in self._items
 
-    def _memory_of(self, key: bytes) -> int:
+    def memory_of(self, key: bytes) -> int:
+        """Return the approximate memory that an existing key uses."""
         return len(key) + len(self._items[key][VALUE]) + ITEM_BYTES
 
     def __len__(self) -> int:
@@ -167,7 +168,7 @@ class Keyspace:
         size_bytes = sum(len(key) + len(item[VALUE]) for key, item in items)
         require(self.size_bytes == size_bytes, "the keys' memory equals a recount")
         require(all(key in self._items for key in self.owners.by_key), "each owned key exists")
-        recount = KeyOwners(self.owners.by_key, self._memory_of)
+        recount = KeyOwners(self.owners.by_key, self.memory_of)
         require(
             self.owners.memory_bytes == recount.memory_bytes,
             "the memory of each user's keys equals a recount",

@@ -20,6 +20,8 @@ from quorate.service.api.values import prefix_end
 
 RequestT = TypeVar("RequestT", bound=messages.Request)
 
+_PERSONAL_READS = frozenset({messages.WhoAmI, messages.GetSpace})
+
 
 class KeySet:
     """A union of ranges of keys."""
@@ -66,14 +68,22 @@ class Permissions:
         _RULES.get(type(request), Permissions._nobody)(self, request)
 
     def personalize(self, request: RequestT) -> RequestT:
-        """Return the request, with this user's name filled in for each `WhoAmI` read in it."""
+        """Return the request, with this user's name filled in for each read that needs it."""
         if not isinstance(request, messages.Query):
             return request
-        if messages.WhoAmI not in map(type, request.reads):
+        if _PERSONAL_READS.isdisjoint(map(type, request.reads)):
             return request
-        me = messages.WhoAmI(self.identity.user)
-        reads = [me if type(read) is messages.WhoAmI else read for read in request.reads]
+        reads = list(map(self._personal_read, request.reads))
         return cast("RequestT", messages.Query(request.id, reads))
+
+    def _personal_read(self, read: messages.Read) -> messages.Read:
+        if isinstance(read, messages.GetSpace):
+            span = read.prefix, prefix_end(read.prefix)
+            is_permitted = self.identity.admin or (
+                self._readable.covers(*span) and self._writable.covers(*span)
+            )
+            return messages.GetSpace(read.prefix if is_permitted else b"", self.identity.user)
+        return messages.WhoAmI(self.identity.user) if isinstance(read, messages.WhoAmI) else read
 
     # Rules that depend only on the type of the request.
 
@@ -229,6 +239,7 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.Range: Permissions._range,
     messages.Info: Permissions._anybody,
     messages.WhoAmI: Permissions._anybody,
+    messages.GetSpace: Permissions._anybody,  # `personalize` checks the prefix
     messages.ListUsers: Permissions._admins,
     messages.ListLeases: Permissions._admins,
     messages.DescribeLeases: Permissions._admins,

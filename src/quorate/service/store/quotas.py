@@ -10,8 +10,14 @@ from __future__ import annotations
 
 import enum
 
-from quorate.service.api.messages import Put, is_compaction_put, is_coordination_key
+from quorate.service.api.messages import (
+    Put,
+    is_compaction_put,
+    is_coordination_key,
+    is_shrinking_entry,
+)
 from quorate.service.api.users import ADMIN_ROLE
+from quorate.service.store.capacity import UNLIMITED
 from quorate.service.store.users import UserTable
 
 DEFAULT_BYTES_MAX = 128 << 20
@@ -25,13 +31,16 @@ LOCK_RESERVE_BYTES = 1 << 20
 """The extra memory that a user's locks and leases may use after the user has exhausted both the
 quota and the reserve for compaction."""
 COMPACTION_RESERVE_BYTES_MIN = 1 << 20
-COMPACTION_RESERVE_BYTES_MAX = 64 << 20
+COMPACTION_RESERVE_BYTES_MAX = 256 << 20
+SPARE_BYTES_MAX = 64 << 20
+"""The reserve may exceed the capacity of the replicas by half, but by no more than this."""
 
 
 class Tier(enum.Enum):
     """How far a write may exceed a quota. Each tier has more room than the one before it."""
 
     DATA = enum.auto()
+    SHRINKING = enum.auto()
     COMPACTION = enum.auto()
     COORDINATION = enum.auto()
 
@@ -40,21 +49,37 @@ def tier_of(put: Put) -> Tier:
     """Return the tier to which a put belongs."""
     if is_coordination_key(put.key):
         return Tier.COORDINATION
-    return Tier.COMPACTION if is_compaction_put(put.key, put.value) else Tier.DATA
+    if is_compaction_put(put.key, put.value):
+        return Tier.COMPACTION
+    return Tier.SHRINKING if is_shrinking_entry(put.key) else Tier.DATA
 
 
-def compaction_reserve(quota_bytes: int) -> int:
-    """Return how far replicated objects may exceed a quota while they free space."""
-    return min(max(quota_bytes // 2, COMPACTION_RESERVE_BYTES_MIN), COMPACTION_RESERVE_BYTES_MAX)
+def compaction_reserve(quota_bytes: int, capacity_bytes: int = UNLIMITED) -> int:
+    """Return how far replicated objects may exceed a quota while they free space.
+
+    `capacity_bytes` is the largest quota that fits into the memory of the replicas.
+    """
+    # An object can be as large as the quota. A call that deletes a part of a field may have to log
+    # all the rest, and the next snapshot stores that rest again before anything can be deleted.
+    needed = 2 * quota_bytes + COMPACTION_RESERVE_BYTES_MIN
+    available = max(capacity_bytes - quota_bytes, 0) + min(capacity_bytes // 2, SPARE_BYTES_MAX)
+    return min(needed, available, COMPACTION_RESERVE_BYTES_MAX)
 
 
-def limit_of(tier: Tier, quota_bytes: int, lock_reserve_bytes: int) -> int:
+def limit_of(tier: Tier, quota_bytes: int, capacity_bytes: int, lock_reserve_bytes: int) -> int:
     """Return the usage above which the writes of a tier are rejected."""
     if tier is Tier.DATA:
         return quota_bytes
+    reserve = compaction_reserve(quota_bytes, capacity_bytes)
+
+    # Calls that delete data get only half of the reserve. If they could use all of it, the snapshot
+    # that frees the deleted data would not fit, and the store would stay full permanently.
+    if tier is Tier.SHRINKING:
+        return quota_bytes + reserve // 2
+
     # The reserve for locks lies above the one for compaction. If the two overlapped, a snapshot in
     # a full store would use up the room of the locks, and every lock and job would stop.
-    limit = quota_bytes + compaction_reserve(quota_bytes)
+    limit = quota_bytes + reserve
     return limit if tier is Tier.COMPACTION else limit + lock_reserve_bytes
 
 

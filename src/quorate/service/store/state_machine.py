@@ -21,7 +21,7 @@ from quorate.service.api.errors import Code, Overloaded, RequestFailed
 from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.items import Item
 from quorate.service.api.messages import STORE_BYTES_MAX, Result
-from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
+from quorate.service.api.results import LOW_SPACE_SHARE, RangeResult, Space, StoreInfo, WriteResult
 from quorate.service.api.store_format import FIRST_FORMAT, FORMAT
 from quorate.service.api.users import Directory, Identity, LeaseInfo, Usage
 from quorate.service.api.values import prefix_end
@@ -64,9 +64,11 @@ _SUCCEEDED = WriteResult(succeeded=True)
 _SESSION_COMMANDS = messages.OpenSession, messages.CloseSession, messages.NoOp
 _Describing = (
     messages.Info | messages.WhoAmI | messages.ListUsers | messages.ListLeases
-    | messages.ListUsage | messages.DescribeLeases | messages.Unknown
+    | messages.ListUsage | messages.DescribeLeases | messages.GetSpace | messages.Unknown
 )  # fmt: skip
-_Description = StoreInfo | Identity | Directory | list[int] | list[Usage] | list[LeaseInfo] | Code
+_Description = (
+    StoreInfo | Identity | Directory | list[int] | list[Usage] | list[LeaseInfo] | Space | Code
+)
 
 
 class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -229,7 +231,15 @@ class StateMachine:
 
     def has_room(self, tier: Tier) -> bool:
         """Return whether the store's memory usage is within the limit for writes of this tier."""
-        return self.used_bytes <= quotas.limit_of(tier, self.active_quota_bytes, RESERVE_BYTES)
+        limit = quotas.limit_of(tier, self.active_quota_bytes, self._capacity_bytes, RESERVE_BYTES)
+        return self.used_bytes <= limit
+
+    def is_space_low(self) -> bool:
+        """Return whether the store or the user has used more than LOW_SPACE_SHARE of its quota."""
+        if self.used_bytes > LOW_SPACE_SHARE * self.active_quota_bytes:
+            return True
+        quota = self._user_quota
+        return quota is not None and self.used_bytes_of(self.user) > LOW_SPACE_SHARE * quota
 
     def check_room(self, tier: Tier) -> Code | None:
         """Return an error code if the store or the user has no room for this tier, or else None."""
@@ -237,7 +247,9 @@ class StateMachine:
             return Code.STORE_FULL
         if self._user_quota is None:
             return None
-        limit = quotas.limit_of(tier, self._user_quota, quotas.LOCK_RESERVE_BYTES)
+        limit = quotas.limit_of(
+            tier, self._user_quota, self._capacity_bytes, quotas.LOCK_RESERVE_BYTES
+        )
         return Code.QUOTA_EXCEEDED if self.used_bytes_of(self.user) > limit else None
 
     def has_room_for_sessions(self) -> bool:
@@ -500,6 +512,8 @@ class StateMachine:
                 return usage.usage_page(self, query)
             case messages.DescribeLeases():
                 return usage.lease_page(self, query)
+            case messages.GetSpace():
+                return usage.space(self, query)
             case messages.Info():
                 return self._info()
             case messages.WhoAmI():
@@ -565,16 +579,17 @@ class StateMachine:
     def _put(self, put: messages.Put) -> Result:
         if put.previous or put.keep_value or put.keep_lease:
             return self._transact(put)
+        if put.lease or put.ttl_ms or put.sequential or put.store_id:
+            return TxnExecution(self).run(put)
         keyspace = self.keyspace
-        has_options = put.lease or put.ttl_ms or put.sequential or put.store_id
         most_bytes = keyspace.memory_bytes + self.leases.memory_bytes + self.sessions.memory_bytes
-        quota = self._user_quota
-        if (
-            has_options
-            or most_bytes > self.quota_bytes
-            or most_bytes > self._capacity_bytes
-            or (quota is not None and self.used_bytes_of(self.user) > quota)
-        ):
+        quota_needed = most_bytes / LOW_SPACE_SHARE
+        is_space_low = (
+            quota_needed > self.quota_bytes
+            or quota_needed > self._capacity_bytes
+            or self._user_quota is not None
+        ) and self.is_space_low()
+        if is_space_low and (self.check_room(Tier.DATA) or messages.is_coordination_key(put.key)):
             return TxnExecution(self).run(put)
         # Fast path: a plain put, the most frequent command, cannot fail and needs no planning.
         old = keyspace.put(put.key, put.value)
@@ -585,7 +600,7 @@ class StateMachine:
             self.leases.detach(put.key, old[LEASE])
             self.leases.end_emptied()
         keyspace.commit()
-        return WriteResult(True, keyspace.revision, self.store_id)
+        return WriteResult(True, keyspace.revision, self.store_id, is_space_low=is_space_low)
 
     def _delete(self, delete: messages.Delete) -> Result:
         if delete.end is None and not delete.previous:

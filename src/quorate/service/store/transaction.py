@@ -80,6 +80,9 @@ class Machine(Protocol):
     def check_room(self, tier: Tier) -> Code | None:
         """Return an error code if the store or the user has no room for this tier, or else None."""
 
+    def is_space_low(self) -> bool:
+        """Return whether the store or the user is so full that clients should reclaim space."""
+
     def check_revision(self, revision: int) -> Code | None:
         """Return why a revision cannot be read, or None if it can."""
 
@@ -111,7 +114,8 @@ class TxnExecution:
         self._keyspace = machine.keyspace
         self._leases = machine.leases
         self._planned_keys: dict[int, int] = {}  # how many keys each lease gains
-        self._has_room = False  # whether a put has found room without using a reserve
+        self._has_room = False  # whether a put has found that space is not low
+        self._is_space_low = False  # whether a put of data has found the opposite
         self._longest_put = 0  # of the values planned so far, in bytes
         self._room = messages.PAGE_BYTES  # for items in the result
         self._truncated = False
@@ -128,7 +132,7 @@ class TxnExecution:
         self._keyspace.commit()
         self.work += (messages.PAGE_BYTES - self._room) // RESULT_BYTES_PER_UNIT
         assert isinstance(result, WriteResult)
-        return result
+        return msgspec.structs.replace(result, is_space_low=True) if self._is_space_low else result
 
     # The planning phase.
 
@@ -173,9 +177,12 @@ class TxnExecution:
     def _plan_put(self, put: Put) -> None:
         self._spend(1)
         # Planning changes nothing, so the room that one put has found is there for all the others.
-        self._has_room = self._has_room or self._machine.check_room(Tier.DATA) is None
-        if not self._has_room and (code := self._machine.check_room(tier_of(put))) is not None:
-            raise error_for(code)
+        self._has_room = self._has_room or not self._machine.is_space_low()
+        if not self._has_room:
+            tier = tier_of(put)
+            if (code := self._machine.check_room(tier)) is not None:
+                raise error_for(code)
+            self._is_space_low |= tier in (Tier.DATA, Tier.SHRINKING)
         if put.lease:
             self._plan_attachment(put)
         self._longest_put = max(self._longest_put, len(put.value))

@@ -1,12 +1,16 @@
-"""Builds paginated lists for administrators: the memory usage of each user, and the leases."""
+"""Reports the memory usage of users, and builds the paginated list of leases."""
 
 from __future__ import annotations
 
 import heapq
+from collections import Counter
 from typing import Protocol
 
 from quorate.service.api import messages
+from quorate.service.api.results import Space
 from quorate.service.api.users import LeaseInfo, Usage
+from quorate.service.api.values import prefix_end
+from quorate.service.store.cursor import MOD_REVISION
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import LEASE_BYTES, Leases, StoredLease
 from quorate.service.store.quotas import QUOTA_SHARE_MAX
@@ -26,6 +30,10 @@ class MeteredStore(Protocol):
     @property
     def used_bytes(self) -> int:
         """The memory that counts towards the store's quota."""
+
+    @property
+    def active_quota_bytes(self) -> int:
+        """The store's quota."""
 
     def used_bytes_of(self, user: str) -> int:
         """Return the memory that counts towards the quota of a user."""
@@ -82,6 +90,26 @@ def users_near_quota(machine: MeteredStore) -> list[str]:
         if (quota := machine.quota_of(name))
         and QUOTA_SHARE_MAX * quota <= machine.used_bytes_of(name) <= quota
     ]
+
+
+def space(machine: MeteredStore, query: messages.GetSpace) -> Space:
+    """Return the room of a user, and describe the first KEYS_MAX keys with the query's prefix."""
+    used_share = machine.used_bytes / max(machine.active_quota_bytes, 1)
+    if (quota := machine.quota_of(query.user)) is not None:
+        used_share = max(used_share, machine.used_bytes_of(query.user) / max(quota, 1))
+
+    keyspace, span = machine.keyspace, (query.prefix, prefix_end(query.prefix), messages.KEYS_MAX)
+    charged = Counter[str]()
+    for key in keyspace.keys(*span) if query.prefix else ():
+        charged[keyspace.owners.by_key.get(key, "")] += keyspace.memory_of(key)
+    if not charged:
+        return Space(query.user, used_share)
+
+    # Keys whose owner no longer exists are left to administrators, who have no quota to lose.
+    [(owner, _)] = charged.most_common(1)
+    is_own = query.user in ("", owner) or (quota is None and owner not in machine.users.users)
+    revision = max(item[MOD_REVISION] for item in keyspace.stored_items(*span))
+    return Space(query.user, used_share, is_own, charged.total(), revision)
 
 
 def usage_page(machine: MeteredStore, query: messages.ListUsage) -> list[Usage]:

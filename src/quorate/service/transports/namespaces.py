@@ -121,6 +121,8 @@ class KeyMapping:
             case messages.Put() | messages.Get() | messages.Delete() | messages.Comparison():
                 # The empty key never exists, in any namespace.
                 translated = replace(request, key=request.key and self.to_store(request.key))
+            case messages.GetSpace() if request.prefix:
+                translated = replace(request, prefix=self.to_store(request.prefix))
             case messages.Txn():
                 translated = replace(
                     request,

@@ -19,7 +19,7 @@ from quorate import (
     Unavailable,
     UsageError,
 )
-from quorate.service.api.messages import RESERVE_ENTRY_MARK
+from quorate.service.api.messages import COMPACTION_ENTRY_MARK, RESERVE_ENTRY_MARK
 from quorate.service.recipes.replicated import (
     committer,
 )
@@ -300,7 +300,7 @@ async def test_a_large_call_that_is_cancelled_halfway_never_commits(site: Site) 
 @on_site
 async def test_a_call_that_frees_space_does_not_fail_with_its_batch(site: Site) -> None:
     async def accept_only_reserve(*args: Any) -> bool:
-        if not args[2].endswith(RESERVE_ENTRY_MARK):
+        if not args[2].endswith((RESERVE_ENTRY_MARK, COMPACTION_ENTRY_MARK)):
             raise quorate.StoreFull("full")
         return await append(*args)
 

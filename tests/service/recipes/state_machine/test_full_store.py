@@ -1,6 +1,8 @@
 """Objects and state machines in a store that has reached its quota."""
 
 import asyncio
+import contextlib
+import random
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 from typing import Any
@@ -9,9 +11,10 @@ import pytest
 
 import quorate
 from quorate.service.recipes.state_machine.log import MachineLog
+from quorate.service.store import quotas
 from support.service.recipes.bank import Counter
 from support.service.recipes.object_faults import raising, store_snapshot
-from support.service.recipes.objects import Site, on_site
+from support.service.recipes.objects import Site, copy_of, on_site
 
 QUOTA = 2 << 20
 PAGE = "x" * 100_000
@@ -40,6 +43,7 @@ async def used_bytes(site: Site) -> int:
 
 async def filled_by_its_state(site: Site) -> tuple[Any, int]:
     """Return a book that is too large for a snapshot, and the number of its pages."""
+    site.patch(quotas, "COMPACTION_RESERVE_BYTES_MAX", QUOTA // 2)
     await site.client.set_limits(quota_bytes=QUOTA)
     book = await site.open(Book)
     for number in range(100):
@@ -173,3 +177,63 @@ async def test_beside_other_keys_a_machine_is_rejected_until_they_are_deleted(si
         assert max(await asyncio.gather(*map(seconds_until_rejected, commands))) < 1
     await site.client.delete("ballast")
     assert await counters[1].submit(b"1") == b"2"
+
+
+@dataclass
+class Shelf:
+    mapping: MutableMapping[int, str] = field(default_factory=dict)
+    table: dict[int, str] = field(default_factory=dict)
+    text: str = ""
+
+    @quorate.command
+    def add(self, name: str, number: int) -> None:
+        page = random.Random(number).randbytes(50_000).hex()
+        if name == "text":
+            self.text += page
+        else:
+            getattr(self, name)[number] = page
+
+    @quorate.command
+    def remove(self, sixteenths: int) -> None:
+        self.text = self.text.translate(dict.fromkeys(b"0123456789abcdef"[:sixteenths]))
+        for pages in self.mapping, self.table:
+            for number in list(pages)[: len(pages) * sixteenths // 16]:
+                del pages[number]
+
+
+async def full_shelf(site: Site, name: str) -> Any:
+    await site.client.set_limits(quota_bytes=QUOTA)
+    shelf = await site.open(Shelf)
+    with contextlib.suppress(quorate.StoreFull):
+        for number in range(30):
+            await shelf.call(Shelf.add, name, number)
+    assert await used_bytes(site) > QUOTA
+    return shelf
+
+
+@pytest.mark.parametrize("name", ["mapping", "table", "text"])
+@pytest.mark.parametrize("deletions", [[1], [11], [1, 2, 3]], ids=str)
+def test_deleting_any_share_of_any_field_makes_room_for_a_put(
+    monkeypatch: pytest.MonkeyPatch, name: str, deletions: list[int]
+) -> None:
+    async def work(site: Site) -> None:
+        shelf = await full_shelf(site, name)
+        for sixteenths in deletions:
+            await shelf.call(Shelf.remove, sixteenths)
+        await asyncio.sleep(4)
+        assert await used_bytes(site) < QUOTA
+        await site.client.put("key", "value")
+
+    on_site(work)(monkeypatch)
+
+
+@on_site
+async def test_a_deletion_that_does_not_fit_says_what_helps_and_leaves_no_parts(site: Site) -> None:
+    shelf = await full_shelf(site, "text")
+    site.patch(quotas, "COMPACTION_RESERVE_BYTES_MAX", QUOTA // 2)
+    with pytest.raises(quorate.StoreFull, match="delete_object"):
+        await shelf.call(Shelf.remove, 1)
+    await asyncio.sleep(1)
+    assert not copy_of(shelf).document.queue
+    await site.client.delete_object("bank")
+    await site.client.put("key", "value")

@@ -132,3 +132,14 @@ async def test_stray_keys_do_not_stop_a_listing(site: Site) -> None:
     assert await names_with_keys(site.log.core, "", None) == ["n" * 64 + "/bank"]
     await client.put(f"quorate/objects/{'a' * 3996}/id", "x")
     assert await client.list_objects() == ["bank"]
+
+
+@on_site
+async def test_only_small_objects_are_listed_several_at_a_time(site: Site) -> None:
+    names = list("abcdefg")
+    for size, requests in (10, 4), (20_000, 8):
+        for name in names:
+            await site.client.put(f"quorate/objects/{name}/id", bytes(size))
+        with spy(type(site.log.core), "page") as page:
+            assert await names_with_keys(site.log.core, "", None, 4) == names
+        assert page.call_count == requests

@@ -457,9 +457,9 @@ async def test_a_manifest_of_another_format_stops_open_and_new_copies(site: Site
 async def test_a_large_state_is_not_stored_again_to_free_a_short_log(site: Site) -> None:
     bank = await site.open()
     await bank.call(Bank.deposit, "b" * 20_000, 1)
-    assert await copy_of(bank).compact()
+    assert await copy_of(bank).compact(is_full=False)
     await deposit(bank)
-    assert not await copy_of(bank).compact()
+    assert not await copy_of(bank).compact(is_full=False)
 
 
 @on_site
@@ -503,4 +503,4 @@ async def test_a_due_snapshot_begins_only_after_a_delay(site: Site) -> None:
 async def test_an_outdated_size_causes_no_snapshot_of_an_empty_log(site: Site) -> None:
     copy = copy_of(await site.open())
     copy.follower.size_at_snapshot = 1000
-    assert not await copy.compact()
+    assert not await copy.compact(is_full=False)

@@ -19,6 +19,13 @@ from quorate.testing import World, simulate, start_service
 from support.service.recipes.bank import Bank
 
 
+class KillableClient(AsyncClient):
+    """A client whose `close` leaves its copies unfinished, as if its process were killed."""
+
+    async def close(self) -> None:
+        await core_of(self).close()
+
+
 class Site:
     """One replica "n1", and any number of clients on the host "app"."""
 
@@ -31,7 +38,7 @@ class Site:
         self._opened: list[Any] = []  # a copy that nothing refers to is closed
 
     def new_client(self, **options: Any) -> AsyncClient:
-        client = AsyncClient(**options)
+        client = KillableClient(**options)
         self.stack.push_async_callback(client.close)
         return client
 

@@ -27,7 +27,8 @@ Read `document` first.
 | `migrations` | runs the user's migrations |
 | `committer`, `turns` | batches calls into transactions, and retries them after a conflict |
 | `idempotency` | remembers results by their idempotency keys |
-| `reclamation` | removes expired keys and dead writers, and compacts objects in a full store |
+| `reclamation` | removes expired keys and dead writers, and compacts objects when space is low |
+| `sweep_lease` | lets one process at a time reclaim space in the background |
 | `change_feed` | buffers committed changes for one reader |
 | `tentative`, `journal`, `outcomes` | Bayou: calls that are made offline, and committed later |
 | `saved_arguments`, `type_checksums` | keep the meaning of stored arguments and results |

@@ -263,7 +263,8 @@ class Committer:
     async def _send_empty_request(self) -> None:
         deadline = self._waiters.clock() + self._copy.log.timeout
         request = msgpack.encode(self._turns.request(None, None))
-        await self._copy.submit(Command(request, deadline, has_caller=False, frees_space=True))
+        command = Command(request, deadline, has_caller=False, frees_space=True, is_cleanup=True)
+        await self._copy.submit(command)
 
     def _next_call_s(self) -> float:
         return max(NEXT_CALL_S, self._turns.latency_s)
@@ -288,6 +289,8 @@ class Committer:
                 is_final = await self._confirm_reads(batch)
         except QuorateError as error:
             self._fail_or_split(batch, error)
+            if isinstance(error, StoreFull):  # the parts that were accepted are garbage now
+                await self.leave_queue()
             return
         if is_final:
             self._finish(batch)
@@ -444,6 +447,10 @@ class Committer:
 
     async def _send_parts(self, batch: _CallBatch, expired_writers: list[int]) -> bool:
         """Send a transaction in several entries. Returns whether it has committed."""
+        # Make room before the first part, because a later snapshot would have to include the parts.
+        if batch.frees_space and self._copy.log.core.is_space_low:
+            await self._copy.compact(is_full=True)
+
         reads = batch.transaction.reads
         for part in _parts_of(batch.transaction):
             # A writer that has its turn keeps its reservation until it sends the last part.

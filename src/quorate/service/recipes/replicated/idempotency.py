@@ -80,7 +80,12 @@ def call_once(
 
 def has_expired_keys(document: Document) -> bool:
     """Check whether `delete_expired_keys` would change an object. Raises BadMessage."""
-    return any(expiry <= time.time() for expiry in _expiries(document))
+    return next_expiry(document) <= time.time()
+
+
+def next_expiry(document: Document) -> float:
+    """Return when the first keys expire, in seconds since 1970, or infinity. Raises BadMessage."""
+    return min(_expiries(document), default=math.inf)
 
 
 def delete_expired_keys(workspace: Workspace) -> None:

@@ -246,11 +246,19 @@ class Workspace:
         if self._document.is_table(name):
             old = self._document.table(name)
             patch = _patch_between(old, new)
-            # A patch lists each deleted key. If those outnumber the new items, clear the table.
-            if len(patch.deleted) <= len(new):
+            # A patch lists each deleted key. If the new items are smaller, clear the table.
+            if len(patch.deleted) <= len(new) or _keys_size(patch) < _table_size(new):
                 return _change_by_patching(old, patch)
-        new_size = sum(map(item_size, new, new.values()))
+        new_size = _table_size(new)
         return UpdateTable(dict(new), clears=True), new_size - self._document.size_of(name)
+
+
+def _table_size(table: Table) -> int:
+    return sum(map(item_size, table, table.values()))
+
+
+def _keys_size(patch: _Patch) -> int:
+    return sum(item_size(key, b"") for key in patch.deleted)
 
 
 def _change_by_patching(table: Table, patch: _Patch) -> _FieldChange:

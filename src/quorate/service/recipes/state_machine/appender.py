@@ -15,7 +15,7 @@ from quorate.service.api.errors import (
     WrongStore,
     unresolvable,
 )
-from quorate.service.api.messages import RESERVE_ENTRY_MARK
+from quorate.service.api.messages import COMPACTION_ENTRY_MARK, RESERVE_ENTRY_MARK
 from quorate.service.recipes.state_machine.follower import MachineFollower
 from quorate.service.recipes.state_machine.log import MachineEntry, MachineLog, new_id
 from quorate.service.recipes.state_machine.machine import CommandOutcome
@@ -40,12 +40,15 @@ class Command(NamedTuple):
         has_caller: Whether the program waits for this command. WritesLost is raised only once, so
             it is not raised to background work, where the program would never see it.
         frees_space: Whether the command shrinks the state, so that a full store accepts it.
+        is_cleanup: Whether the command only discards unfinished work, which may be what keeps a
+            snapshot from fitting. Such a command may use the space that is kept for snapshots.
     """
 
     data: bytes
     deadline: float
     has_caller: bool = True
     frees_space: bool = False
+    is_cleanup: bool = False
 
 
 class PendingCommand(NamedTuple):
@@ -143,7 +146,8 @@ class Appender:
         assert commands, "an empty entry would report a full store"
         entry_id = new_id()
         if frees_space:
-            entry_id += RESERVE_ENTRY_MARK
+            is_cleanup = all(command.is_cleanup for command, _ in self._batch)
+            entry_id += COMPACTION_ENTRY_MARK if is_cleanup else RESERVE_ENTRY_MARK
         submission = Submission(entry_id, follower.position.segment, self._deliver)
         with follower.submissions.tracking(submission):
             await self._send(submission, next_entry(follower, commands))

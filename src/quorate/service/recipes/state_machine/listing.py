@@ -12,6 +12,9 @@ from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.names import key_prefix, name_in
 from quorate.service.recipes.state_machine.log import MachineLog
 
+SMALL_VALUE_BYTES = 16 << 10
+"""A listing reads several keys at once only while their values average at most this size."""
+
 
 async def existing_names(core: ClientCore, prefix: str, timeout: float | None) -> list[str]:
     """Return the sorted names of the objects with this prefix that the client's user may read."""
@@ -19,34 +22,45 @@ async def existing_names(core: ClientCore, prefix: str, timeout: float | None) -
     return [name for name in names if await MachineLog(core, name, timeout).exists()]
 
 
-async def names_with_keys(core: ClientCore, prefix: str, timeout: float | None) -> list[str]:
+async def names_with_keys(
+    core: ClientCore, prefix: str, timeout: float | None, page_keys: int = 1
+) -> list[str]:
     """Return the sorted names with this prefix under which the user may read any keys.
 
     Unlike `existing_names`, this includes objects whose deletion was interrupted and left keys
-    behind.
+    behind. A request reads up to `page_keys` keys, which is faster for many small objects.
     """
     start = key_prefix(OBJECTS_PREFIX, prefix).removesuffix(b"/")
     try:
-        names = await _names(core, start, timeout)
+        names = await _names(core, start, timeout, page_keys)
     except PermissionDenied:
         readable = await core.readable_below(start, timeout)
-        names = [name for below in readable for name in await _names(core, below, timeout)]
+        names = [
+            name for below in readable for name in await _names(core, below, timeout, page_keys)
+        ]
     return sorted(set(names))
 
 
-async def _names(core: ClientCore, prefix: bytes, timeout: float | None) -> list[str]:
+async def _names(
+    core: ClientCore, prefix: bytes, timeout: float | None, page_keys: int = 1
+) -> list[str]:
     """Return the names of the objects whose keys have this prefix.
 
-    Only the first key of each object is read, because the others may have gigabytes.
+    Each request skips the remaining keys of the previous object, because they may have gigabytes.
     """
     names = []
-    start, end = prefix, prefix_end(prefix)
-    while start < end and (items := (await core.page(Range(start, end, limit=1), timeout)).items):
-        name = name_in(items[0].key)
-        with contextlib.suppress(InvalidValue):  # a stray key, whose name no object can have
-            if items[0].key.startswith(key_prefix(OBJECTS_PREFIX, name)):
-                names.append(name)
-        start = key_after_object(items[0].key)
+    start, end, limit = prefix, prefix_end(prefix), 1
+    while start < end:
+        if not (items := (await core.page(Range(start, end, limit=limit), timeout)).items):
+            break
+        for item in items:
+            if item.key >= start:
+                name, start = name_in(item.key), key_after_object(item.key)
+                with contextlib.suppress(InvalidValue):  # no object can have a stray key's name
+                    if item.key.startswith(key_prefix(OBJECTS_PREFIX, name)):
+                        names.append(name)
+        are_small = sum(len(item.value) for item in items) <= SMALL_VALUE_BYTES * len(items)
+        limit = min(2 * limit, page_keys) if are_small else 1
     return names
 
 

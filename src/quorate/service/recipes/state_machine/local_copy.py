@@ -15,7 +15,13 @@ from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.outages import OutageMonitor
 from quorate.service.recipes.state_machine.appender import Appender, Command, PendingCommand
 from quorate.service.recipes.state_machine.follower import LocalLog, MachineFollower
-from quorate.service.recipes.state_machine.log import LogPosition, MachineLog, Manifest, new_id
+from quorate.service.recipes.state_machine.log import (
+    LogPosition,
+    MachineLog,
+    Manifest,
+    ObjectKind,
+    new_id,
+)
 from quorate.service.recipes.state_machine.machine import CommandOutcome, DrivenMachine
 from quorate.service.recipes.state_machine.snapshotter import Snapshotter
 
@@ -120,6 +126,8 @@ class LocalCopy:
         # fill the store. The copy has just loaded the state, which costs about as much.
         if not self.is_writer:
             self.is_writer = True
+            self.log.core.has_written_objects = True
+            self.log.core.open_copies[self.close] = None
             self._start_writer_tasks()
             if self.log.core.is_connected:
                 await self._snapshotter.store_if_due()
@@ -127,13 +135,14 @@ class LocalCopy:
     def _start_writer_tasks(self) -> None:
         self.spawn(self._snapshotter.run())
 
-    async def compact(self) -> bool:
-        """Store a snapshot if that would free enough space to help a full store.
+    def has_garbage(self, *, is_full: bool) -> bool:
+        """Check whether a snapshot would free enough space. In a full store, any is enough."""
+        return self._snapshotter.has_garbage(is_full=is_full)
 
-        Returns whether there is a new snapshot.
-        """
+    async def compact(self, *, is_full: bool) -> bool:
+        """Store a snapshot if the machine `has_garbage`. Returns whether there is a new one."""
         deadline = self.follower.waiters.clock() + self.log.timeout
-        return self._snapshotter.has_garbage() and await self._snapshotter.make_room(deadline)
+        return self.has_garbage(is_full=is_full) and await self._snapshotter.make_room(deadline)
 
     async def submit(self, command: Command) -> CommandOutcome:
         """Append a command to the log, and return its outcome once this copy has applied it."""
@@ -141,7 +150,25 @@ class LocalCopy:
         while isinstance(outcome.error, StoreFull) and await self._reclaim(command.deadline):
             deadline = self.follower.waiters.clock() + self.log.timeout
             outcome = await self._append_or_compact(command._replace(deadline=deadline))
+        if isinstance(outcome.error, StoreFull):
+            return CommandOutcome(error=self._with_advice(outcome.error, command))
         return outcome
+
+    def _with_advice(self, error: StoreFull, command: Command) -> StoreFull:
+        """Extend the error if deleting a part of this machine's state would not help."""
+        checkpoint = self.follower.checkpoint
+        if self.follower.machine.kind is ObjectKind.STATE_MACHINE:
+            reason = "a full store accepts no commands of a state machine"
+        elif command.frees_space:
+            reason = "there is no room to log the deletion"
+        elif checkpoint is not None and checkpoint.did_not_fit:
+            reason = "there is no room for its next snapshot"
+        else:
+            return error
+        return type(error)(
+            f"{error}. Deleting a part of {self.log} may not free space, because {reason}. Provide "
+            "more space, delete keys, or delete whole objects with delete_object()"
+        )
 
     async def _reclaim(self, deadline: float) -> bool:
         """Free space in any machine, because the store is full. Returns whether that worked."""
@@ -230,6 +257,7 @@ class LocalCopy:
 
     def _stop(self, _closed: object = None) -> None:
         self._is_stopped = True
+        self.log.core.open_copies.pop(self.close, None)
         self._transport_closed.remove_done_callback(self._stop)
         closed = Unavailable(f"{self.log} or its client was closed", retryable=False)
         error = self.follower.waiters.error or closed

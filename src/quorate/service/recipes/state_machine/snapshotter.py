@@ -21,7 +21,7 @@ import msgspec
 from quorate._util.backoff import Backoff
 from quorate.errors import QuorateError
 from quorate.service.api.errors import ServiceError, StoreFull, WrongStore
-from quorate.service.api.messages import RESERVE_ENTRY_MARK
+from quorate.service.api.messages import COMPACTION_ENTRY_MARK
 from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.state_machine.appender import is_segment_old, next_entry
 from quorate.service.recipes.state_machine.follower import MachineFollower
@@ -40,8 +40,8 @@ QUIET_LOG_BYTES_MIN = 4 << 10
 QUIET_S = 5.0
 """A machine is quiet after this time without an entry. Its log is trimmed at most that often."""
 GARBAGE_SHARE = 8
-"""A snapshot is stored to make room for another machine only if it would free more than an eighth
-of its own size."""
+"""Until the store is full, a snapshot is stored to make room only if it would free more than an
+eighth of its own size."""
 BUSY_LOG_BYTES_MIN = 512 << 10
 """The log may grow to this size while its segment is new, so that a busy machine is not slowed."""
 START_DELAY_S = 0.1
@@ -119,9 +119,9 @@ class Snapshotter:
                     await self._store(ends_segment=True, is_trim=True)
                 self._trimmed_position = self._follower.position
 
-    def has_garbage(self) -> bool:
+    def has_garbage(self, *, is_full: bool) -> bool:
         """Check whether a snapshot would free enough space to help another machine."""
-        return self._garbage_bytes() > self._retained_bytes() // GARBAGE_SHARE
+        return self._garbage_bytes() > (0 if is_full else self._retained_bytes() // GARBAGE_SHARE)
 
     async def store_if_due(self) -> None:
         """Store a snapshot if one is due and no other process is writing one.
@@ -252,7 +252,7 @@ class Snapshotter:
         if follower.checkpoint is not None:
             await log.abandon_snapshot(follower.checkpoint.id, follower.checkpoint.position)
         manifest, checkpoint, origin = follower.manifest, follower.checkpoint, follower.origin
-        submission = Submission(new_id() + RESERVE_ENTRY_MARK, follower.position.segment)
+        submission = Submission(new_id() + COMPACTION_ENTRY_MARK, follower.position.segment)
         entry = next_entry(follower, [], is_checkpoint=True)
         entry.ends_segment |= ends_segment
         with follower.submissions.tracking(submission):
@@ -298,7 +298,7 @@ class Snapshotter:
         checkpoint = follower.checkpoint
         if checkpoint is None or checkpoint.id != checkpoint_id:
             return
-        entry_id, entry = new_id() + RESERVE_ENTRY_MARK, next_entry(follower, [])
+        entry_id, entry = new_id() + COMPACTION_ENTRY_MARK, next_entry(follower, [])
         segment, deadline = follower.position.segment, waiters.clock() + log.timeout
         if await log.append(segment, entry_id, entry, follower.origin, log.timeout):
             await waiters.wait(lambda: follower.checkpoint is not checkpoint, deadline)

@@ -34,6 +34,7 @@ from quorate.service.api.errors import (
 from quorate.service.api.messages import ErrorResponse, encode_body
 from quorate.service.api.pbft.credentials import OrderedRequest, Requests
 from quorate.service.api.pbft.size_limits import check_sizes
+from quorate.service.api.values import prefix_end
 from quorate.service.config.files import Members
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.statistics import Statistics
@@ -244,6 +245,9 @@ class Executor:
                 since = machine.revision if read.revision is None else read.revision
                 budget.charge(1 + machine.keyspace.history.count_after(since) // CHANGES_PER_UNIT)
             results.append(machine.read(read, PAGE_BYTES))
+            if isinstance(read, messages.GetSpace) and read.prefix:
+                keys = machine.keyspace.count(messages.Range(read.prefix, prefix_end(read.prefix)))
+                budget.charge(min(keys, messages.KEYS_MAX))
             size += len(encode_body(results[-1]))
             if size > RESPONSE_BYTES_MAX:
                 break  # the caller rejects the response
