@@ -237,6 +237,7 @@ def nightly_objects(session: Session) -> None:
         python(session, "-m", "campaigns.objects.lagging", "0", "200")
         record(session, "objects-scale", "-m", "campaigns.objects.scale")
         record(session, "objects-longevity", "-m", "campaigns.objects.longevity")
+        python(session, "-m", "campaigns.objects.space")
         record(session, "objects-deployment", "-m", "campaigns.objects.deployment", "60", *SEED)
 
 
