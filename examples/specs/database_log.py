@@ -230,7 +230,7 @@ class SkipsDeletedEntries(DatabaseLog):
 
 
 @mutant(breaks="a_loss_that_was_noticed_is_an_epoch_change")
-class WitnessOnlyReloads(DatabaseLog):
+class DoesNotReportLostEntries(DatabaseLog):
     """A process that has seen lost entries relies on the database to notice the loss."""
 
     rollback = True
@@ -240,7 +240,7 @@ class WitnessOnlyReloads(DatabaseLog):
 
 
 @mutant(breaks="the_snapshot_belongs_to_the_log")
-class PublishesAnyParts(DatabaseLog):
+class PublishesIncompleteSnapshot(DatabaseLog):
     """A snapshot counts before all of its parts are written."""
 
     def is_complete(self, has_all_parts: bool) -> bool:

@@ -455,7 +455,7 @@ class CoordinatorTrustsAnyStore(DecisionCounters):
 
 
 @mutant(breaks="no_false_alarm")
-class AlarmWithoutStore(DecisionCounters):
+class MissingMarkerRaisesAlarm(DecisionCounters):
     """A missing commit marker raises the alarm, although it may have been deleted."""
 
     def store_confirms_commit(self) -> bool:
@@ -519,7 +519,7 @@ class ForgetWithoutClosing(DecisionCounters):
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class ForgetWhatIsNotListed(DecisionCounters):
+class UnlistedBranchMeansCommit(DecisionCounters):
     """A database that lists no prepared branch is taken to have committed."""
 
     hides = True

@@ -283,7 +283,7 @@ class MissingKeyMeansAbort(IdempotencyKeys):
 
 
 @mutant(breaks="a_result_is_committed")
-class SharedKeyIsOurs(IdempotencyKeys):
+class MistakesSharedKeyForOwn(IdempotencyKeys):
     """After a lost response, an attempt takes the committed idempotency key for its own."""
 
     def sees_own_key(self, c: int) -> bool:
@@ -291,7 +291,7 @@ class SharedKeyIsOurs(IdempotencyKeys):
 
 
 @mutant(breaks="repeated_means_that_another_has_committed")
-class OwnKeyIsReadOnlyFirst(IdempotencyKeys):
+class DoesNotRecheckOwnKey(IdempotencyKeys):
     """The attempt does not look for its own key again after it has seen the shared one."""
 
     def is_key_of_another(self, c: int) -> bool:

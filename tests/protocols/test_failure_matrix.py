@@ -177,7 +177,7 @@ def test_3pc_survives_every_two_crashes_without_acknowledgements(without: type[A
         for two in crashes_of(world, one):
             ran = run_scripted(world, (one, two), UNTIL_MS)
             assert ending(ran.monitor.global_state()) in ("commits", "aborts"), (one, two)
-    mutant = build_world(THREE, mutant="commits_at_once", settings={"participants": 2})
+    mutant = build_world(THREE, mutant="skips_precommit", settings={"participants": 2})
     crash = down("tm", "commit", sent=0)
     assert ending(run_scripted(mutant, [crash], UNTIL_MS).monitor.global_state()) == "inconsistent"
 

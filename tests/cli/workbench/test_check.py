@@ -157,7 +157,7 @@ def test_a_mutant_is_unknown_if_the_search_was_cut_off(
 def test_a_mutant_is_unknown_if_its_property_was_not_judged(
     quorate: Quorate, only: Callable[..., None]
 ) -> None:
-    only("byzantine_generals", "waits_for_all")
+    only("byzantine_generals", "has_no_default_order")
     code, out, _ = quorate("check", "byzantine_generals", "--mutants", "--reduce", "--json")
     assert code == 2
     assert "not judged with reduction" in out
@@ -166,7 +166,7 @@ def test_a_mutant_is_unknown_if_its_property_was_not_judged(
 def test_a_mutant_that_only_simulation_finds_is_searched_with_seeds(
     quorate: Quorate, only: Callable[..., None]
 ) -> None:
-    only("two_phase_commit", "does_not_respond")
+    only("two_phase_commit", "does_not_resend_decision")
     code, out, _ = quorate("check", "two_phase_commit", "--mutants", "--json")
     (row,) = msgspec.json.decode(out)
     assert (code, row["by"], row["violated"]) == (0, "seeds of the simulator", "AC5 termination")
@@ -174,7 +174,7 @@ def test_a_mutant_that_only_simulation_finds_is_searched_with_seeds(
         "simulate",
         "two_phase_commit",
         "--mutant",
-        "does_not_respond",
+        "does_not_resend_decision",
         "--seed",
         row["seed"],
     )

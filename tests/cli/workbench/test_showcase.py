@@ -52,7 +52,7 @@ def test_a_run_that_loses_nothing_shows_no_loss(quorate: Quorate, claim: str) ->
 
 
 def test_undecided_properties_share_a_line_after_a_violation(quorate: Quorate) -> None:
-    _, out, _ = quorate("check", "two_phase_commit", "--mutant", "gives_up")
+    _, out, _ = quorate("check", "two_phase_commit", "--mutant", "aborts_while_prepared")
     assert "unknown" not in out
     assert re.search(r"Undecided at the first violation: AC2 stability, AC3 unanimity", out)
 

@@ -121,7 +121,7 @@ def test_seeds_are_divided_over_all_protocols(quorate: Quorate) -> None:
 def test_seeds_can_find_mutants(quorate: Quorate) -> None:
     code, out, _ = quorate("simulate", "reliable_link", "--mutants", "--seeds", 30)
     assert code in (0, 2)
-    assert "delivers_again" in out
+    assert "delivers_duplicates" in out
     assert "found by seeds." in out
     assert all(len(line) <= 80 for line in out.splitlines())
     code, out, _ = quorate("simulate", "paxos", "--mutants", "--seeds", 1, "--json")
@@ -225,5 +225,5 @@ def test_the_commit_protocols_have_abbreviations(quorate: Quorate, short: str, n
 
 
 def test_an_abbreviation_finds_the_mutants_of_its_protocol(quorate: Quorate) -> None:
-    code, out, _ = quorate("check", "2pc", "--mutant", "gives_up")
+    code, out, _ = quorate("check", "2pc", "--mutant", "aborts_while_prepared")
     assert (code, "AC1 agreement" in out) == (1, True)

@@ -45,7 +45,7 @@ from quorate.protocols.paxos.multi_paxos import (
 )
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
-from quorate.workbench.mutants.leases.master_lease import HoldsOn
+from quorate.workbench.mutants.leases.master_lease import IgnoresLeaseExpiry
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.fault_schedule import SENDER, Act, Action
 from support.pins import pin
@@ -251,4 +251,4 @@ def test_clocks_beyond_the_drift_limit_lead_to_stale_reads() -> None:
 def test_a_master_paused_past_its_lease_notices_its_end() -> None:
     short = {"term_ms": 300, "calls": 40}
     assert broken(exclusion, (PAUSE, WAKE), range(5), **short) == 0
-    assert broken(exclusion, (PAUSE, WAKE), range(5), new=HoldsOn, **short) > 0
+    assert broken(exclusion, (PAUSE, WAKE), range(5), new=IgnoresLeaseExpiry, **short) > 0

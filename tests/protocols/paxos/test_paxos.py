@@ -329,10 +329,14 @@ def _who_knows_agrees(state: GlobalState) -> bool:
 
 def test_acting_too_early_breaks_uniformity() -> None:
     knowing = always("who knows agrees", _who_knows_agrees, reads_actors=True)
-    mutant = build_world("paxos", mutant="decides_early")
+    mutant = build_world("paxos", mutant="decides_before_majority_accepts")
     only = msgspec.structs.replace(mutant, properties=(knowing, *PROPERTIES[1:]))
     assert fared(check(only))["who knows agrees"] == "holds"
     only = msgspec.structs.replace(mutant, properties=(dynamic_uniformity,))
     assert fared(check(only)) == {"dynamic uniformity": "violated"}
-    (control,) = (each.control for each in find_mutants("paxos") if each.name == "decides_early")
+    (control,) = (
+        each.control
+        for each in find_mutants("paxos")
+        if each.name == "decides_before_majority_accepts"
+    )
     assert fared(check(control()))["dynamic uniformity"] == "holds"

@@ -224,7 +224,11 @@ def test_lost_or_late_messages_cause_a_split_brain(network: Network, steps: int)
 
 
 def test_conflicting_writes_are_noticed() -> None:
-    (mutant,) = (m for m in find_mutants("read_one_write_all") if m.name == "counts_who_was_asked")
+    (mutant,) = (
+        m
+        for m in find_mutants("read_one_write_all")
+        if m.name == "vector_counts_unacknowledged_writes"
+    )
     assert check(mutant.control()).exit_code == 0
 
 

@@ -18,7 +18,7 @@ from quorate.protocols.byzantine.pbft.messages import Commit, Prepare, PrePrepar
 from quorate.protocols.byzantine.pbft.state import Vote, batch_digest
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
-from quorate.workbench.mutants.byzantine.pbft import IgnoresVotes, TakesAnyVote
+from quorate.workbench.mutants.byzantine.pbft import IgnoresVotes, NewViewSkipsConditionA1
 from support.meta.source import ROOT
 from support.pins import pin
 
@@ -77,7 +77,7 @@ def is_plot(to: NodeId, m: Message) -> bool:
 
 @pytest.mark.nightly
 @pytest.mark.slow
-@pytest.mark.parametrize("lacking", [None, IgnoresVotes, TakesAnyVote])
+@pytest.mark.parametrize("lacking", [None, IgnoresVotes, NewViewSkipsConditionA1])
 def test_the_rules_for_a_new_view_defeat_a_conspiracy(
     lacking: type[Replica] | None,
 ) -> None:

@@ -15,7 +15,7 @@ from quorate.protocols.byzantine.pbft.stub_host import StubReplica
 from quorate.workbench.adversary import STRATEGIES, with_adversaries
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
-from quorate.workbench.mutants.byzantine.pbft import ComparesNoDigest, IgnoresVotes
+from quorate.workbench.mutants.byzantine.pbft import CountsVotesForAnyDigest, IgnoresVotes
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.campaigns import Task
 from support.pins import pin
@@ -100,7 +100,7 @@ def test_no_primary_can_make_others_disagree_in_its_view() -> None:
 
 
 def test_the_checker_finds_a_mutant_in_the_shipped_configuration() -> None:
-    world = with_mutant(build_world("pbft", "shipped_small"), ComparesNoDigest)
+    world = with_mutant(build_world("pbft", "shipped_small"), CountsVotesForAnyDigest)
     violation = check(replace(world, properties=world.properties[:1]), reduce=True).violation
     assert violation is not None
     assert violation.name == "replica agreement"

@@ -28,25 +28,25 @@ from support.workbench.labs.timer_lease import solve_lease_with_timers
 
 BREAKS_INSTEAD = {
     "reliable_link.delivers_in_any_order": "delivery",  # it may acknowledge an item that was lost
-    "reliable_link.mixes_links": "delivery",
-    "failure_detector.takes_silence": "eventual strong accuracy",
-    "failure_detector.takes_old_for_new": "eventual strong accuracy",
+    "reliable_link.confuses_senders": "delivery",
+    "failure_detector.treats_timeout_as_crash": "eventual strong accuracy",
+    "failure_detector.suspects_on_stale_incarnation": "eventual strong accuracy",
     "two_phase_commit.presumes_commit": "AC1 agreement",
-    "two_phase_commit.changes_its_mind": "AC1 agreement",
+    "two_phase_commit.aborts_after_commit": "AC1 agreement",
     "paxos.reuses_ballot": "validity",
-    "paxos.decides_early": "agreement",
-    "generals.keeps_it_to_itself": "agreement",
-    "generals.believes_the_path": "agreement",
+    "paxos.decides_before_majority_accepts": "agreement",
+    "generals.does_not_relay_orders": "agreement",
+    "generals.does_not_check_sender": "agreement",
 }
 """The mutants that break another property of the lab before the one that they declare."""
 
 CORRECT_IN_THE_LAB = {
-    "causal_multicast.delivers_what_is_left",  # members do not crash, so views never change
+    "causal_multicast.flushes_despite_lost_dependencies",  # the view never changes
     "failure_detector.forgets_incarnation",  # incarnations need not be reported
-    "failure_detector.says_it_once",  # likewise
-    "paxos.counts_whenever",  # a restarted proposer has a new ballot before any response arrives
+    "failure_detector.announces_restart_only_once",  # likewise
+    "paxos.counts_acceptances_after_crash",  # a restarted proposer begins a new ballot at once
     "paxos.gives_up_on_duplicates",  # the retry timer starts another round
-    "replicated_store.promises_truncated",  # the log is not truncated
+    "replicated_store.promise_omits_truncated_slots",  # the log is not truncated
 }
 """The mutants whose missing check does not matter for the lab's task."""
 
@@ -177,17 +177,17 @@ def test_walks_fail_a_paxos_whose_acceptors_forget_their_promises(tmp_path: Path
 @pytest.mark.parametrize(
     ("mutant", "stage"),
     [
-        ("reliable_link.delivers_again", "loss"),
+        ("reliable_link.delivers_duplicates", "loss"),
         ("reliable_link.delivers_in_any_order", "model-check"),
-        ("causal_multicast.delivers_at_once", "model-check"),
-        ("failure_detector.falls_silent", "no-faults"),
+        ("causal_multicast.ignores_dependencies", "model-check"),
+        ("failure_detector.stops_sending_heartbeats", "no-faults"),
         ("two_phase_commit.always_aborts", "no-faults"),
-        ("two_phase_commit.prepares_after_all", "model-check"),
+        ("two_phase_commit.prepares_after_abort", "model-check"),
         ("paxos.forgets_vote", "crashes"),
         ("replicated_store.forgets_votes", "crashes"),
-        ("replicated_store.accepts_late", "waves"),
+        ("replicated_store.accepts_below_promise", "waves"),
         ("lease.without_fencing", "loss"),
-        ("generals.listens_too_long", "model-check"),
+        ("generals.accepts_late_orders", "model-check"),
     ],
 )
 def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> None:

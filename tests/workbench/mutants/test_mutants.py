@@ -69,14 +69,14 @@ def test_the_checker_catches_mutants_by_shortest_traces_of_a_known_length(
 @pytest.mark.parametrize(
     "name",
     [
-        ("paxos", "does_not_raise"),
+        ("paxos", "accepts_without_raising_promise"),
         ("paxos", "takes_first_vote"),
-        ("paxos", "keeps_acceptances"),
+        ("paxos", "reuses_acceptances_in_next_round"),
         ("multi_paxos", "forgets_votes"),
         ("multi_paxos", "ignores_votes"),
-        ("multi_paxos", "promises_truncated"),
+        ("multi_paxos", "promise_omits_truncated_slots"),
         ("paxos", "gives_up_on_duplicates"),
-        ("paxos_commit", "accepts_late"),
+        ("paxos_commit", "accepts_below_promise"),
     ],
     ids="-".join,
 )
@@ -94,36 +94,36 @@ def test_a_new_value_after_a_crash_is_safe_if_the_round_survives() -> None:
 # Fewer than about one in a thousand seeds find these mutants, so it would depend on chance whether
 # this test passes. The checker always finds them.
 UNFOUND = {
-    ("causal_multicast", "delivers_what_is_left"),
-    ("chandra_toueg", "proposes_twice"),
-    ("cooperative_termination", "keeps_silent"),  # a coordinator must stop for good
+    ("causal_multicast", "flushes_despite_lost_dependencies"),
+    ("chandra_toueg", "forgets_round"),
+    ("cooperative_termination", "withholds_decision"),  # a coordinator must stop for good
     # Timeouts hide these if stopped nodes do not return and messages are not late.
-    ("command_consensus", "commander_comes_back_in_silence"),
-    ("flooding_consensus", "comes_back_as_if_nothing_were"),
-    ("flooding_consensus", "comes_back_in_silence"),
-    ("flooding_consensus", "forgets_what_is_ahead"),
-    ("flooding_consensus", "listens_to_the_failed"),
+    ("command_consensus", "commander_hides_its_crash"),
+    ("flooding_consensus", "participates_after_crash"),
+    ("flooding_consensus", "hides_its_crash"),
+    ("flooding_consensus", "drops_future_rounds"),
+    ("flooding_consensus", "accepts_values_from_failed_nodes"),
     ("paxos", "counts_old_acceptances"),
-    ("paxos", "keeps_acceptances"),
+    ("paxos", "reuses_acceptances_in_next_round"),
     ("paxos", "takes_first_vote"),
     ("paxos_commit", "forgets_promise"),
-    ("paxos_commit", "leads_on_after_crash"),
-    ("replicated_commit", "decides_anew"),
-    ("three_phase_commit", "takes_precommit"),
-    ("views", "counts_any_answer"),
+    ("paxos_commit", "reuses_ballot_after_crash"),
+    ("replicated_commit", "decides_again_after_crash"),
+    ("three_phase_commit", "accepts_precommit_after_restart"),
+    ("views", "counts_votes_of_old_views"),
 }
 STEPS_MAX = 30
 LONGER = {
-    ("quorum_register", "counts_any_answer"): 40,
-    ("quorum_register", "version_unnamed"): 40,
-    ("quorum_register", "keeps_the_last"): 45,
-    ("lease", "does_not_wait"): 40,
-    ("lease", "takes_late_grants"): 40,
+    ("quorum_register", "counts_stale_acks"): 40,
+    ("quorum_register", "version_omits_writer"): 40,
+    ("quorum_register", "overwrites_newer_version"): 45,
+    ("lease", "skips_wait_after_restart"): 40,
+    ("lease", "counts_released_grants"): 40,
     ("paxos", "forgets_vote"): 40,
-    ("master_lease", "needs_no_lease"): 40,
-    ("abcast_by_token", "gives_it_twice"): 40,
+    ("master_lease", "reads_without_lease"): 40,
+    ("abcast_by_token", "sequences_after_passing_token"): 40,
     ("multi_paxos", "forgets_promise"): 40,
-    ("bayou", "writes_without_read"): 40,
+    ("bayou", "writes_ignore_read_set"): 40,
 }
 """Mutants with longer traces: they need several complete writes, reads or multicasts, or their
 first failing seed shrinks only to a local minimum."""
@@ -137,10 +137,10 @@ SEEDS = 1_000
 
 @pytest.mark.nightly(
     except_for=[
-        "heartbeat-expects_once",
-        "lease-keeps_grants",
-        "two_phase_commit-does_not_respond",
-        "three_phase_commit-commits_at_once",
+        "heartbeat-stops_monitoring_after_heartbeat",
+        "lease-keeps_minority_grants",
+        "two_phase_commit-does_not_resend_decision",
+        "three_phase_commit-skips_precommit",
         "reliable_link-counts_any_ack",
         "swim-never_refutes",
     ]
@@ -157,10 +157,10 @@ SHOWN = [mutant for mutant in FOUND if kind_broken(mutant) is not Kind.SOMETIMES
 @pytest.mark.nightly(
     except_for=[
         "reconfigurable_paxos-votes_on_any_disk",
-        "two_phase_commit-coordinator_forgets",
-        "signed_generals-listens_too_long",
-        "bayou-forgets",
-        "heartbeat-takes_silence",
+        "two_phase_commit-coordinator_forgets_decision",
+        "signed_generals-accepts_late_orders",
+        "bayou-forgets_log",
+        "heartbeat-treats_timeout_as_crash",
     ]
 )
 @pytest.mark.parametrize("mutant", SHOWN, ids=name_of)

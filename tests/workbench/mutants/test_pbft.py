@@ -18,11 +18,11 @@ MUTANTS = [mutant for mutant in find_mutants("pbft") if mutant.found_by == "seed
 
 
 @pytest.mark.nightly(
-    "believes_guesses",
-    "counts_fewer",
-    "takes_unvouched",
+    "accepts_too_few_tentative_replies",
+    "quorum_too_small",
+    "new_view_skips_condition_a2",
     "forgets_votes",
-    "accepts_another",
+    "accepts_conflicting_pre_prepare",
     "forgets_checkpoints",
 )
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.name)

@@ -189,7 +189,7 @@ def test_an_exception_in_a_handler_is_a_violation_that_replays() -> None:
 
 @pytest.mark.parametrize(
     ("protocol", "mutant"),
-    [("dynamic_paxos_commit", "forgets_members"), ("pbft", "keeps_old_reports")],
+    [("dynamic_paxos_commit", "forgets_members"), ("pbft", "keeps_decisions_of_old_key")],
 )
 def test_a_violation_in_a_walk_is_repeated_by_its_seed_replays_and_shrinks(
     protocol: str, mutant: str

@@ -43,7 +43,7 @@ from quorate.workbench.labs.failure_detector import Suspect, Trust
 from quorate.workbench.labs.reliable_link import Deliver, Submit
 from quorate.workbench.labs.replicated_store import ClientRequest, ClientResponse
 from quorate.workbench.mutants import find_mutants
-from quorate.workbench.mutants.links.reliable_link import ReceiverWrapsAround, WrapsAround
+from quorate.workbench.mutants.links.reliable_link import ReceiverWrapsAround, ReusesSequenceNumbers
 from quorate.workbench.mutants.paxos.paxos import QuorumTooSmall
 
 Choose = Callable[[type], Any]
@@ -61,7 +61,7 @@ def solve(name: str, mutant: str | None) -> Mapping[str, WorldMaker]:
     lab = find_lab(name)
     broken = [each.replacement for each in find_mutants(lab.protocol) if each.name == mutant]
     assert mutant is None or broken
-    if WrapsAround in broken:
+    if ReusesSequenceNumbers in broken:
         broken.append(ReceiverWrapsAround)
 
     def choose(role: type) -> type:
@@ -106,7 +106,7 @@ def link_roles(choose: Choose) -> dict[str, Any]:
         def on_submit(self, ctx: Context, src: NodeId, m: Submit) -> None:
             self.on_give(ctx, src, reliable_link.Give(m.item))
 
-    window = 1 if issubclass(Sender, WrapsAround) else 2  # the alternating bit protocol
+    window = 1 if issubclass(Sender, ReusesSequenceNumbers) else 2  # the alternating bit protocol
 
     def translate(output: Output) -> Output | None:
         return Deliver(output.src, output.item) if isinstance(output, link.Delivered) else None

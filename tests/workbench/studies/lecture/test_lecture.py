@@ -105,7 +105,7 @@ class TakesOldestVote(Proposer):
 
 
 @pytest.mark.nightly(
-    except_for=["ballots-are-unique-ReusesBallot", "commit-if-unanimous-DoesNotWait"]
+    except_for=["ballots-are-unique-ReusesBallot", "commit-if-unanimous-CommitsWithoutAllVotes"]
 )
 @pytest.mark.slow
 @pytest.mark.parametrize(
@@ -115,10 +115,10 @@ class TakesOldestVote(Proposer):
         ("paxos-is-safe", TakesOldestVote),
         ("ballots-are-unique", paxos.ReusesBallot),
         ("agents-log-before-they-respond", paxos.ForgetsPromise),
-        ("agents-deny-old-ballots", paxos.AcceptsLate),
+        ("agents-deny-old-ballots", paxos.AcceptsBelowPromise),
         ("nodes-restart", paxos.ForgetsVote),
-        ("log-locally-commit-globally", two_phase_commit.CoordinatorForgets),
-        ("commit-if-unanimous", two_phase_commit.DoesNotWait),
+        ("log-locally-commit-globally", two_phase_commit.CoordinatorForgetsDecision),
+        ("commit-if-unanimous", two_phase_commit.CommitsWithoutAllVotes),
     ],
 )
 def test_a_claim_fails_if_the_real_protocol_is_broken(

@@ -12,7 +12,7 @@ SLANDER = tuple(("p4", Says(RETREAT, ("p1", name))) for name in ("p2", "p3"))
 
 
 @mutant(breaks="obedience", traitors="p3")
-class KeepsItToItself(Lieutenant):
+class DoesNotRelayOrders(Lieutenant):
     """A lieutenant does not tell the others what it was told."""
 
     def on_says(self, ctx: Context, src: NodeId, m: Says) -> None:
@@ -29,7 +29,7 @@ class TrustsTheCommander(Lieutenant):
 
 
 @mutant(breaks="agreement")
-class ListensTooLong(Lieutenant):
+class AcceptsLateOrders(Lieutenant):
     """A lieutenant accepts orders too late to relay them."""
 
     def on_says(self, ctx: Context, src: NodeId, m: Says) -> None:
@@ -40,7 +40,7 @@ class ListensTooLong(Lieutenant):
 
 
 @mutant(breaks="obedience", byzantine={"p3": SLANDER}, symmetry=())
-class BelievesThePath(Lieutenant):
+class DoesNotCheckSender(Lieutenant):
     """A lieutenant does not check that the sender is the last on the path."""
 
     def is_path(self, path: Path, src: NodeId) -> bool:
@@ -48,7 +48,7 @@ class BelievesThePath(Lieutenant):
 
 
 @mutant(breaks="termination of all", byzantine={"p1": ()})
-class WaitsForAll(Lieutenant):
+class HasNoDefaultOrder(Lieutenant):
     """A lieutenant that received no order does not decide."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:

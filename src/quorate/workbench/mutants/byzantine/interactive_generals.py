@@ -17,15 +17,15 @@ class TrustsTheCommander(byzantine_generals.TrustsTheCommander):
 
 
 @mutant(breaks="completeness", faults=1)
-class KeepsItToItself(byzantine_generals.KeepsItToItself):
+class DoesNotRelayOrders(byzantine_generals.DoesNotRelayOrders):
     """A lieutenant does not tell the others what it was told."""
 
 
 @mutant(breaks="completeness", nodes=2)
-class DoesNotWait(interactive_consistency.DoesNotWait):
+class DecidesIncompleteVector(interactive_consistency.DecidesIncompleteVector):
     """A node decides before all instances have decided."""
 
 
 @mutant(breaks="completeness", nodes=2)
-class MixesUp(interactive_consistency.MixesUp):
+class SwapsVectorEntries(interactive_consistency.SwapsVectorEntries):
     """A node enters a value for the wrong node."""

@@ -149,7 +149,7 @@ without_traitors = partial(mutants.mutant, world=pbft.world, operations=2, found
 
 
 @mutant(breaks="replica agreement")
-class AcceptsAnother(Replica):
+class AcceptsConflictingPrePrepare(Replica):
     """A backup accepts a second digest for the same view and sequence number."""
 
     def accepted(self, seq: int) -> bytes | None:
@@ -165,7 +165,7 @@ class AcceptsAnother(Replica):
 
 
 @mutant(breaks="replica agreement")
-class ComparesNoDigest(Replica):
+class CountsVotesForAnyDigest(Replica):
     """Votes count whatever their digest."""
 
     def voters(self, votes: Votes, seq: int, vote: Vote) -> frozenset[NodeId]:
@@ -174,7 +174,7 @@ class ComparesNoDigest(Replica):
 
 
 @mutant(breaks="replica agreement", nodes=5)
-class CountsFewer(Byzantine, frozen=True, tag=True):
+class QuorumTooSmall(Byzantine, frozen=True, tag=True):
     """A quorum is 2f + 1 replicas, even of five."""
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
@@ -182,7 +182,7 @@ class CountsFewer(Byzantine, frozen=True, tag=True):
 
 
 @mutant(breaks="one order", batches=(batch(A), batch(B, batch_digest((A,)))))
-class TrustsDigests(Replica):
+class SkipsDigestCheck(Replica):
     """A replica does not check that a batch matches its digest."""
 
     def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
@@ -193,7 +193,7 @@ class TrustsDigests(Replica):
 
 
 @mutant(breaks="request validity", batches=(batch(C2),))
-class TrustsClients(Replica):
+class SkipsClientSignatureCheck(Replica):
     """A replica does not check that a request is signed by its client."""
 
     def is_authentic(self, sealed: Sealed) -> bool:
@@ -214,7 +214,7 @@ class BelievesOneReply(Client):
 
 
 @without_traitors(breaks="exactly once", clients=1)
-class ForgetsAnswers(Replica):
+class ForgetsLastReplies(Replica):
     """The latest replies are not part of the replicated state."""
 
     def execute_batch(self, ctx: Context, chosen: bytes) -> None:
@@ -223,7 +223,7 @@ class ForgetsAnswers(Replica):
 
 
 @mutant(breaks="replica agreement")
-class TakesAnyVote(Replica):
+class NewViewSkipsConditionA1(Replica):
     """A new view adopts a request although another was prepared in the same view (condition A1)."""
 
     def choose_start(self, bodies: ViewChangeBodies) -> ViewStart | None:
@@ -240,7 +240,7 @@ class TakesAnyVote(Replica):
     breaks="every request has its result",
     batches=(batch(A), batch(A, b"of a request that nobody has")),
 )
-class TakesUnvouched(Replica):
+class NewViewSkipsConditionA2(Replica):
     """A new view adopts a request that a single replica claims is pre-prepared (condition A2)."""
 
     def choose_start(self, bodies: ViewChangeBodies) -> ViewStart | None:
@@ -277,7 +277,7 @@ class ForgetsCheckpoints(Replica):
 
 
 @mutant(breaks="true results", world=with_byzantine_backup, tentative=True)
-class BelievesGuesses(Client):
+class AcceptsTooFewTentativeReplies(Client):
     """A client accepts f + 1 tentative replies."""
 
     def is_enough(self, same: dict[NodeId, Reply]) -> bool:
@@ -288,7 +288,7 @@ class BelievesGuesses(Client):
 
 
 @mutants.mutant(breaks="linearizable counter", world=stale_reads)
-class BelievesFew(Reading, frozen=True):
+class AcceptsTooFewReadReplies(Reading, frozen=True):
     """A client accepts f + 1 equal replies to a read."""
 
     def is_quorum(self, group: Group, agreeing: frozenset[NodeId]) -> bool:
@@ -296,7 +296,7 @@ class BelievesFew(Reading, frozen=True):
 
 
 @mutants.mutant(breaks="linearizable counter", world=stale_reads)
-class ReadsBehind(Patient):
+class ReadsBeforeExecutingPrepared(Patient):
     """A replica serves a read before it has executed what it has prepared."""
 
     def read_barrier(self) -> int:
@@ -320,7 +320,7 @@ class BelievesOldVersions(Reading, frozen=True):
 
 
 @mutants.mutant(breaks="every request has its result", world=isolation)
-class KeepsDecisions(Patient):
+class DoesNotForwardDecisions(Patient):
     """Replicas do not forward decisions, although clients need a quorum of replies."""
 
     def on_fetch_decisions(self, ctx: Context, src: NodeId, m: FetchDecisions) -> None:
@@ -328,7 +328,7 @@ class KeepsDecisions(Patient):
 
 
 @mutants.mutant(breaks="replica agreement", world=isolation)
-class BelievesOneReport(Decisions, frozen=True):
+class BelievesOneForwardedDecision(Decisions, frozen=True):
     """A replica executes a batch that a single other one reports as committed."""
 
     def is_convincing(self, weak: Threshold, reporters: frozenset[NodeId]) -> bool:
@@ -341,7 +341,7 @@ ends_early = partial(mutants.mutant, breaks="no lease ends early", world=early_e
 
 
 @ends_early(start_ms=-CLOCK.lag_ms - 1)
-class TakesOldStamps(Clock, frozen=True):
+class AcceptsOldTimestamps(Clock, frozen=True):
     """A backup accepts a time however far it is behind its clock."""
 
     def is_behind(self, stamp: Stamp, arrived_ms: int) -> bool:
@@ -349,7 +349,7 @@ class TakesOldStamps(Clock, frozen=True):
 
 
 @ends_early()
-class TakesFutureStamps(Clock, frozen=True):
+class AcceptsFutureTimestamps(Clock, frozen=True):
     """A backup accepts a time however far it is ahead of its clock."""
 
     def is_ahead(self, stamp: Stamp, now_ms: int) -> bool:
@@ -357,7 +357,7 @@ class TakesFutureStamps(Clock, frozen=True):
 
 
 @ends_early(margin_ms=0)
-class TakesAnyMargin(Clock, frozen=True):
+class AcceptsAnyExpiryMargin(Clock, frozen=True):
     """A backup accepts a stamp by which leases end without a margin."""
 
     def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:
@@ -365,7 +365,7 @@ class TakesAnyMargin(Clock, frozen=True):
 
 
 @ends_early(margin_ms=CLOCK.lag_ms + CLOCK.skew_ms)
-class AssumesOneClock(Clock, frozen=True):
+class MarginOmitsSkewBetweenBackups(Clock, frozen=True):
     """The margin does not allow for two stamps being checked by different replicas."""
 
     @property
@@ -374,7 +374,7 @@ class AssumesOneClock(Clock, frozen=True):
 
 
 @mutants.mutant(breaks="a primary that stops the time is suspected", world=neglect)
-class ExpectsNoTick(Waiter):
+class BackupsRequestNoTicks(Waiter):
     """Backups leave it to the primary to notice that a lease is due."""
 
     def on_tick(self, ctx: Context, src: NodeId, m: Tick) -> None:
@@ -383,7 +383,7 @@ class ExpectsNoTick(Waiter):
 
 
 @mutants.mutant(breaks="no request starves", world=neglect)
-class TimesAnyRequest(Pending, frozen=True):
+class AnyRequestRestartsTimer(Pending, frozen=True):
     """Any request that is executed restarts the timeout, however long another has waited."""
 
     def is_starving(self, group: Group, clock: Clock, served_ms: int, now_ms: int) -> bool:
@@ -391,7 +391,7 @@ class TimesAnyRequest(Pending, frozen=True):
 
 
 @mutants.mutant(breaks="no request is overtaken for long", world=unfairness)
-class TimesOnlyTicks(Pending, frozen=True):
+class LetsClientRequestsStarve(Pending, frozen=True):
     """Requests may overtake each other at will, as long as no tick waits."""
 
     def is_starving(self, group: Group, clock: Clock, served_ms: int, now_ms: int) -> bool:
@@ -399,7 +399,7 @@ class TimesOnlyTicks(Pending, frozen=True):
 
 
 @mutants.mutant(breaks="no backup waits for a correct primary in vain", world=false_appeal)
-class TimesMacs(FrozenBackup):
+class StartsTimerForUnsignedRequest(FrozenBackup):
     """A backup times a request that the primary may be unable to verify."""
 
     def may_time(self, sealed: Sealed) -> bool:
@@ -407,7 +407,7 @@ class TimesMacs(FrozenBackup):
 
 
 @mutants.mutant(breaks="no queue is endless", world=queueing, late_ms=CLOCK.queue_ms + 1)
-class WaitsInAnyQueue(Clock, frozen=True):
+class AllowsUnboundedQueueing(Clock, frozen=True):
     """A request may wait for any time behind others that are as old."""
 
     @property
@@ -416,7 +416,7 @@ class WaitsInAnyQueue(Clock, frozen=True):
 
 
 @mutants.mutant(breaks="serving a queue in order is progress", world=queueing)
-class BlamesForQueues(Pending, frozen=True):
+class SuspectsPrimaryForQueueing(Pending, frozen=True):
     """A backup counts a long wait against the primary, although nothing was overtaken."""
 
     def is_starving(self, group: Group, clock: Clock, served_ms: int, now_ms: int) -> bool:
@@ -424,7 +424,7 @@ class BlamesForQueues(Pending, frozen=True):
 
 
 @mutants.mutant(breaks="no tick queues behind requests", world=rush)
-class QueuesTicks(Pending, frozen=True):
+class DoesNotPrioritizeTicks(Pending, frozen=True):
     """A primary orders ticks like other requests."""
 
     def is_tick(self, group: Group, client: NodeId) -> bool:
@@ -432,7 +432,7 @@ class QueuesTicks(Pending, frozen=True):
 
 
 @mutants.mutant(breaks="a replica that is behind keeps its view", world=straggler)
-class BlamesFromBehind(Waiter):
+class SuspectsPrimaryWhileLagging(Waiter):
     """A replica suspects the primary although it is itself behind the others."""
 
     def is_catching_up(self) -> bool:
@@ -440,7 +440,7 @@ class BlamesFromBehind(Waiter):
 
 
 @mutants.mutant(breaks="a batch has one time", world=tampering)
-class TrustsStamps(Dater):
+class SkipsTimestampDigestCheck(Dater):
     """A backup does not check that the digest of a batch covers its stamp."""
 
     def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
@@ -451,7 +451,7 @@ class TrustsStamps(Dater):
 
 
 @mutants.mutant(breaks="a batch has the settings of the correct replicas", world=tampering)
-class TakesAnySettings(Clock, frozen=True):
+class AcceptsMismatchedSettings(Clock, frozen=True):
     """A backup accepts a stamp that names other settings than its own."""
 
     def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:
@@ -463,7 +463,7 @@ class TakesAnySettings(Clock, frozen=True):
 
 
 @mutants.mutant(breaks="only true states are restored", world=misled)
-class BelievesOneClaim(Hosted):
+class RestoresUncertifiedCheckpoint(Hosted):
     """A replica restores a checkpoint that a single replica claims."""
 
     def lacks(self, checkpoint: CheckpointId) -> bool:
@@ -479,7 +479,7 @@ class ExecutesWhileRestoring(Host, frozen=True):
 
 
 @mutants.mutant(breaks="each batch finds the state before it", world=overtaken)
-class TakesLateAnswers(Host, frozen=True):
+class ResumesAfterOutdatedRestore(Host, frozen=True):
     """A replica goes on when its host has restored an earlier checkpoint than the latest."""
 
     def is_current(self, request_id: int) -> bool:
@@ -487,7 +487,7 @@ class TakesLateAnswers(Host, frozen=True):
 
 
 @mutants.mutant(breaks="f + 1 correct replicas have each stable checkpoint", world=misled)
-class CountsItselfEarly(Hosted):
+class CountsUnfetchedCheckpoint(Hosted):
     """A replica counts itself among those that have a checkpoint while it still fetches it."""
 
     def is_stable_without_me(self, checkpoint: CheckpointId) -> bool:
@@ -495,7 +495,7 @@ class CountsItselfEarly(Hosted):
 
 
 @mutants.mutant(breaks="a replica keeps its view while it restores", world=overtaken)
-class BlamesThePrimary(Hosted):
+class SuspectsPrimaryWhileRestoring(Hosted):
     """A replica suspects the primary for the time that its own host takes."""
 
     def awaits_host(self) -> bool:
@@ -503,7 +503,7 @@ class BlamesThePrimary(Hosted):
 
 
 @mutants.mutant(breaks="resending is bounded", world=greed)
-class AnswersEveryStatus(Hosted):
+class ResendsWithoutLimit(Hosted):
     """A replica resends as often as it is asked to."""
 
     def may_send(self, to: NodeId, size_bytes: int) -> bool:
@@ -525,7 +525,7 @@ class ReadsWhileRestoring(Hosted):
 @mutants.mutant(
     breaks="a correct primary takes no request that it cannot have executed", world=partial_mac
 )
-class TakesMacs(Backup):
+class AcceptsUnsignedRequests(Backup):
     """A group with signatures also takes requests with MACs."""
 
     def is_authentic(self, sealed: Sealed) -> bool:
@@ -533,7 +533,7 @@ class TakesMacs(Backup):
 
 
 @mutants.mutant(breaks="requests go to the primary", world=misdirection)
-class BelievesOneView(Sender):
+class AdoptsViewOfOneReply(Sender):
     """A client turns to the primary of the highest view that any reply names."""
 
     def finish(self, ctx: Context, timestamp: int, result: bytes) -> None:
@@ -542,7 +542,7 @@ class BelievesOneView(Sender):
 
 
 @mutants.mutant(breaks="only its client has a result sent again", world=echo)
-class RepeatsForAnyone(Repeater):
+class ResendsReplyOnReplayedRequest(Repeater):
     """A replica sends a result again for each copy of the request, whoever has sent that."""
 
     def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
@@ -557,7 +557,7 @@ is_deceived = partial(mutants.mutant, breaks="lies under an old key do not count
 
 
 @contradicts(world=missed_view)
-class BelievesOneStart(ViewChanges, frozen=True):
+class JoinsViewOnOneReport(ViewChanges, frozen=True):
     """A replica enters a view that a single other one claims to have entered."""
 
     def is_confirmed(self, group: Group, m: ViewStarted) -> bool:
@@ -565,7 +565,7 @@ class BelievesOneStart(ViewChanges, frozen=True):
 
 
 @contradicts(world=missed_view)
-class ComparesNoStart(ViewChanges, frozen=True):
+class JoinsViewOnConflictingReports(ViewChanges, frozen=True):
     """A replica enters a view that f + 1 others have entered, although they name different
     starts."""
 
@@ -575,7 +575,7 @@ class ComparesNoStart(ViewChanges, frozen=True):
 
 
 @contradicts(world=missed_view)
-class SkipsTheStart(Latecomer):
+class JoinsViewWithoutItsBatches(Latecomer):
     """A replica enters a view without the batches that it has started with."""
 
     def enter_view(self, ctx: Context, view_start: ViewStart) -> None:
@@ -591,7 +591,7 @@ class JoinsEarlierViews(Latecomer):
 
 
 @contradicts(world=amnesia)
-class JoinsAsPrimary(Voter):
+class LeadsForgottenView(Voter):
     """A replica leads a view that it knows only from others, and so proposes a second time."""
 
     def may_join(self, view: int) -> bool:
@@ -599,7 +599,7 @@ class JoinsAsPrimary(Voter):
 
 
 @is_deceived()
-class KeepsOldStarts(Target):
+class KeepsViewStartsOfOldKey(Target):
     """A replica still counts the start of a view that was named under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
@@ -609,7 +609,7 @@ class KeepsOldStarts(Target):
 
 
 @is_deceived()
-class KeepsOldClaims(Target):
+class KeepsCheckpointsOfOldKey(Target):
     """A replica still counts the checkpoints that were claimed under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
@@ -619,7 +619,7 @@ class KeepsOldClaims(Target):
 
 
 @is_deceived()
-class KeepsOldReports(Target):
+class KeepsDecisionsOfOldKey(Target):
     """A replica still counts the decisions that were forwarded under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
@@ -629,7 +629,7 @@ class KeepsOldReports(Target):
 
 
 @is_deceived()
-class KeepsOldProposals(Target):
+class KeepsPrePreparesOfOldKey(Target):
     """A replica still counts an unverified pre-prepare that was sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
@@ -639,7 +639,7 @@ class KeepsOldProposals(Target):
 
 
 @is_deceived()
-class KeepsOldCommits(Target):
+class KeepsCommitsOfOldKey(Target):
     """A replica still counts the commits that were sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
@@ -649,7 +649,7 @@ class KeepsOldCommits(Target):
 
 
 @is_deceived(world=usurpation)
-class KeepsOldViewChanges(Target):
+class KeepsViewChangesOfOldKey(Target):
     """A replica still counts a view change that was sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
@@ -659,7 +659,7 @@ class KeepsOldViewChanges(Target):
 
 
 @is_deceived(world=usurpation)
-class KeepsOldAcks(Target):
+class KeepsAcksOfOldKey(Target):
     """A replica still counts the acknowledgements that were sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
@@ -669,7 +669,7 @@ class KeepsOldAcks(Target):
 
 
 @is_deceived(world=usurpation)
-class KeepsOldNewView(Target):
+class KeepsNewViewOfOldKey(Target):
     """A replica still counts an unverified new view that was sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:

@@ -64,7 +64,7 @@ class AcceptsTwoRequests(Replica):
 
 
 @mutant(breaks="prepared agreement", world=false_primary)
-class FollowsAnyReplica(Replica):
+class AcceptsPrePrepareFromBackup(Replica):
     """A backup accepts a pre-prepare from any sender."""
 
     def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
@@ -72,7 +72,7 @@ class FollowsAnyReplica(Replica):
 
 
 @mutant(breaks="prepared agreement")
-class TrustsThePrimary(Replica):
+class SkipsThePreparePhase(Replica):
     """A backup is prepared as soon as it has the pre-prepare."""
 
     def is_prepared(self, seq: int) -> bool:

@@ -42,7 +42,7 @@ class EchoesAnyone(Node):
 
 
 @mutant(breaks="totality", byzantine={"p1": to_both("a")})
-class WaitsForEchoes(Node):
+class DoesNotAmplifyReady(Node):
     """A node becomes ready only by echoes, not by the Ready messages of others."""
 
     @property
@@ -56,7 +56,7 @@ class WaitsForEchoes(Node):
         "p1": (("p2", Initial("a")), ("p3", Initial("a")), ("p2", Echo("a")), ("p2", Ready("a")))
     },
 )
-class DeliversEarly(Node):
+class DeliversWithoutReadyQuorum(Node):
     """A node delivers after f + 1 Ready messages, which others may never receive."""
 
     @property

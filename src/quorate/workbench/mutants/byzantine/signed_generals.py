@@ -22,7 +22,7 @@ mutant = partial(mutants.mutant, generals=4)
 
 
 @mutant(breaks="agreement")
-class ListensTooLong(Lieutenant):
+class AcceptsLateOrders(Lieutenant):
     """A lieutenant accepts orders with fewer signatures than rounds have begun."""
 
     def on_endorsed(self, ctx: Context, src: NodeId, m: Endorsed) -> None:
@@ -33,7 +33,7 @@ class ListensTooLong(Lieutenant):
 
 
 @mutant(breaks="agreement")
-class KeepsItToItself(Lieutenant):
+class DoesNotRelayOrders(Lieutenant):
     """A lieutenant does not relay orders."""
 
     def on_endorsed(self, ctx: Context, src: NodeId, m: Endorsed) -> None:
@@ -44,7 +44,7 @@ class KeepsItToItself(Lieutenant):
 
 
 @mutant(breaks="agreement", byzantine=also("p1", ("p1", "p1")), symmetry=())
-class CountsSignatures(Lieutenant):
+class CountsDuplicateSignatures(Lieutenant):
     """A lieutenant counts two signatures of one general as two."""
 
     def is_path(self, path: Path, src: NodeId) -> bool:

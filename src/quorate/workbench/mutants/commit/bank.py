@@ -16,7 +16,7 @@ mutant = partial(
 
 
 @mutant(breaks="cash issued = money deducted")
-class CoordinatorForgets(Coordinator):
+class CoordinatorForgetsDecision(Coordinator):
     """The coordinator's decision does not survive a crash."""
 
     outcome: Outcome | None = None

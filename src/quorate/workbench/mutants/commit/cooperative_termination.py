@@ -9,7 +9,7 @@ from quorate.workbench.mutants import mutant
 
 
 @mutant(breaks="no participant waits for what another knows")
-class KeepsSilent(Participant):
+class WithholdsDecision(Participant):
     """A participant that knows the outcome does not respond to others."""
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
@@ -19,7 +19,7 @@ class KeepsSilent(Participant):
 
 
 @mutant(breaks="AC1 agreement")
-class AbortsWhatIsPrepared(Participant):
+class AbortsWhileUncertain(Participant):
     """A prepared participant aborts when another asks for the outcome."""
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
@@ -29,7 +29,7 @@ class AbortsWhatIsPrepared(Participant):
 
 
 @mutant(breaks="AC1 agreement")
-class VotesAfterAll(Participant):
+class VotesYesAfterAbort(Participant):
     """A participant that told another to abort still votes to commit."""
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:

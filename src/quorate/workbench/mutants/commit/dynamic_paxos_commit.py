@@ -21,7 +21,7 @@ mutant = partial(mutants.mutant, crashable=frozenset(), at_large={"rounds": 0})
 
 
 @mutant(breaks="AC3 unanimity")
-class CountsLatecomers(Registrar):
+class AllowsLateJoins(Registrar):
     """Participants may join after acceptors have voted on the set of participants."""
 
     def on_join(self, ctx: Context, src: NodeId, m: Join) -> None:
@@ -40,7 +40,7 @@ class ForgetsMembers(Registrar):
 
 
 @mutant(breaks="AC1 agreement")
-class DoesNotWait(Participant):
+class WorksBeforeJoining(Participant):
     """A participant works, and may abort, before it is registered."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -49,7 +49,7 @@ class DoesNotWait(Participant):
 
 
 @mutant(breaks="AC3 unanimity", crashable=None)
-class CountsOnlyVoters(Transaction, frozen=True, cache_hash=True, gc=False):
+class IgnoresMissingVotes(Transaction, frozen=True, cache_hash=True, gc=False):
     """Acceptors and leaders wait only for the participants that have voted."""
 
     def verdict(self, votes: Values) -> Outcome | None:
@@ -64,7 +64,7 @@ class CountsOnlyVoters(Transaction, frozen=True, cache_hash=True, gc=False):
 
 
 @mutant(breaks="AC1 agreement")
-class GivesUp(Participant):
+class AbortsWhilePrepared(Participant):
     """A prepared participant that receives nothing aborts."""
 
     def inquire(self, ctx: Context) -> None:

@@ -17,7 +17,7 @@ from quorate.workbench.mutants import mutant
 
 
 @mutant(breaks="AC2 stability")
-class CoordinatorForgets(Coordinator):
+class CoordinatorForgetsDecision(Coordinator):
     """The coordinator's decision does not survive a crash."""
 
     outcome: Outcome | None = None
@@ -34,7 +34,7 @@ class PresumesCommit(Coordinator):
 
 
 @mutant(breaks="AC3 unanimity")
-class DoesNotWait(Coordinator):
+class CommitsWithoutAllVotes(Coordinator):
     """The coordinator commits as soon as one participant is prepared."""
 
     def on_prepared(self, ctx: Context, src: NodeId, m: Prepared) -> None:
@@ -44,7 +44,7 @@ class DoesNotWait(Coordinator):
 
 
 @mutant(breaks="AC3 unanimity")
-class CountsTwice(Coordinator):
+class CountsDuplicateVotes(Coordinator):
     """The coordinator counts Prepared messages, not participants."""
 
     count: int = 0
@@ -58,7 +58,7 @@ class CountsTwice(Coordinator):
 
 
 @mutant(breaks="AC2 stability")
-class ChangesItsMind(Coordinator):
+class AbortsAfterCommit(Coordinator):
     """The coordinator's timeout stays active after a commit."""
 
     def decide(self, ctx: Context, outcome: Outcome) -> None:
@@ -76,7 +76,7 @@ class AlwaysAborts(Coordinator):
 
 
 @mutant(breaks="AC5 termination", found_by="seeds", world=gray_lamport_commit.world, participants=2)
-class DoesNotRespond(Coordinator):
+class DoesNotResendDecision(Coordinator):
     """The coordinator announces its decision only once."""
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
@@ -86,14 +86,14 @@ class DoesNotRespond(Coordinator):
 
 
 @mutant(breaks="AC1 agreement")
-class ParticipantForgets(Participant):
+class ParticipantForgetsVote(Participant):
     """A prepared participant aborts after a crash."""
 
     prepared: bool = False
 
 
 @mutant(breaks="AC1 agreement")
-class WorksOn(Participant):
+class PreparesAfterLosingWork(Participant):
     """A participant that lost its work in a crash still prepares."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -101,7 +101,7 @@ class WorksOn(Participant):
 
 
 @mutant(breaks="AC1 agreement")
-class PreparesAfterAll(Participant):
+class PreparesAfterAbort(Participant):
     """An aborted participant prepares when it is asked to."""
 
     def on_prepare(self, ctx: Context, src: NodeId, m: Prepare) -> None:
@@ -110,7 +110,7 @@ class PreparesAfterAll(Participant):
 
 
 @mutant(breaks="AC1 agreement", world=gray_lamport_commit.world, participants=2)
-class GivesUp(Participant):
+class AbortsWhilePrepared(Participant):
     """A prepared participant that receives nothing aborts."""
 
     def inquire(self, ctx: Context) -> None:

@@ -56,7 +56,7 @@ class ForgetsVotes(Acceptor):
 
 
 @mutant(breaks="AC1 agreement")
-class VotesLate(Acceptor):
+class VotesBelowPromise(Acceptor):
     """An acceptor votes in ballot 0 although it has promised a higher one."""
 
     def on_vote(self, ctx: Context, src: NodeId, m: Vote) -> None:
@@ -67,7 +67,7 @@ class VotesLate(Acceptor):
 
 
 @mutants.mutant(breaks="AC1 agreement", world=duel, at_large={"rounds": 0})
-class AcceptsLate(Acceptor):
+class AcceptsBelowPromise(Acceptor):
     """An acceptor accepts a ballot lower than its promise."""
 
     def on_accept(self, ctx: Context, src: NodeId, m: Accept) -> None:
@@ -76,7 +76,7 @@ class AcceptsLate(Acceptor):
 
 
 @mutant(breaks="AC3 unanimity")
-class TakesFreeForPrepared(Leader):
+class PresumesPrepared(Leader):
     """A leader decides prepared for a participant whose vote no acceptor reports."""
 
     def suitable(self, instance: NodeId, free: Value = "prepared") -> Value:
@@ -92,7 +92,7 @@ class AlwaysAborts(Leader):
 
 
 @mutant(breaks="AC2 stability", faster=False, crashes=1, crashable=frozenset({"l1"}))
-class LeadsOnAfterCrash(Leader):
+class ReusesBallotAfterCrash(Leader):
     """A restarted leader counts promises for its ballot from before the crash."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -101,7 +101,7 @@ class LeadsOnAfterCrash(Leader):
 
 
 @mutant(breaks="AC1 agreement")
-class HearsOneAcceptor(Participant):
+class DecidesWithoutQuorum(Participant):
     """A participant decides on the vote of one acceptor."""
 
     def on_accepted(self, ctx: Context, src: NodeId, m: Accepted) -> None:
@@ -110,14 +110,14 @@ class HearsOneAcceptor(Participant):
 
 
 @mutant(breaks="AC1 agreement", crashes=1, crashable=frozenset({"rm1"}))
-class ParticipantForgets(Participant):
+class ParticipantForgetsVote(Participant):
     """A prepared participant aborts after a crash."""
 
     prepared: bool = False
 
 
 @mutant(breaks="AC1 agreement")
-class GivesUp(Participant):
+class AbortsWhilePrepared(Participant):
     """A prepared participant that receives nothing aborts."""
 
     def inquire(self, ctx: Context) -> None:

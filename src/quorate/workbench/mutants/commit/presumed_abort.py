@@ -9,14 +9,14 @@ from quorate.workbench.mutants import mutant
 
 
 @mutant(breaks="AC1 agreement")
-class RecordsNothing(Coordinator):
+class DoesNotLogCommit(Coordinator):
     """The coordinator does not record commits durably."""
 
     owing: frozenset[NodeId] = frozenset()
 
 
 @mutant(breaks="AC1 agreement")
-class ForgetsEarly(Coordinator):
+class ForgetsBeforeAllAcks(Coordinator):
     """The coordinator forgets a commit before all participants have acknowledged it."""
 
     def settle(self, ctx: Context) -> None:
@@ -34,7 +34,7 @@ class PresumesCommit(Coordinator):
 
 
 @mutant(breaks="the coordinator forgets", readers=1)
-class WaitsForReaders(Coordinator):
+class WaitsForReadOnlyAcks(Coordinator):
     """The coordinator waits for acknowledgements of read-only participants."""
 
     def settle(self, ctx: Context) -> None:
@@ -43,14 +43,14 @@ class WaitsForReaders(Coordinator):
 
 
 @mutant(breaks="AC2 stability")
-class AcknowledgesFirst(Participant):
+class AcknowledgesBeforeLogging(Participant):
     """A participant acknowledges a commit before it is durable."""
 
     ended: bool = False
 
 
 @mutant(breaks="AC2 stability")
-class TakesOldAnswers(Participant):
+class ObeysStaleReplies(Participant):
     """A committed participant obeys a late reply to an earlier inquiry."""
 
     def hear(self, ctx: Context, src: NodeId, outcome: Outcome) -> None:

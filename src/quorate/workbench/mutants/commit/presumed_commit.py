@@ -9,14 +9,14 @@ from quorate.workbench.mutants import mutant
 
 
 @mutant(breaks="AC3 unanimity")
-class CollectsNothing(Coordinator):
+class SkipsCollectingRecord(Coordinator):
     """The coordinator does not record the participants before it asks them to prepare."""
 
     owing: frozenset[NodeId] = frozenset()
 
 
 @mutant(breaks="AC2 stability")
-class KeepsTheRecord(Coordinator):
+class KeepsCollectingRecord(Coordinator):
     """A commit does not delete the coordinator's record of the participants."""
 
     def decide(self, ctx: Context, outcome: Outcome) -> None:
@@ -26,7 +26,7 @@ class KeepsTheRecord(Coordinator):
 
 
 @mutant(breaks="AC1 agreement")
-class ForgetsEarly(Coordinator):
+class ForgetsBeforeAllAcks(Coordinator):
     """The coordinator forgets an abort before all participants have acknowledged it."""
 
     def settle(self, ctx: Context) -> None:
@@ -35,14 +35,14 @@ class ForgetsEarly(Coordinator):
 
 
 @mutant(breaks="AC2 stability")
-class AcknowledgesFirst(Participant):
+class AcknowledgesBeforeLogging(Participant):
     """A participant acknowledges an abort before it is durable."""
 
     ended: bool = False
 
 
 @mutant(breaks="AC2 stability")
-class TakesOldAnswers(Participant):
+class ObeysStaleReplies(Participant):
     """An aborted participant obeys a late reply to an earlier inquiry."""
 
     def hear(self, ctx: Context, src: NodeId, outcome: Outcome) -> None:

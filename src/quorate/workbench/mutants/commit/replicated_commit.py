@@ -17,7 +17,7 @@ rivals = partial(mutant, participants=1, faults=0, leaders=2)
 
 
 @mutant(breaks="AC1 agreement")
-class TellsAtOnce(Coordinator):
+class AnnouncesBeforeReplicating(Coordinator):
     """The coordinator announces its decision before a quorum has accepted it."""
 
     def tell(self, ctx: Context, outcome: Outcome) -> None:
@@ -26,7 +26,7 @@ class TellsAtOnce(Coordinator):
 
 
 @rivals(breaks="AC1 agreement", crashes=2, crashable=frozenset({"tm", "a1"}))
-class DecidesAnew(Coordinator):
+class DecidesAgainAfterCrash(Coordinator):
     """A restarted coordinator decides again in the same ballot."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -34,7 +34,7 @@ class DecidesAnew(Coordinator):
 
 
 @mutant(breaks="AC3 unanimity")
-class DoesNotWait(Coordinator):
+class CommitsWithoutAllVotes(Coordinator):
     """The coordinator commits before all participants are prepared."""
 
     def on_prepared(self, ctx: Context, src: NodeId, m: Prepared) -> None:
@@ -51,7 +51,7 @@ class ForgetsVotes(Acceptor):
 
 
 @mutant(breaks="AC3 unanimity")
-class TakesFreeForPrepared(Leader):
+class PresumesCommit(Leader):
     """A leader that finds no decision commits."""
 
     def suitable(self, instance: NodeId, free: Value = "prepared") -> Value:
@@ -59,7 +59,7 @@ class TakesFreeForPrepared(Leader):
 
 
 @mutant(breaks="AC1 agreement")
-class GivesUp(Participant):
+class AbortsWhilePrepared(Participant):
     """A prepared participant that receives nothing aborts."""
 
     def inquire(self, ctx: Context) -> None:

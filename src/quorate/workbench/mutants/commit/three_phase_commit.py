@@ -19,7 +19,7 @@ timely = partial(mutant, world=three_phase_commit.world, participants=2, found_b
 
 
 @timely(breaks="AC1 agreement")
-class CommitsAtOnce(Coordinator):
+class SkipsPrecommit(Coordinator):
     """The coordinator skips the pre-commit phase."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:
@@ -27,7 +27,7 @@ class CommitsAtOnce(Coordinator):
 
 
 @timely(breaks="AC1 agreement")
-class AbortsWhatIsPrecommitted(Participant):
+class AbortsDespitePrecommit(Participant):
     """A new leader aborts although a participant is pre-committed."""
 
     def conclude(self, ctx: Context) -> None:
@@ -37,7 +37,7 @@ class AbortsWhatIsPrecommitted(Participant):
 
 
 @timely(breaks="AC1 agreement", participants=3)
-class CommitsOverUncertain(Participant):
+class CommitsWhileOthersUncertain(Participant):
     """A new leader commits before uncertain participants are pre-committed."""
 
     def conclude(self, ctx: Context) -> None:
@@ -47,7 +47,7 @@ class CommitsOverUncertain(Participant):
 
 
 @timely(breaks="AC1 agreement")
-class TakesOverAtOnce(Participant):
+class TakesOverBeforeTimeout(Participant):
     """A participant takes over without waiting for the maximum message delay."""
 
     def wait(self, ctx: Context) -> None:
@@ -55,7 +55,7 @@ class TakesOverAtOnce(Participant):
 
 
 @timely(breaks="AC1 agreement")
-class GivesUp(Participant):
+class SkipsTerminationProtocol(Participant):
     """A participant that receives nothing aborts."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:
@@ -72,7 +72,7 @@ class ForgetsPrecommit(Participant):
 
 
 @mutant(breaks="AC1 agreement")
-class TakesPrecommit(Participant):
+class AcceptsPrecommitAfterRestart(Participant):
     """A restarted participant accepts a late PreCommit."""
 
     def on_pre_commit(self, ctx: Context, src: NodeId, m: PreCommit) -> None:
@@ -83,7 +83,7 @@ class TakesPrecommit(Participant):
 
 
 @mutant(breaks="AC1 agreement")
-class WaitsForNobody(Participant):
+class DecidesAloneAfterRestart(Participant):
     """A restarted participant decides without asking the others."""
 
     def conclude_together(self, ctx: Context) -> None:
@@ -100,7 +100,7 @@ class CoordinatorForgetsPrecommit(Coordinator):
 
 
 @mutant(breaks="AC1 agreement")
-class CommitsUnacknowledged(Coordinator):
+class CommitsWithoutAcks(Coordinator):
     """The coordinator commits although no participant has acknowledged PreCommit."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:

@@ -17,7 +17,7 @@ from quorate.workbench.mutants import mutant
 
 
 @mutant(breaks="AC2 stability")
-class CoordinatorForgets(Coordinator):
+class CoordinatorForgetsDecision(Coordinator):
     """The coordinator's decision does not survive a crash."""
 
     outcome: Outcome | None = None
@@ -34,7 +34,7 @@ class PresumesCommit(Coordinator):
 
 
 @mutant(breaks="AC3 unanimity")
-class DoesNotWait(Coordinator):
+class CommitsWithoutAllVotes(Coordinator):
     """The coordinator commits as soon as one participant votes to."""
 
     def on_vote(self, ctx: Context, src: NodeId, m: Vote) -> None:
@@ -44,7 +44,7 @@ class DoesNotWait(Coordinator):
 
 
 @mutant(breaks="AC3 unanimity")
-class CountsTwice(Coordinator):
+class CountsDuplicateVotes(Coordinator):
     """The coordinator counts votes, not participants."""
 
     count: int = 0
@@ -66,7 +66,7 @@ class IgnoresAVeto(Coordinator):
 
 
 @mutant(breaks="AC2 stability")
-class ChangesItsMind(Coordinator):
+class AbortsAfterCommit(Coordinator):
     """The coordinator's timeout stays active after a commit."""
 
     def decide(self, ctx: Context, outcome: Outcome) -> None:
@@ -84,7 +84,7 @@ class AlwaysAborts(Coordinator):
 
 
 @mutant(breaks="AC5 termination", found_by="seeds", world=world, participants=2)
-class DoesNotRespond(Coordinator):
+class DoesNotResendDecision(Coordinator):
     """The coordinator announces its decision only once."""
 
     def on_vote(self, ctx: Context, src: NodeId, m: Vote) -> None:
@@ -94,14 +94,14 @@ class DoesNotRespond(Coordinator):
 
 
 @mutant(breaks="AC1 agreement")
-class ParticipantForgets(Participant):
+class ParticipantForgetsVote(Participant):
     """A prepared participant aborts after a crash."""
 
     prepared: bool = False
 
 
 @mutant(breaks="AC1 agreement")
-class PreparesAfterAll(Participant):
+class PreparesAfterAbort(Participant):
     """An aborted participant prepares when it is asked to."""
 
     def on_prepare(self, ctx: Context, src: NodeId, m: Prepare) -> None:
@@ -111,7 +111,7 @@ class PreparesAfterAll(Participant):
 
 
 @mutant(breaks="AC1 agreement")
-class GivesUp(Participant):
+class AbortsWhilePrepared(Participant):
     """A prepared participant that receives nothing aborts."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:

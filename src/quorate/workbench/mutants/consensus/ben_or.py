@@ -12,7 +12,7 @@ mutant = partial(mutants.mutant, rounds=2, at_large={"rounds": 0})
 
 
 @mutant(breaks="agreement")
-class DecidesOnOne(Node):
+class DecidesOnOneProposal(Node):
     """A node decides on a single proposal."""
 
     def next_round(self, ctx: Context, value: str) -> None:
@@ -22,7 +22,7 @@ class DecidesOnOne(Node):
 
 
 @mutant(breaks="agreement")
-class ProposesAnyValue(Node):
+class ProposesWithoutMajority(Node):
     """A node proposes a value that no majority has reported."""
 
     def on_report(self, ctx: Context, src: NodeId, m: Report) -> None:
@@ -32,7 +32,7 @@ class ProposesAnyValue(Node):
 
 
 @mutant(breaks="agreement")
-class FlipsRegardless(Node):
+class FlipsCoinDespiteProposal(Node):
     """A node flips its coin although it has received a proposal."""
 
     def next_round(self, ctx: Context, value: str) -> None:
@@ -51,7 +51,7 @@ class CountsAnyRound(Node):
 
 
 @mutant(breaks="agreement", crashes=1)
-class ForgetsWhatItSaid(Node):
+class ForgetsSentMessages(Node):
     """A node's messages of the current round do not survive a crash."""
 
     said: tuple[Report | Proposal, ...] = ()

@@ -20,7 +20,7 @@ class TakesOldestEstimate(Node):
 
 
 @mutant(breaks="agreement")
-class HearsFewer(Node):
+class ProposesWithoutMajority(Node):
     """A coordinator proposes without estimates of a majority."""
 
     def hear(self, ctx: Context, node: NodeId, stamp: int, value: str) -> None:
@@ -30,7 +30,7 @@ class HearsFewer(Node):
 
 
 @mutant(breaks="agreement", rounds=3)
-class KeepsStamp(Node):
+class DoesNotUpdateTimestamp(Node):
     """A node that adopts a proposal does not update its timestamp."""
 
     def on_propose(self, ctx: Context, src: NodeId, m: Propose) -> None:
@@ -40,7 +40,7 @@ class KeepsStamp(Node):
 
 
 @mutant(breaks="agreement")
-class AdoptsLate(Node):
+class AcknowledgesOldRounds(Node):
     """A node acknowledges proposals of rounds that it has left."""
 
     def on_propose(self, ctx: Context, src: NodeId, m: Propose) -> None:
@@ -50,7 +50,7 @@ class AdoptsLate(Node):
 
 
 @mutant(breaks="agreement")
-class CountsSuspicions(Node):
+class CountsNacksAsAcks(Node):
     """A coordinator counts rejections as acknowledgements."""
 
     def on_nack(self, ctx: Context, src: NodeId, m: Nack) -> None:
@@ -58,7 +58,7 @@ class CountsSuspicions(Node):
 
 
 @mutant(breaks="agreement", crashes=1)
-class ProposesTwice(Node):
+class ForgetsRound(Node):
     """A node's round does not survive a crash."""
 
     round: int = 0

@@ -20,7 +20,7 @@ mutant = partial(mutants.mutant, world=either, at_large={"large": True})
 
 
 @mutant(breaks="agreement")
-class CommanderDecidesFirst(Commander):
+class CommanderDecidesBeforeSending(Commander):
     """The commander decides before it has sent its order."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -30,7 +30,7 @@ class CommanderDecidesFirst(Commander):
 
 
 @mutant(breaks="termination of all")
-class CommanderComesBackInSilence(Commander):
+class CommanderHidesItsCrash(Commander):
     """A commander that restarts does not announce that it failed."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -40,7 +40,7 @@ class CommanderComesBackInSilence(Commander):
 
 
 @mutant(breaks="obedience")
-class CommanderSaysOneThingAndDoesAnother(Commander):
+class CommanderDecidesAnotherValue(Commander):
     """The commander decides a value other than its order."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -52,7 +52,7 @@ class CommanderSaysOneThingAndDoesAnother(Commander):
 
 
 @mutant(breaks="agreement of correct nodes")
-class LieutenantObeysAtOnce(Lieutenant):
+class LieutenantSkipsConsensus(Lieutenant):
     """A lieutenant decides the order without exchanging it with the others."""
 
     def propose(self, ctx: Context, value: str) -> None:
@@ -62,7 +62,7 @@ class LieutenantObeysAtOnce(Lieutenant):
 
 
 @mutant(breaks="obedience")
-class LieutenantIsDisobedient(Lieutenant):
+class LieutenantIgnoresOrder(Lieutenant):
     """A lieutenant proposes a value other than its order."""
 
     def on_order(self, ctx: Context, src: NodeId, m: Order) -> None:

@@ -47,7 +47,7 @@ class DoesNotRelay(Node):
 
 
 @mutant(breaks="agreement of correct nodes", network=Network.MULTISET)
-class ListensToTheFailed(Node):
+class AcceptsValuesFromFailedNodes(Node):
     """A node accepts messages from nodes that it takes to have failed."""
 
     def on_values(self, ctx: Context, src: NodeId, m: Values) -> None:
@@ -58,7 +58,7 @@ class ListensToTheFailed(Node):
 
 
 @mutant(breaks="termination of all")
-class ForgetsWhatIsAhead(Node):
+class DropsFutureRounds(Node):
     """A node drops messages of rounds that it has not begun."""
 
     def on_values(self, ctx: Context, src: NodeId, m: Values) -> None:
@@ -68,7 +68,7 @@ class ForgetsWhatIsAhead(Node):
 
 
 @mutant(breaks="termination of all")
-class ComesBackInSilence(Node):
+class HidesItsCrash(Node):
     """A restarted node does not announce that it failed."""
 
     def rejoin(self, ctx: Context) -> None:
@@ -76,7 +76,7 @@ class ComesBackInSilence(Node):
 
 
 @mutant(breaks="termination of all")
-class ComesBackAsIfNothingWere(Node):
+class ParticipatesAfterCrash(Node):
     """A restarted node takes part as if it had not failed."""
 
     def rejoin(self, ctx: Context) -> None:
@@ -84,7 +84,7 @@ class ComesBackAsIfNothingWere(Node):
 
 
 @mutant(breaks="termination of all")
-class WaitsForWhoeverFailed(Node):
+class WaitsForFailedNodes(Node):
     """Nodes wait for messages of failed nodes."""
 
     def missing(self) -> frozenset[NodeId]:
@@ -100,7 +100,7 @@ class WaitsForItself(Node):
 
 
 @mutant(breaks="validity")
-class MakesItsChoice(Node):
+class DecidesUnproposedValue(Node):
     """A node decides a value that nobody proposed."""
 
     def decide(self, ctx: Context) -> None:
@@ -109,7 +109,7 @@ class MakesItsChoice(Node):
 
 
 @patient(breaks="agreement")
-class PatientLosesPatience(Patient):
+class TreatsTimeoutAsCrash(Patient):
     """A node that must wait for all others continues after a timeout."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:
@@ -117,7 +117,7 @@ class PatientLosesPatience(Patient):
 
 
 @patient(breaks="termination of all")
-class PatientAsksNobody(Patient):
+class SkipsCatchUpAfterRestart(Patient):
     """A restarted node does not ask for the messages that it missed."""
 
     def rejoin(self, ctx: Context) -> None:

@@ -28,12 +28,12 @@ selecting = partial(
 
 
 @mutant(breaks="agreement of correct nodes")
-class LieutenantObeysAtOnce(command_consensus.LieutenantObeysAtOnce):
+class LieutenantSkipsConsensus(command_consensus.LieutenantSkipsConsensus):
     """A node accepts the value of another without comparing it with what the others received."""
 
 
 @mutant(breaks="agreement")
-class DoesNotWait(Collector):
+class DecidesIncompleteVector(Collector):
     """A vector is decided before its last entry."""
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
@@ -43,7 +43,7 @@ class DoesNotWait(Collector):
 
 
 @mutant(breaks="truth")
-class MixesUp(Collector):
+class SwapsVectorEntries(Collector):
     """A value is entered for the wrong node."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -56,7 +56,7 @@ class MixesUp(Collector):
 
 
 @mutant(breaks="completeness")
-class ForgetsItself(Collector):
+class OmitsOwnValue(Collector):
     """A node omits its own value."""
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
@@ -66,7 +66,7 @@ class ForgetsItself(Collector):
 
 
 @mutant(breaks="decision is reachable")
-class NeverEnds(Collector):
+class NeverCollectsDecisions(Collector):
     """The decisions of the instances are not collected."""
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
@@ -74,7 +74,7 @@ class NeverEnds(Collector):
 
 
 @selecting(breaks="unanimity")
-class TakesTheLeast(Selector):
+class DecidesMinimumNotMajority(Selector):
     """The least value of the vector is decided, not the most frequent one."""
 
     def select(self, values: list[str]) -> str:
@@ -82,7 +82,7 @@ class TakesTheLeast(Selector):
 
 
 @selecting(breaks="validity")
-class Compromises(Selector):
+class DecidesUnproposedValue(Selector):
     """The decision is a combination of all values."""
 
     def select(self, values: list[str]) -> str:

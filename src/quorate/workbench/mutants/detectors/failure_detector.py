@@ -15,7 +15,7 @@ live = partial(mutant, world=failure_detector.world, found_by="seeds")
 
 
 @accurate(breaks="strong accuracy")
-class TakesSilence(Node):
+class TreatsTimeoutAsCrash(Node):
     """A detector that must be accurate suspects a silent node."""
 
     def on_timer(self, ctx: Context, timer: tuple[str, NodeId]) -> None:
@@ -25,7 +25,7 @@ class TakesSilence(Node):
 
 
 @accurate(breaks="strong accuracy")
-class SuspectsWhoIsBack(Node):
+class SuspectsNewIncarnation(Node):
     """A node that reports its restart is suspected in its new incarnation."""
 
     def hear(self, ctx: Context, node: NodeId, incarnation: int) -> None:
@@ -35,7 +35,7 @@ class SuspectsWhoIsBack(Node):
 
 
 @accurate(breaks="strong accuracy")
-class TakesOldForNew(Node):
+class SuspectsOnStaleIncarnation(Node):
     """A reply of an earlier incarnation is taken as a sign that the current one has failed."""
 
     def on_pong(self, ctx: Context, src: NodeId, m: Pong) -> None:
@@ -46,7 +46,7 @@ class TakesOldForNew(Node):
 
 
 @mutant(breaks="only started incarnations are trusted")
-class TakesSlowForGone(Node):
+class TreatsSlowNodeAsRestarted(Node):
     """A node that was suspected by mistake is reported as having restarted."""
 
     def hear(self, ctx: Context, node: NodeId, incarnation: int) -> None:
@@ -61,7 +61,7 @@ class ForgetsIncarnation(Node):
 
 
 @live(breaks="eventual strong accuracy", wait_ms=1)
-class NeverGrows(Node):
+class NeverIncreasesTimeout(Node):
     """The timeout does not grow after a false suspicion."""
 
     def note(self, node: NodeId, **news: int) -> None:
@@ -69,7 +69,7 @@ class NeverGrows(Node):
 
 
 @live(breaks="eventual strong accuracy", nodes=2)
-class GivesUp(Node):
+class StopsProbingSuspects(Node):
     """A suspected node is not probed again."""
 
     def suspect(self, ctx: Context, node: NodeId) -> None:
@@ -78,7 +78,7 @@ class GivesUp(Node):
 
 
 @live(breaks="strong completeness")
-class AsksOnce(Node):
+class StopsProbingAfterReply(Node):
     """A node that has replied is not probed again."""
 
     def on_pong(self, ctx: Context, src: NodeId, m: Pong) -> None:
@@ -88,7 +88,7 @@ class AsksOnce(Node):
 
 
 @live(breaks="recovery notification", nodes=2)
-class SaysItOnce(Node):
+class AnnouncesRestartOnlyOnce(Node):
     """A restarted node reports its new incarnation only once, not in every reply."""
 
     def on_pong(self, ctx: Context, src: NodeId, m: Pong) -> None:

@@ -15,7 +15,7 @@ live = partial(mutant, world=heartbeat.world, nodes=2, found_by="seeds")
 
 
 @accurate(breaks="strong accuracy")
-class TakesSilence(Node):
+class TreatsTimeoutAsCrash(Node):
     """A detector that must be accurate suspects a silent node."""
 
     def expect(self, ctx: Context, node: NodeId) -> None:
@@ -23,7 +23,7 @@ class TakesSilence(Node):
 
 
 @accurate(breaks="strong accuracy")
-class TakesOldForNew(Node):
+class SuspectsOnStaleIncarnation(Node):
     """A heartbeat of an earlier incarnation is taken as a sign that the current one has failed."""
 
     def on_beat(self, ctx: Context, src: NodeId, m: Beat) -> None:
@@ -41,7 +41,7 @@ class ForgetsIncarnation(Node):
 
 
 @live(breaks="eventual strong accuracy", wait_ms=50)
-class NeverGrows(Node):
+class NeverIncreasesTimeout(Node):
     """The timeout does not grow after a false suspicion."""
 
     def note(self, node: NodeId, **news: int) -> None:
@@ -49,7 +49,7 @@ class NeverGrows(Node):
 
 
 @live(breaks="strong completeness")
-class ExpectsOnce(Node):
+class StopsMonitoringAfterHeartbeat(Node):
     """A node that has sent a heartbeat is not monitored any more."""
 
     def on_beat(self, ctx: Context, src: NodeId, m: Beat) -> None:
@@ -58,7 +58,7 @@ class ExpectsOnce(Node):
 
 
 @live(breaks="strong completeness")
-class CountsOn(Node):
+class IgnoresHeartbeatsAfterRestart(Node):
     """Heartbeats of a new incarnation are ignored until their number exceeds the previous one's."""
 
     def hear(self, ctx: Context, node: NodeId, incarnation: int) -> None:
@@ -74,7 +74,7 @@ class CountsOn(Node):
 
 
 @live(breaks="eventual strong accuracy")
-class FallsSilent(Node):
+class StopsSendingHeartbeats(Node):
     """A node that suspects another stops sending heartbeats."""
 
     def suspect(self, ctx: Context, node: NodeId) -> None:
@@ -83,7 +83,7 @@ class FallsSilent(Node):
 
 
 @live(breaks="recovery notification")
-class SaysItOnce(Node):
+class AnnouncesRestartOnlyOnce(Node):
     """A restarted node reports its new incarnation only once, not in every heartbeat."""
 
     def on_beat(self, ctx: Context, src: NodeId, m: Beat) -> None:

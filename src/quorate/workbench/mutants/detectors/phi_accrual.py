@@ -14,7 +14,7 @@ mutant = partial(mutants.mutant, world=phi_accrual.world, nodes=2, found_by="see
 
 
 @mutant(breaks="eventual strong accuracy", first_ms=20)
-class LearnsNothing(Node):
+class NeverSamplesIntervals(Node):
     """A node keeps the initial guess at the interval between heartbeats."""
 
     def window(self, node: NodeId) -> tuple[int, ...]:
@@ -22,7 +22,7 @@ class LearnsNothing(Node):
 
 
 @mutant(breaks="eventual strong accuracy", window=1)
-class WithoutLeastDeviation(Node):
+class HasNoMinimumDeviation(Node):
     """The deviation has no lower bound, and is estimated from one interval."""
 
     def estimate(self, node: NodeId) -> tuple[float, float]:
@@ -31,7 +31,7 @@ class WithoutLeastDeviation(Node):
 
 
 @mutant(breaks="strong completeness")
-class ExpectsOnce(Node):
+class StopsMonitoringAfterHeartbeat(Node):
     """A node that has sent a heartbeat is not monitored any more."""
 
     def on_beat(self, ctx: Context, src: NodeId, m: Beat) -> None:

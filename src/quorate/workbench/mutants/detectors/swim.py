@@ -21,7 +21,7 @@ class NeverRefutes(Node):
 
 
 @mutant(breaks="eventual strong accuracy")
-class AsksNobodyFaulty(Node):
+class StopsProbingFaultyNodes(Node):
     """A node that was declared faulty is not probed again."""
 
     def on_choice(self, ctx: Context, key: str, value: int | str) -> None:
@@ -44,7 +44,7 @@ class CountsRefutationsAsRestarts(Node):
 
 
 @mutant(breaks="strong completeness")
-class SuspectsForEver(Node):
+class NeverConfirmsFailure(Node):
     """A suspicion that is not refuted never ends in a failure report."""
 
     def take(self, ctx: Context, node: NodeId, status: Status) -> None:
@@ -53,7 +53,7 @@ class SuspectsForEver(Node):
 
 
 @mutant(breaks="eventual strong accuracy")
-class KeepsItToItself(Node):
+class DoesNotNotifySuspect(Node):
     """Probes do not tell a node that it is suspected."""
 
     def news(self, to: NodeId) -> tuple[News, ...]:

@@ -21,7 +21,7 @@ mutant = partial(mutants.mutant, at_large={"nodes": 3, "messages": 3, "rounds": 
 
 
 @mutant(breaks="uniform total order", nodes=3, messages=2, senders=1)
-class DeliversAsDecided(Orderer):
+class DeliversBatchesOutOfOrder(Orderer):
     """The batch of an instance is delivered before those of earlier instances."""
 
     done: frozenset[Entry] = frozenset()
@@ -44,7 +44,7 @@ class DeliversItsOwnFirst(Orderer):
 
 
 @mutant(breaks="no duplication")
-class ProposesAgain(Orderer):
+class ProposesDeliveredMessages(Orderer):
     """A node proposes messages again that it has delivered."""
 
     def deliver_batch(self, ctx: Context, batch: list[Entry]) -> None:
@@ -54,7 +54,7 @@ class ProposesAgain(Orderer):
 
 
 @mutant(breaks="delivery", found_by="seeds", nodes=3, senders=1, rounds=0)
-class BeginsWithNothing(Instance):
+class ParticipatesWithoutProposal(Instance):
     """A node takes part in an instance before it has a value to propose."""
 
     def on_estimate(self, ctx: Context, src: NodeId, m: Estimate) -> None:
@@ -65,7 +65,7 @@ class BeginsWithNothing(Instance):
 
 
 @mutant(breaks="uniform total order")
-class DropsTheBatch(Orderer):
+class SkipsUnseenDecidedMessages(Orderer):
     """A node does not deliver decided messages that it had not received before."""
 
     def deliver_batch(self, ctx: Context, batch: list[Entry]) -> None:

@@ -13,7 +13,7 @@ mutant = partial(mutants.mutant, world=meeting(Member, PROPERTIES), at_large={"m
 
 
 @mutant(breaks="uniform total order")
-class DeliversAsItComes(Member):
+class DeliversInArrivalOrder(Member):
     """Messages are delivered on arrival, not in the sequencer's order."""
 
     def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
@@ -22,7 +22,7 @@ class DeliversAsItComes(Member):
 
 
 @mutant(breaks="uniform total order")
-class SkipsWhatIsMissing(Member):
+class SkipsMissingMessages(Member):
     """A member skips a message that is next in order but has not arrived."""
 
     def deliver_next(self, ctx: Context) -> bool:
@@ -34,7 +34,7 @@ class SkipsWhatIsMissing(Member):
 
 
 @mutant(breaks="delivery")
-class ChoosesNothing(Member):
+class SequencesOnlyOwnMessages(Member):
     """The sequencer orders only its own messages."""
 
     def may_choose(self) -> bool:
@@ -42,7 +42,7 @@ class ChoosesNothing(Member):
 
 
 @mutant(breaks="delivery", nodes=2, members=2)
-class AllChoose(Member):
+class EveryMemberIsSequencer(Member):
     """Every member acts as the sequencer."""
 
     def may_choose(self) -> bool:
@@ -50,7 +50,7 @@ class AllChoose(Member):
 
 
 @mutant(breaks="total order", speakers=-2, views=2, at_large=CHANGING)
-class EndsAsItCame(Member):
+class FlushesInArrivalOrder(Member):
     """At the end of a view, messages without a place are delivered in order of arrival."""
 
     def ended(self, ctx: Context) -> None:

@@ -14,7 +14,7 @@ mutant = partial(mutants.mutant, world=meeting(Member, PROPERTIES))
 
 
 @mutant(breaks="uniform total order")
-class TakesTheFirstOffer(Member):
+class FinalizesFirstTimestamp(Member):
     """The first timestamp that another member proposes becomes final."""
 
     def on_offer(self, ctx: Context, src: NodeId, m: Offer) -> None:
@@ -26,7 +26,7 @@ class TakesTheFirstOffer(Member):
 
 
 @mutant(breaks="uniform total order")
-class DeliversWhatHasAPlace(Member):
+class OvertakesPendingMessages(Member):
     """A message is delivered although others may still get an earlier timestamp."""
 
     def handle_multicast(self, ctx: Context, src: NodeId, payload: Numbered | Place) -> None:
@@ -35,7 +35,7 @@ class DeliversWhatHasAPlace(Member):
 
 
 @mutant(breaks="uniform total order")
-class KeepsItsClock(Member):
+class DoesNotAdvanceClock(Member):
     """A final timestamp does not advance a member's clock."""
 
     def place(self, sender: NodeId, payload: Place, deliverable: bool = False) -> None:
@@ -45,7 +45,7 @@ class KeepsItsClock(Member):
 
 
 @mutant(breaks="total order", speakers=-2, views=2, at_large=CHANGING)
-class EndsByItsOwnOffers(Member):
+class FlushesByLocalTimestamps(Member):
     """At the end of a view, messages without a final timestamp are ordered by the member's own
     proposals."""
 

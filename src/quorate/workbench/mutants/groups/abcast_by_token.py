@@ -14,7 +14,7 @@ mutant = partial(mutants.mutant, world=meeting(Passer, PROPERTIES))
 
 
 @mutant(breaks="delivery", found_by="seeds", speakers=-2, uniform=True)
-class GivesItTwice(Passer):
+class SequencesAfterPassingToken(Passer):
     """A member that has passed the token on keeps ordering messages until its own announcement is
     delivered."""
 
@@ -24,7 +24,7 @@ class GivesItTwice(Passer):
 
 
 @mutant(breaks="uniform total order")
-class TellsNobody(Passer):
+class DoesNotAnnounceTokenHolder(Passer):
     """Only the new holder learns that the token has moved."""
 
     def sequenced(self, sender: NodeId) -> None:
@@ -34,7 +34,7 @@ class TellsNobody(Passer):
 
 
 @mutant(breaks="delivery")
-class ChoosesOnlyWhatComes(Passer):
+class TokenHolderIgnoresBacklog(Passer):
     """The holder of the token does not order messages that arrived before the token."""
 
     def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:

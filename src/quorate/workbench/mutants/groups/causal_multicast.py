@@ -54,7 +54,7 @@ mutant = partial(mutants.mutant, world=meeting(Member, PROPERTIES), at_large={"m
 
 
 @mutant(breaks="causal order")
-class DeliversAtOnce(Member):
+class IgnoresDependencies(Member):
     """Messages are delivered before those that they depend on."""
 
     def is_ready(self, sender: NodeId, stamped: Stamped) -> bool:
@@ -62,7 +62,7 @@ class DeliversAtOnce(Member):
 
 
 @mutant(breaks="causal order")
-class HeedsTheFirstOnly(Member):
+class ChecksOneVectorEntry(Member):
     """A message waits only for those of the first member."""
 
     def is_ready(self, sender: NodeId, stamped: Stamped) -> bool:
@@ -70,7 +70,7 @@ class HeedsTheFirstOnly(Member):
 
 
 @mutant(breaks="causal order")
-class StampsItsOwnOnly(Member):
+class TimestampOmitsDependencies(Member):
     """A timestamp omits what its sender had received from others."""
 
     def say(self, ctx: Context, message: str) -> None:
@@ -80,7 +80,7 @@ class StampsItsOwnOnly(Member):
 
 
 @mutant(breaks="delivery")
-class DropsWhatMustWait(Member):
+class DropsEarlyMessages(Member):
     """Messages that arrive too early are dropped."""
 
     def handle_multicast(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
@@ -89,7 +89,7 @@ class DropsWhatMustWait(Member):
 
 
 @mutant(breaks="delivery")
-class LooksOnce(Member):
+class NeverRechecksDelayedMessages(Member):
     """A delivery does not release messages that waited for it."""
 
     def handle_multicast(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
@@ -100,7 +100,7 @@ class LooksOnce(Member):
 
 
 @mutant(breaks="causal order", views=2, crashing=2, at_large=CHANGING)
-class DeliversWhatIsLeft(Member):
+class FlushesDespiteLostDependencies(Member):
     """At the end of a view, messages are delivered although those that they depend on are lost."""
 
     def installed(self, ctx: Context, view: View) -> None:

@@ -13,12 +13,12 @@ mutant = partial(mutants.mutant, at_large={"nodes": 3})
 
 
 @mutant(breaks="agreement", uniform=False)
-class IsNotUniform:
+class UsesNonUniformBroadcast:
     """The broadcast is not uniform: what only a crashed node delivered may be lost."""
 
 
 @mutant(breaks="agreement")
-class DecidesItsOwn(Node):
+class DecidesOwnValue(Node):
     """A node decides its own value if it proposed one."""
 
     def decide(self, ctx: Context, value: str) -> None:
@@ -26,7 +26,7 @@ class DecidesItsOwn(Node):
 
 
 @mutant(breaks="decision is reachable")
-class SaysNothing(Node):
+class DoesNotBroadcastProposal(Node):
     """Nodes do not broadcast their values."""
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:

@@ -46,7 +46,7 @@ mutant = partial(
 
 
 @mutant(breaks="no duplication", messages=1, uniform=False, views=1)
-class TakesAnyNumber(Talker):
+class IgnoresSequenceNumbers(Talker):
     """A duplicate message is taken as the next one."""
 
     def on_data(self, ctx: Context, src: NodeId, m: Data[Payload]) -> None:
@@ -66,7 +66,7 @@ class DeliversBeforeStable(Talker):
 
 
 @mutant(breaks="virtual synchrony", messages=1, uniform=False)
-class SendsWhileWedged(Talker):
+class SendsDuringFlush(Talker):
     """A member that has reported its messages for the next view sends more in the old one."""
 
     def pump(self, ctx: Context) -> None:
@@ -77,7 +77,7 @@ class SendsWhileWedged(Talker):
 
 
 @mutant(breaks="view agreement")
-class HalfContinues(Talker):
+class InstallsViewWithoutMajority(Talker):
     """Half of the members are enough for the next view."""
 
     def may_continue(self, stay: Collection[NodeId], left: Collection[NodeId] = ()) -> bool:
@@ -104,14 +104,14 @@ class AcceptsAnyBallot(Talker):
 
 
 @mutant(breaks="view agreement", members=3, crashing=1)
-class ForgetsPledge(Talker):
+class ForgetsAcceptedViewInCrash(Talker):
     """The proposal that a member has accepted does not survive a crash."""
 
     pledge: Pledge[Payload] = Pledge()
 
 
 @mutant(breaks="view agreement", views=3)
-class CountsAnyAnswer(Talker):
+class CountsVotesOfOldViews(Talker):
     """Votes on the end of an earlier view count."""
 
     def answers_ballot(self, m: Report[Payload] | Agree) -> bool:
@@ -152,7 +152,7 @@ class TransfersCurrentState(Talker):
 
 
 @mutant(breaks="view order", views=3)
-class BeginsTooLate(Talker):
+class JoinsEarlierView(Talker):
     """A node joins a view although it has been in a later one."""
 
     def on_welcome(self, ctx: Context, src: NodeId, m: Welcome[Log]) -> None:

@@ -45,7 +45,7 @@ class ForgetsToken(Resource):
 
 
 @mutant(breaks="no two holders")
-class CountsFromGrant(Client):
+class StartsTermAtGrant(Client):
     """A client counts its term from the grant, not from its request."""
 
     def on_grant(self, ctx: Context, src: NodeId, m: Grant) -> None:
@@ -56,7 +56,7 @@ class CountsFromGrant(Client):
 
 
 @mutant(breaks="no two holders")
-class HoldsOn(Client):
+class IgnoresLeaseExpiry(Client):
     """A client does not check whether its lease has expired."""
 
     def holds(self, ctx: Context) -> bool:
@@ -79,7 +79,7 @@ class NeedsNoMajority(Client):
     term_ms=3_000,
     at_large={},
 )
-class KeepsGrants(Client):
+class KeepsMinorityGrants(Client):
     """A client without a majority keeps its grants until they expire."""
 
     def give_up(self, ctx: Context) -> None:
@@ -89,7 +89,7 @@ class KeepsGrants(Client):
 
 
 @mutant(breaks="no two holders")
-class TakesLateGrants(Client):
+class CountsReleasedGrants(Client):
     """A client accepts a grant that it has released."""
 
     def give_up(self, ctx: Context) -> None:
@@ -99,7 +99,7 @@ class TakesLateGrants(Client):
 
 
 @mutant(breaks="no two holders", crashes="a1")
-class DoesNotWait(Acceptor):
+class SkipsWaitAfterRestart(Acceptor):
     """A restarted acceptor grants leases without waiting for earlier ones to expire."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:

@@ -22,7 +22,7 @@ mutant = partial(mutants.mutant, world=either, at_large={"small": False})
 
 
 @mutant(breaks="no two holders", ticks=1)
-class HoldsOn(Replica):
+class IgnoresLeaseExpiry(Replica):
     """A master does not check whether its lease has expired."""
 
     def is_master(self, ctx: Context) -> bool:
@@ -30,7 +30,7 @@ class HoldsOn(Replica):
 
 
 @mutant(breaks="no two holders", term_ms=1_500)
-class HelpsOthers(Replica):
+class VotesForRivalDuringLease(Replica):
     """A replica lets another become leader before the lease expires."""
 
     def grants(self, ctx: Context, candidate: NodeId) -> bool:
@@ -38,7 +38,7 @@ class HelpsOthers(Replica):
 
 
 @mutant(breaks="linearizable register", found_by="seeds", small=False, writers=1)
-class NeedsNoLease(Replica):
+class ReadsWithoutLease(Replica):
     """A leader serves reads without a lease."""
 
     def is_master(self, ctx: Context) -> bool:

@@ -12,7 +12,7 @@ mutant = partial(mutants.mutant, at_large={"nodes": 3, "turns": 4})
 
 
 @mutant(breaks="mutual exclusion")
-class AlwaysReplies(Node):
+class NeverDefersReplies(Node):
     """A node replies at once, even if its own request is earlier."""
 
     def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
@@ -43,7 +43,7 @@ class ComparesNamesOnly(Node):
 
 
 @mutant(breaks="mutual exclusion", nodes=3)
-class IsContentWithMost(Node):
+class EntersAfterOneReply(Node):
     """A node enters after the reply of a single other node."""
 
     def on_reply(self, ctx: Context, src: NodeId, m: Reply) -> None:
@@ -54,7 +54,7 @@ class IsContentWithMost(Node):
 
 
 @mutant(breaks="mutual exclusion", turns=2)
-class TakesAnyReply(Node):
+class CountsStaleReplies(Node):
     """Replies to earlier requests count."""
 
     def on_reply(self, ctx: Context, src: NodeId, m: Reply) -> None:
@@ -63,7 +63,7 @@ class TakesAnyReply(Node):
 
 
 @mutant(breaks="starvation freedom")
-class ForgetsWhoWaits(Node):
+class DropsDeferredRequests(Node):
     """A node never replies to the requests that it has deferred."""
 
     def leave(self, ctx: Context) -> None:

@@ -26,7 +26,7 @@ class ChannelsReorder(DeliversInAnyOrder):
 
 
 @mutant(breaks="consistent cut")
-class MarksLater(Node):
+class DelaysMarkers(Node):
     """A node may send money between recording its state and sending markers."""
 
     marking: bool = False
@@ -46,7 +46,7 @@ class MarksLater(Node):
 
 
 @mutant(breaks="consistent cut")
-class RecordsLater(Node):
+class DelaysRecordingState(Node):
     """A node may continue for a while after a marker before it records its state."""
 
     marked: frozenset[NodeId] = frozenset()
@@ -99,7 +99,7 @@ class RecordsNoChannel(Node):
 
 
 @mutant(breaks="exact channels")
-class RecordsAllThatCame(Node):
+class RecordsDeliveredAsInTransit(Node):
     """Messages received before the recording are recorded as in transit, too."""
 
     came: tuple[tuple[NodeId, int], ...] = ()
@@ -115,7 +115,7 @@ class RecordsAllThatCame(Node):
 
 
 @mutant(breaks="the snapshot ends", nodes=3)
-class MarksOneOnly(Node):
+class SendsMarkerOnOneChannel(Node):
     """Markers are sent on one channel only."""
 
     def give(self, ctx: Context, to: NodeId, item: str) -> None:
@@ -124,7 +124,7 @@ class MarksOneOnly(Node):
 
 
 @mutant(breaks="money is recorded in transit")
-class MovesNothing(Node):
+class TransfersNoMoney(Node):
     """Nodes never transfer money."""
 
     def pause(self, ctx: Context) -> None:

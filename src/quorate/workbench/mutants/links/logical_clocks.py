@@ -13,7 +13,7 @@ mutant = partial(mutants.mutant, at_large={"nodes": 3, "sends": -1, "acts": -1})
 
 
 @mutant(breaks="clock condition")
-class StandsStill(Node):
+class TicksOnlyOnReceipt(Node):
     """Only the receipt of a message advances a clock."""
 
     def happen(self, ctx: Context, cause: Step | None) -> None:
@@ -22,7 +22,7 @@ class StandsStill(Node):
 
 
 @mutant(breaks="clock condition")
-class IgnoresTimes(Node):
+class IgnoresTimestamps(Node):
     """The timestamp of a received message does not advance the clock."""
 
     def on_word(self, ctx: Context, src: NodeId, m: Word) -> None:
@@ -30,7 +30,7 @@ class IgnoresTimes(Node):
 
 
 @mutant(breaks="clock condition")
-class FollowsTimes(Node):
+class SetsClockBack(Node):
     """An earlier timestamp sets the clock back."""
 
     def on_word(self, ctx: Context, src: NodeId, m: Word) -> None:
@@ -47,7 +47,7 @@ class IgnoresVectors(Node):
 
 
 @mutant(breaks="exact vectors", nodes=3)
-class HeedsTheSenderOnly(Node):
+class MergesOnlySenderEntry(Node):
     """A node takes over only the sender's own entry of a received vector."""
 
     def on_word(self, ctx: Context, src: NodeId, m: Word) -> None:
@@ -68,7 +68,7 @@ class DoesNotCountArrivals(Node):
 
 
 @mutant(breaks="exact vectors")
-class CountsForAll(Node):
+class IncrementsAllEntries(Node):
     """A step increments the entries of all nodes."""
 
     def happen(self, ctx: Context, cause: Step | None) -> None:
@@ -78,7 +78,7 @@ class CountsForAll(Node):
 
 
 @mutant(breaks="all have heard of one step")
-class TellsNobody(Node):
+class SendsNoMessages(Node):
     """Nodes send no messages."""
 
     def pause(self, ctx: Context) -> None:

@@ -15,7 +15,7 @@ def modulo(senders: int = 1, items: int = 3, window: int = 1) -> World:
 
 
 @mutant(breaks="no duplication")
-class DeliversAgain(Receiver):
+class DeliversDuplicates(Receiver):
     """The receiver delivers an item again."""
 
     def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
@@ -40,7 +40,7 @@ class DeliversInAnyOrder(Receiver):
 
 
 @mutant(breaks="delivery")
-class Skips(Receiver):
+class SkipsMissingItems(Receiver):
     """The receiver delivers an item although an earlier one is missing."""
 
     def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
@@ -51,7 +51,7 @@ class Skips(Receiver):
 
 
 @mutant(breaks="no creation", senders=2, items=1)
-class MixesLinks(Receiver):
+class ConfusesSenders(Receiver):
     """The receiver assigns all items to the same sender."""
 
     def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
@@ -87,7 +87,7 @@ class ReceiverWrapsAround(Receiver):
 
 
 @mutant(breaks="no duplication", world=modulo)
-class WrapsAround(Sender):
+class ReusesSequenceNumbers(Sender):
     """Sequence numbers are reused while messages may still be in transit (the alternating bit)."""
 
     def send(self, ctx: Context, number: int) -> None:
@@ -104,7 +104,7 @@ class AcknowledgesOnce(Receiver):
 
 
 @mutant(breaks="delivery", found_by="seeds")
-class SendsOnce(Sender):
+class NeverRetransmits(Sender):
     """The sender does not retransmit."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:

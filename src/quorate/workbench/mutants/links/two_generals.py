@@ -14,7 +14,7 @@ mutant = partial(mutants.mutant, world=two_generals.world, letters=2)
 
 
 @mutant(breaks="nobody attacks unless ordered", ordered=False)
-class Rash(General):
+class AlwaysAttacks(General):
     """A general attacks whatever it has received."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:
@@ -22,7 +22,7 @@ class Rash(General):
 
 
 @mutant(breaks="both decide")
-class Hesitates(General):
+class WaitsForCertainty(General):
     """A general that is not certain does not decide."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:
@@ -31,7 +31,7 @@ class Hesitates(General):
 
 
 @mutant(breaks="both attack")
-class AnswersNobody(General):
+class NeverAcknowledges(General):
     """Generals do not acknowledge letters."""
 
     def write(self, ctx: Context, number: int) -> None:

@@ -55,7 +55,7 @@ class IgnoresVotes(Replica):
 
 
 @mutant(breaks="log agreement")
-class OmitsDecided(Replica):
+class PromiseOmitsDecidedSlots(Replica):
     """A promise omits slots that its sender has decided."""
 
     def on_prepare(self, ctx: Context, src: NodeId, m: multi_paxos.Prepare) -> None:
@@ -64,7 +64,7 @@ class OmitsDecided(Replica):
 
 
 @mutant(breaks="log agreement", truncate=1)
-class PromisesTruncated(Replica):
+class PromiseOmitsTruncatedSlots(Replica):
     """A promise omits slots that its sender has truncated."""
 
     def on_prepare(self, ctx: Context, src: NodeId, m: multi_paxos.Prepare) -> None:
@@ -73,7 +73,7 @@ class PromisesTruncated(Replica):
 
 
 @mutant(breaks="log agreement")
-class AcceptsLate(Replica):
+class AcceptsBelowPromise(Replica):
     """A replica accepts ballots lower than its promise."""
 
     def on_accept(self, ctx: Context, src: NodeId, m: multi_paxos.Accept) -> None:
@@ -84,7 +84,7 @@ class AcceptsLate(Replica):
 
 
 @mutant(breaks="log agreement", second=("n1", "n2", "n3"))
-class TrustsOldVotes(Replica):
+class DecidesVotesOfOldBallots(Replica):
     """A vote of an older ballot is taken as decided."""
 
     def learn(self, ctx: Context, ballot: Ballot, decided: int) -> None:
@@ -96,7 +96,7 @@ class TrustsOldVotes(Replica):
 
 
 @mutant(breaks="log agreement", rounds=2)
-class LeadsOnAnyPromise(Replica):
+class CountsOldPromises(Replica):
     """A leader counts promises for its earlier ballots."""
 
     def on_promise(self, ctx: Context, src: NodeId, m: multi_paxos.Promise) -> None:

@@ -102,7 +102,7 @@ class ForgetsPromise(Acceptor):
 
 
 @mutant(breaks="agreement")
-class PromisesLate(Acceptor):
+class PromisesLowerBallot(Acceptor):
     """An acceptor promises a ballot lower than its promise."""
 
     def on_prepare(self, ctx: Context, src: NodeId, m: paxos.Prepare) -> None:
@@ -111,7 +111,7 @@ class PromisesLate(Acceptor):
 
 
 @mutant(breaks="agreement")
-class AcceptsLate(Acceptor):
+class AcceptsBelowPromise(Acceptor):
     """An acceptor accepts a ballot lower than its promise."""
 
     def on_accept(self, ctx: Context, src: NodeId, m: paxos.Accept) -> None:
@@ -121,7 +121,7 @@ class AcceptsLate(Acceptor):
 
 
 @mutant(breaks="agreement", world=asking, asks=LOW_VOTE_AFTER_A_HIGH_ONE, at_large={})
-class DoesNotRaise(Acceptor):
+class AcceptsWithoutRaisingPromise(Acceptor):
     """An acceptor that accepts a ballot does not raise its promise to it."""
 
     def on_accept(self, ctx: Context, src: NodeId, m: paxos.Accept) -> None:
@@ -165,7 +165,7 @@ class TakesFirstVote(Proposer):
 
 
 @mutant(breaks="agreement", rounds=2)
-class KeepsPromises(Proposer):
+class ReusesPromisesInNextRound(Proposer):
     """A proposer counts promises of its previous round."""
 
     def prepare(self, ctx: Context) -> None:
@@ -185,7 +185,7 @@ class CountsOldPromises(Proposer):
 
 
 @mutant(breaks="agreement")
-class ChoosesTwice(Proposer):
+class ProposesTwoValuesInOneBallot(Proposer):
     """A proposer chooses its value again when a late promise arrives."""
 
     def on_promise(self, ctx: Context, src: NodeId, m: paxos.Promise) -> None:
@@ -200,7 +200,7 @@ class ChoosesTwice(Proposer):
 @mutant(
     breaks="agreement", world=asking, asks=TWO_ROUNDS_OF_ONE, network=Network.MULTISET, at_large={}
 )
-class KeepsAcceptances(Proposer):
+class ReusesAcceptancesInNextRound(Proposer):
     """A proposer counts acceptances of its previous round."""
 
     def prepare(self, ctx: Context) -> None:
@@ -222,7 +222,7 @@ class CountsOldAcceptances(Proposer):
 
 
 @mutant(breaks="validity", crashes=1)
-class CountsWhenever(Proposer):
+class CountsAcceptancesAfterCrash(Proposer):
     """A restarted proposer counts acceptances of the round that it lost in the crash."""
 
     def on_accepted(self, ctx: Context, src: NodeId, m: Accepted) -> None:
@@ -253,7 +253,7 @@ class GivesUpOnDuplicates(Proposer):
     crashes=1,
     properties=(paxos.dynamic_uniformity, *paxos.PROPERTIES),
 )
-class DecidesEarly(FreshValue):
+class DecidesBeforeMajorityAccepts(FreshValue):
     """A proposer decides its value before a majority has accepted it."""
 
     def on_promise(self, ctx: Context, src: NodeId, m: paxos.Promise) -> None:

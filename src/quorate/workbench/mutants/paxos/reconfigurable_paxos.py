@@ -16,7 +16,7 @@ class VotesOnAnyDisk(Replica):
 
 
 @mutant(breaks="log agreement", copied=True)
-class TrustsAnyCopy(Replica):
+class TrustsDiskFromBackup(Replica):
     """A disk that was brought back from a backup is taken for the one that it is a copy of."""
 
     def on_greet(self, ctx: Context, src: NodeId, m: Greet) -> None:

@@ -29,7 +29,7 @@ rooms = partial(mutants.mutant, world=bayou.rooms, replicas=2, hours=2, near=1, 
 
 
 @mutant(breaks="durability", tasks="w", crashes=1)
-class Forgets(Replica):
+class ForgetsLog(Replica):
     """A replica's log does not survive a crash."""
 
     base: Base = Base()
@@ -51,7 +51,7 @@ class EveryoneCommits(Replica):
 
 
 @mutant(breaks="writes follow reads", found_by="seeds", tasks="r ww rw", replicas=3)
-class OwnClock(Replica):
+class ClockIgnoresReceivedWrites(Replica):
     """The timestamp of a new write ignores those of writes that the replica already has."""
 
     def clock(self) -> int:
@@ -59,7 +59,7 @@ class OwnClock(Replica):
 
 
 @mutant(breaks="strong convergence", tasks="r w w", replicas=3)
-class InOrderOfArrival(Log, frozen=True):
+class OrdersWritesByArrival(Log, frozen=True):
     """Tentative writes are kept in order of arrival, not of their timestamps."""
 
     def learn(self, update: Update) -> Self:
@@ -72,7 +72,7 @@ class InOrderOfArrival(Log, frozen=True):
 
 
 @mutant(breaks="prefix property", tasks="r ww")
-class LatestFirst(Log, frozen=True):
+class SendsLatestWritesFirst(Log, frozen=True):
     """The latest of the writes that another replica lacks are sent first."""
 
     def missing(self, have: bayou.Have, most: int) -> Update | None:
@@ -89,7 +89,7 @@ class LatestFirst(Log, frozen=True):
     replicas=3,
     at_large=REGISTER | {"tasks": "wwww wwww wwww", "batch": 1},
 )
-class TentativeToo(Log, frozen=True):
+class SendsTentativeBeforeCommitted(Log, frozen=True):
     """Tentative writes are sent before committed ones that precede them."""
 
     def missing(self, have: bayou.Have, most: int) -> Update | None:
@@ -106,7 +106,7 @@ class TentativeToo(Log, frozen=True):
     keep=0,
     at_large=REGISTER | {"tasks": "w", "replicas": 2, "keep": 0},
 )
-class NoBase(Log, frozen=True):
+class SkipsFullDatabaseTransfer(Log, frozen=True):
     """A truncated log is sent without the state that replaces its beginning."""
 
     def missing(self, have: bayou.Have, most: int) -> Update | None:
@@ -117,7 +117,7 @@ class NoBase(Log, frozen=True):
 
 
 @mutant(breaks="durability", tasks="ww", keep=0)
-class TakesAnyBase(Log, frozen=True):
+class AcceptsOutdatedDatabase(Log, frozen=True):
     """A replica replaces its log by a received state that has fewer committed writes."""
 
     def learn(self, update: Update) -> Self:
@@ -128,7 +128,7 @@ class TakesAnyBase(Log, frozen=True):
 
 
 @mutant(breaks="one commit order", tasks="r w", keep=0)
-class KeepsCovered(Log, frozen=True):
+class KeepsWritesAlreadyInDatabase(Log, frozen=True):
     """Tentative writes stay in the log although a received state already includes them."""
 
     def learn(self, update: Update) -> Self:
@@ -141,7 +141,7 @@ class KeepsCovered(Log, frozen=True):
 
 
 @mutant(breaks="durability", tasks="w w", keep=0)
-class DropsTentative(Log, frozen=True):
+class DropsTentativeWrites(Log, frozen=True):
     """Tentative writes are lost with a log that a received state replaces."""
 
     def learn(self, update: Update) -> Self:
@@ -151,7 +151,7 @@ class DropsTentative(Log, frozen=True):
 
 
 @mutant(breaks="one commit order", tasks="r w")
-class TakesAgain(Log, frozen=True):
+class MakesCommittedWriteTentative(Log, frozen=True):
     """A committed write that arrives again becomes tentative."""
 
     def learn(self, update: Update) -> Self:
@@ -162,7 +162,7 @@ class TakesAgain(Log, frozen=True):
 
 
 @rooms(breaks="every booking has one place", sessions=1, near=2)
-class DoesItTwice(Log, frozen=True):
+class ExecutesDuplicates(Log, frozen=True):
     """An operation that two replicas have accepted is executed twice."""
 
     @staticmethod
@@ -174,7 +174,7 @@ class DoesItTwice(Log, frozen=True):
 
 
 @rooms(breaks="every booking has one place")
-class IgnoresChecks(Replica):
+class IgnoresDependencyChecks(Replica):
     """Dependency checks are ignored."""
 
     def append(self, write: Write) -> None:
@@ -183,7 +183,7 @@ class IgnoresChecks(Replica):
 
 
 @mutant(breaks="read your writes", tasks="wr", near=2)
-class ReadsAnyway(Replica):
+class ServesReadsWhileBehindSession(Replica):
     """A replica serves reads although it lacks writes of the session."""
 
     def on_get(self, ctx: Context, src: NodeId, m: bayou.Get) -> None:
@@ -191,7 +191,7 @@ class ReadsAnyway(Replica):
 
 
 @mutant(breaks="monotonic writes", tasks="ww", near=2)
-class WritesAnyway(Replica):
+class AcceptsWritesWhileBehindSession(Replica):
     """A replica accepts writes although it lacks earlier writes of the session."""
 
     def on_put(self, ctx: Context, src: NodeId, m: Put) -> None:
@@ -205,7 +205,7 @@ class WritesAnyway(Replica):
     ryw=False,
     at_large=REGISTER | {"tasks": "wrwr wrwr"},
 )
-class ReadsWithoutOwn:
+class ReadsIgnoreWriteSet:
     """Reads do not require the replica to have what the session wrote."""
 
 
@@ -216,7 +216,7 @@ class ReadsWithoutOwn:
     mr=False,
     at_large=REGISTER | {"tasks": "www rrrr rrrr"},
 )
-class ReadsWithoutRead:
+class ReadsIgnoreReadSet:
     """Reads do not require the replica to have what the session read."""
 
 
@@ -227,7 +227,7 @@ class ReadsWithoutRead:
     wfr=False,
     at_large=REGISTER | {"tasks": "wrwr wrwr"},
 )
-class WritesWithoutRead:
+class WritesIgnoreReadSet:
     """Writes do not require the replica to have what the session read."""
 
 
@@ -238,12 +238,12 @@ class WritesWithoutRead:
     mw=False,
     at_large=REGISTER | {"tasks": "wwww wwww"},
 )
-class WritesWithoutOwn:
+class WritesIgnoreWriteSet:
     """Writes do not require the replica to have what the session wrote."""
 
 
 @mutant(breaks="read your writes", tasks="wr", near=2)
-class ForgetsWritten(Session):
+class ForgetsWriteSet(Session):
     """A session does not record its writes."""
 
     def on_accepted(self, ctx: Context, src: NodeId, m: bayou.Accepted) -> None:
@@ -252,7 +252,7 @@ class ForgetsWritten(Session):
 
 
 @mutant(breaks="monotonic reads", tasks="w rr", near=2)
-class ForgetsRead(Session):
+class ForgetsReadSet(Session):
     """A session does not record its reads."""
 
     def on_got(self, ctx: Context, src: NodeId, m: bayou.Got) -> None:
@@ -261,7 +261,7 @@ class ForgetsRead(Session):
 
 
 @mutant(breaks="monotonic writes", tasks="ww", near=2)
-class ListensToAll(Session):
+class AcceptsStaleReplies(Session):
     """A reply to an earlier operation completes the current one."""
 
     def is_open(self, number: int) -> bool:
@@ -269,7 +269,7 @@ class ListensToAll(Session):
 
 
 @mutant(breaks="a written value is read", at_large=REGISTER | {"tasks": "wr", "replicas": 2})
-class HasNothing(Replica):
+class ReadsEmptyDatabase(Replica):
     """A replica serves reads from an empty database."""
 
     def on_get(self, ctx: Context, src: NodeId, m: bayou.Get) -> None:
@@ -292,7 +292,7 @@ class OnlyPrimaryAccepts(Replica):
 
 
 @mutant(breaks="every operation ends", at_large=REGISTER | {"tasks": "wr", "replicas": 2})
-class WantsNoMore(Replica):
+class RequiresEqualVersionVector(Replica):
     """A replica rejects reads of a session unless it has exactly the writes that the session
     requires."""
 
@@ -303,7 +303,7 @@ class WantsNoMore(Replica):
 
 
 @mutant(breaks="eventual consistency")
-class NeverAsks(Replica):
+class SkipsAntiEntropy(Replica):
     """Replicas do not ask each other for missing writes."""
 
     def on_timer(self, ctx: Context, timer: str) -> None:

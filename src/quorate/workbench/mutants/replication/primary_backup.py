@@ -22,7 +22,7 @@ mutant = partial(
 
 
 @mutant(breaks="linearizable counter")
-class AnswersAtOnce(Replica):
+class RepliesBeforeReplicating(Replica):
     """The primary replies before all backups have the result."""
 
     def on_call(self, ctx: Context, src: NodeId, m: Call) -> None:
@@ -33,7 +33,7 @@ class AnswersAtOnce(Replica):
 
 
 @mutant(breaks="linearizable counter")
-class DoesItAgain(Replica):
+class ExecutesDuplicates(Replica):
     """A repeated request is executed again."""
 
     def on_call(self, ctx: Context, src: NodeId, m: Call) -> None:
@@ -42,7 +42,7 @@ class DoesItAgain(Replica):
 
 
 @mutant(breaks="linearizable counter", calls=2)
-class ReadsByItself(Replica):
+class ReadsWithoutBackups(Replica):
     """The primary serves reads without its backups, which may have replaced it."""
 
     def on_call(self, ctx: Context, src: NodeId, m: Call) -> None:
@@ -52,7 +52,7 @@ class ReadsByItself(Replica):
 
 
 @mutant(breaks="linearizable counter")
-class GoesOnFromAhead(Replica):
+class NewPrimaryUsesStaleState(Replica):
     """A new primary continues from an outdated state."""
 
     def installed(self, ctx: Context, view: View) -> None:

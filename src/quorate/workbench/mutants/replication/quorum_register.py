@@ -24,7 +24,7 @@ mutant = partial(mutants.mutant, at_large=LARGE | {"replicas": 3})
 
 
 @mutant(breaks="atomic")
-class QuorumsApart(Client):
+class QuorumsDoNotIntersect(Client):
     """One replica of three is a quorum for a query, and two are for a store."""
 
     def __post_init__(self) -> None:
@@ -40,7 +40,7 @@ class QuorumsApart(Client):
     reads=1,
     at_large=LARGE,
 )
-class VotesApart(Client):
+class WeightedQuorumsDoNotIntersect(Client):
     """The votes for a query and for a store add up to no more than there are."""
 
     def __post_init__(self) -> None:
@@ -48,7 +48,7 @@ class VotesApart(Client):
 
 
 @mutant(breaks="atomic", reads=2)
-class ReadsDoNotStore(Client):
+class ReadsSkipWriteBack(Client):
     """A read returns a value without storing it at a quorum."""
 
     def begin(self, ctx: Context, phase: Phase) -> None:
@@ -58,7 +58,7 @@ class ReadsDoNotStore(Client):
 
 
 @mutant(breaks="atomic", writes=2, replicas=2)
-class VersionStays(Client):
+class DoesNotIncrementVersion(Client):
     """The version of a write does not exceed those that it found."""
 
     def begin(self, ctx: Context, phase: Phase) -> None:
@@ -75,7 +75,7 @@ class VersionStays(Client):
     replicas=2,
     at_large={"writers": 2, "readers": 1, "writes": 1, "reads": 2, "replicas": 3},
 )
-class VersionUnnamed(Client):
+class VersionOmitsWriter(Client):
     """Versions do not include the writer, so that two writers may use the same one."""
 
     def begin(self, ctx: Context, phase: Phase) -> None:
@@ -91,7 +91,7 @@ class VersionUnnamed(Client):
     writing=1,
     at_large={"reads": 2, "replicas": 3, "reading": 0, "writing": 0},
 )
-class TakesLastAnswer(Client):
+class IgnoresVersionsOfReplies(Client):
     """A query returns the last reply, not the one with the latest version."""
 
     def on_latest(self, ctx: Context, src: NodeId, m: Latest) -> None:
@@ -100,7 +100,7 @@ class TakesLastAnswer(Client):
 
 
 @mutant(breaks="atomic", writes=2, replicas=2, at_large={"writes": 3, "reads": 4, "replicas": 3})
-class CountsAnyAnswer(Client):
+class CountsStaleAcks(Client):
     """Replies to earlier stores count."""
 
     def on_stored(self, ctx: Context, src: NodeId, m: Stored) -> None:
@@ -108,7 +108,7 @@ class CountsAnyAnswer(Client):
 
 
 @mutant(breaks="atomic")
-class CountsRepeats(Client):
+class CountsDuplicateAcks(Client):
     """Duplicate replies of one replica count as several."""
 
     def on_stored(self, ctx: Context, src: NodeId, m: Stored) -> None:
@@ -116,7 +116,7 @@ class CountsRepeats(Client):
 
 
 @mutant(breaks="atomic", reads=2, replicas=2)
-class KeepsTheLast(Replica):
+class OverwritesNewerVersion(Replica):
     """A replica replaces its value by one with an earlier version."""
 
     def on_store(self, ctx: Context, src: NodeId, m: Store) -> None:
@@ -125,7 +125,7 @@ class KeepsTheLast(Replica):
 
 
 @mutant(breaks="atomic", crashes=1)
-class Forgets(Replica):
+class ForgetsValue(Replica):
     """A replica's value does not survive a crash."""
 
     version: Version = UNWRITTEN

@@ -10,7 +10,7 @@ from quorate.workbench.mutants import mutant
 
 
 @mutant(breaks="atomic", tasks="wr wr")
-class WritesOne(Client):
+class WaitsForOneReplica(Client):
     """An operation ends with the first reply, although other replicas are available."""
 
     def hear(self, ctx: Context, src: NodeId) -> None:
@@ -19,7 +19,7 @@ class WritesOne(Client):
 
 
 @mutant(breaks="atomic", tasks="w rr", replicas=3, votes=2, at_large={"tasks": "wwww rrrr rrrr"})
-class ReadsDoNotStore(Client):
+class ReadsSkipWriteBack(Client):
     """With quorum voting, a read returns a value without storing it at a quorum."""
 
     def advance(self, ctx: Context) -> None:
@@ -30,7 +30,7 @@ class ReadsDoNotStore(Client):
 
 
 @mutant(breaks="atomic", tasks="wr", replicas=3, votes=2)
-class TakesTheFirst(Client):
+class ReadsOldestVersion(Client):
     """The earliest of several versions is used."""
 
     def advance(self, ctx: Context) -> None:
@@ -39,7 +39,7 @@ class TakesTheFirst(Client):
 
 
 @mutant(breaks="atomic", tasks="wwr", replicas=1)
-class CountsOldAnswers(Client):
+class CountsStaleAcks(Client):
     """Replies to earlier stores count."""
 
     def on_stored(self, ctx: Context, src: NodeId, m: read_one_write_all.Stored) -> None:
@@ -47,7 +47,7 @@ class CountsOldAnswers(Client):
 
 
 @mutant(breaks="no conflict", tasks="wwr", crashes=1, crashable=frozenset({"s2"}), returning=True)
-class ForgetsWhoHadIt(Client):
+class VectorOmitsUnavailableReplicas(Client):
     """A version vector omits replicas that were not available."""
 
     def settle(self, ctx: Context) -> None:
@@ -62,7 +62,7 @@ class ForgetsWhoHadIt(Client):
     properties=(noticed,),
     synchronous=False,
 )
-class CountsWhoWasAsked(Client):
+class VectorCountsUnacknowledgedWrites(Client):
     """A version vector includes replicas that never acknowledged the version."""
 
     def settle(self, ctx: Context) -> None:
@@ -73,7 +73,7 @@ class CountsWhoWasAsked(Client):
 
 
 @mutant(breaks="atomic", tasks="wwr", replicas=1)
-class KeepsTheLast(Replica):
+class OverwritesNewerVersion(Replica):
     """A replica replaces its value by one with an earlier version."""
 
     def keep(self, file: str, copy: Copy) -> None:
@@ -81,7 +81,7 @@ class KeepsTheLast(Replica):
 
 
 @mutant(breaks="atomic", tasks="wr", replicas=1, crashes=1)
-class Forgets(Replica):
+class ForgetsValue(Replica):
     """A replica's value does not survive a crash."""
 
     copies: Map[str, Copy] = Map()

@@ -115,7 +115,7 @@ CLAIMS = (
             checked("ABCAST from consensus", FORTH, "uniform total order", "holds"),
             checked("consensus from uniform ABCAST", BACK, "agreement", "holds"),
             checked("consensus from non-uniform ABCAST", BACK, "agreement", "violated",
-                    mutant="is_not_uniform"),
+                    mutant="uses_non_uniform_broadcast"),
         ),
     ),
     Claim(
@@ -129,7 +129,7 @@ CLAIMS = (
                     "linearizable counter", "holds"),
             checked("a primary that reads without its backups, and may have been replaced",
                     "primary_backup", "linearizable counter", "violated",
-                    mutant="reads_by_itself"),
+                    mutant="reads_without_backups"),
             checked("members that ignore earlier votes", "views", "view agreement", "violated",
                     mutant="forgets_votes"),
             simulated("random crashes, partitions and message loss", "primary_backup", 40),

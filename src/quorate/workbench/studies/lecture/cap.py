@@ -167,8 +167,16 @@ CLAIMS = (
             *(
                 checked(f"a replica that {does}", BAYOU, guarantee, "violated", mutant=mutant)
                 for does, guarantee, mutant in (
-                    ("is behind but still responds", "read your writes", "reads_anyway"),
-                    ("is behind but still accepts writes", "monotonic writes", "writes_anyway"),
+                    (
+                        "is behind but still responds",
+                        "read your writes",
+                        "serves_reads_while_behind_session",
+                    ),
+                    (
+                        "is behind but still accepts writes",
+                        "monotonic writes",
+                        "accepts_writes_while_behind_session",
+                    ),
                 )
             ),
         ),

@@ -101,7 +101,7 @@ CLAIMS = (
                 VIEWS,
                 SURVIVORS,
                 "violated",
-                mutant="sends_while_wedged",
+                mutant="sends_during_flush",
             ),
         ),
     ),
@@ -114,7 +114,11 @@ CLAIMS = (
         show=lambda: (
             simulated("random partitions", VIEWS, 30, faults=SPLIT),
             checked(
-                "half of the group continues", VIEWS, SAME, "violated", mutant="half_continues"
+                "half of the group continues",
+                VIEWS,
+                SAME,
+                "violated",
+                mutant="installs_view_without_majority",
             ),
             simulated(
                 "random partitions, and each side continues",
@@ -136,7 +140,10 @@ CLAIMS = (
             for what, mutant in (
                 ("a leader does not learn what members accepted before", "forgets_votes"),
                 ("members accept proposals of earlier leaders", "accepts_any_ballot"),
-                ("what a member accepted does not survive a crash", "forgets_pledge"),
+                (
+                    "what a member accepted does not survive a crash",
+                    "forgets_accepted_view_in_crash",
+                ),
             )
         ),
     ),

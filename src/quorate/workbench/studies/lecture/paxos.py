@@ -235,14 +235,14 @@ CLAIMS = (
                 "master_lease",
                 "no two holders",
                 "violated",
-                mutant="holds_on",
+                mutant="ignores_lease_expiry",
             ),
             simulated("reads under the lease, without asking others", "master_lease", 20),
             simulated(
                 "a leader that reads without a lease",
                 "master_lease",
                 80,
-                mutant="needs_no_lease",
+                mutant="reads_without_lease",
                 breaks="linearizable register",
             ),
         ),
@@ -281,8 +281,8 @@ CLAIMS = (
         source=SIMPLE,
         protocols=("paxos",),
         show=lambda: (
-            _lacking("promises_late", "agents promise older ballots"),
-            _lacking("accepts_late", "agents accept values in older ballots"),
+            _lacking("promises_lower_ballot", "agents promise older ballots"),
+            _lacking("accepts_below_promise", "agents accept values in older ballots"),
         ),
     ),
     Claim(
@@ -392,7 +392,7 @@ CLAIMS = (
                 world="uniform",
             ),
             _lacking(
-                "decides_early",
+                "decides_before_majority_accepts",
                 "a leader that acts before a majority has accepted",
                 "dynamic uniformity",
             ),

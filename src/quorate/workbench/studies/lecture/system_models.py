@@ -298,7 +298,7 @@ CLAIMS = (
                 LINK,
                 "no duplication",
                 "violated",
-                mutant="wraps_around",
+                mutant="reuses_sequence_numbers",
             ),
             simulated(
                 "snapshots, which need FIFO order, over such links",

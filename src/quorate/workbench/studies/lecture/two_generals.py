@@ -67,7 +67,7 @@ CLAIMS = (
                 "two_generals",
                 "both decide",
                 "violated",
-                mutant="hesitates",
+                mutant="waits_for_certainty",
             ),
         ),
     ),
