@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import json
 import time
 import zlib
 from collections.abc import Iterator
 from concurrent.futures import Executor
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from benchmarks.machine import describe_machine
@@ -19,6 +21,8 @@ from quorate.workbench.sim.parallel import spread
 from quorate.workbench.sim.walk import is_walkable
 from quorate.workbench.sim.walk_schedulers import take_walk
 from quorate.workbench.studies.mutant_search import trial_of
+
+RECORDED = Path(__file__).parent / "results" / "ablation.json"
 
 
 def correct_protocols(walks: int, executor: Executor | None) -> dict[str, Any]:
@@ -55,7 +59,14 @@ def mutants(limit_s: float, executor: Executor | None) -> dict[str, Any]:
 
 
 def is_held_out(protocol: str, mutant: str) -> bool:
-    """Whether a mutant is in the half that must not be used to tune the schedulers."""
+    """Return whether a mutant is in the half that must not be used to tune the schedulers.
+
+    A mutant stays in the half that is recorded for it, and a hash assigns only new mutants.
+    Otherwise, renaming a mutant that was used for tuning could move it into the held-out half.
+    """
+    for row in json.loads(RECORDED.read_bytes())["rows"]:
+        if (row["protocol"], row["mutant"]) == (protocol, mutant):
+            return bool(row["held_out"])
     return zlib.crc32(f"{protocol}:{mutant}".encode()) % 2 == 1
 
 
