@@ -28,13 +28,13 @@ Broken = TypeVar("Broken", bound=type)
 
 
 class Mutant(msgspec.Struct, frozen=True, kw_only=True):
-    """A protocol without one of its checks, and the configuration that shows what the check is for.
+    """A protocol without one of its checks, and a world that shows why the check is needed.
 
-    `breaks` names the property that it must break, and `replacement` is the decorated class.
-    `found_by` says what finds the violation: the
-    checker, or only random seeds of the simulator. `control` builds the same configuration with the
-    check in place. `at_large` are settings for the simulator, if the checker's configuration is too
-    small for it.
+    `breaks` names the property that the mutant must violate, and `replacement` is the decorated
+    class. `found_by` says whether the model checker finds the violation, or only the simulator
+    does. `world` builds the mutant's world, and `control` builds the same world with the check in
+    place. `at_large` holds settings for the simulator, which may need a larger world than the
+    checker.
     """
 
     name: str
@@ -48,17 +48,20 @@ class Mutant(msgspec.Struct, frozen=True, kw_only=True):
     at_large: Mapping[str, Any] = {}
 
     def trial(self) -> World:
-        """Its configuration, with no other property than the one it must break: others may break in
-        as few steps."""
+        """Build the mutant's world with only the property that the mutant must violate.
+
+        Another property may be violated after just as few steps, and would be reported instead.
+        """
         world = self.world()
         named = tuple(prop for prop in world.properties if prop.name == self.breaks)
         return msgspec.structs.replace(world, properties=named)
 
 
 _DECLARED: dict[type, Callable[[str], Mutant]] = {}
-"""For each class that `mutant` has decorated, a function from its protocol to its mutant.
+"""Maps each decorated class to a function that builds its `Mutant` for a given protocol.
 
-The worlds of a user's file are not defined yet when the decorator runs.
+The `Mutant` is built later because the worlds of a user's file are not yet defined when the
+decorator runs.
 """
 
 
@@ -127,7 +130,10 @@ def mutant(
 
 
 def _configured(maker: WorldMaker, settings: Mapping[str, Any], *new: type) -> WorldMaker:
-    """`maker` with `settings` as defaults, and the classes `new` in place of their bases."""
+    """Wrap `maker` so that `settings` are its defaults and the classes `new` replace their bases.
+
+    A setting that is not a parameter of `maker` must be a field of `World`.
+    """
     taken = signature_of(maker).parameters
     defaults = {name: value for name, value in settings.items() if name in taken}
     fields = {name: value for name, value in settings.items() if name not in taken}
@@ -145,7 +151,10 @@ def _configured(maker: WorldMaker, settings: Mapping[str, Any], *new: type) -> W
 
 
 def swapped(world: World, *new: type) -> World:
-    """`world` with each role, and each value that roles hold, replaced by its subclass in `new`."""
+    """Return a copy of `world` in which the classes `new` replace their base classes.
+
+    The replacement applies to the roles, and to the values in their fields.
+    """
 
     def swap(value: Any) -> Any:
         if type(value) is tuple:
@@ -160,7 +169,7 @@ def swapped(world: World, *new: type) -> World:
 
 
 def find_mutants(protocol: str) -> tuple[Mutant, ...]:
-    """The mutants of a protocol of the catalogue or of a user's file, in the order of declaration.
+    """Return the mutants of a built-in protocol or of a user's file, in declaration order.
 
     Raises UsageError if a mutant in a file names an unknown property, or replaces nothing.
     """
@@ -173,12 +182,14 @@ def find_mutants(protocol: str) -> tuple[Mutant, ...]:
         module = importlib.import_module(name)
     else:
         return ()
+
     found = tuple(
         resolve(protocol)
         for broken, resolve in _DECLARED.items()
         if getattr(module, broken.__name__, None) is broken
         and (protocol.endswith(".py") or broken.__module__ == name)
     )
+
     if protocol.endswith(".py"):
         for mutant in found:
             _validate(mutant)
@@ -212,7 +223,7 @@ def with_mutants(protocol: str) -> str:
 
 
 def find_mutant(protocol: str, name: str) -> Mutant:
-    """One mutant of a protocol. Raises UsageError, with the known names, for any other name."""
+    """Look up a mutant by name. Raises UsageError, listing the known names, if there is none."""
     mutants = {mutant.name: mutant for mutant in find_mutants(with_mutants(protocol))}
     if name not in mutants:
         raise protocols.unknown("mutant", name, mutants)
@@ -220,7 +231,7 @@ def find_mutant(protocol: str, name: str) -> Mutant:
 
 
 def world_maker(protocol: str, world: str = "main", mutant: str | None = None) -> WorldMaker:
-    """The function that builds a world of a protocol, or that in which a mutant is caught."""
+    """Return the function that builds the named world, or the mutant's world if one is given."""
     if mutant is None:
         return protocols.world_maker(protocol, world)
     if world != "main":

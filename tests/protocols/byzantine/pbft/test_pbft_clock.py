@@ -28,9 +28,9 @@ from quorate.protocols.byzantine.pbft.state import Operation, Sealed, Stamp, bat
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants.byzantine.pbft_clock_worlds import (
     early_expiry,
-    false_appeal,
-    neglect,
-    unfairness,
+    ignored_ticks,
+    starved_request,
+    unverifiable_request,
 )
 from support.protocols.manual_network import Cast
 
@@ -213,7 +213,9 @@ def test_a_replica_that_is_behind_does_not_suspect_the_primary(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("world", [early_expiry, neglect, unfairness, false_appeal])
+@pytest.mark.parametrize(
+    "world", [early_expiry, ignored_ticks, starved_request, unverifiable_request]
+)
 def test_the_rules_hold_in_all_states(world: Callable[[], World]) -> None:
     result = check(world())
     assert (result.exit_code, result.stop_reason) == (0, None)

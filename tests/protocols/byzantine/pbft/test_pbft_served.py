@@ -53,7 +53,11 @@ from quorate.protocols.byzantine.pbft.state import (
     digest,
 )
 from quorate.workbench.modelcheck import check
-from quorate.workbench.mutants.byzantine.pbft_state_worlds import greed, misled, overtaken
+from quorate.workbench.mutants.byzantine.pbft_state_worlds import (
+    false_checkpoint,
+    status_flood,
+    superseded_checkpoint,
+)
 from support.protocols.manual_network import Cast
 
 NODES = ("r1", "r2", "r3", "r4")
@@ -392,7 +396,9 @@ def test_a_request_with_a_long_result_is_executed_once_too() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "world", [misled(), overtaken(), greed()], ids=["misled", "overtaken", "greed"]
+    "world",
+    [false_checkpoint(), superseded_checkpoint(), status_flood()],
+    ids=["false_checkpoint", "superseded_checkpoint", "status_flood"],
 )
 def test_the_rules_for_the_state_of_a_host_hold_in_all_states(world: World) -> None:
     result = check(world)

@@ -7,7 +7,7 @@ from quorate.properties.consensus import Decided
 from quorate.protocols.byzantine.byzantine_generals import RETREAT, Lieutenant, Path, Says
 from quorate.workbench.mutants import mutant
 
-SLANDER = tuple(("p4", Says(RETREAT, ("p1", name))) for name in ("p2", "p3"))
+FORGED_RELAYS = tuple(("p4", Says(RETREAT, ("p1", name))) for name in ("p2", "p3"))
 """p3 tells p4 to retreat, and claims that p2 said the same."""
 
 
@@ -39,7 +39,7 @@ class AcceptsLateOrders(Lieutenant):
         self.round = now
 
 
-@mutant(breaks="obedience", byzantine={"p3": SLANDER}, symmetry=())
+@mutant(breaks="obedience", byzantine={"p3": FORGED_RELAYS}, symmetry=())
 class DoesNotCheckSender(Lieutenant):
     """A lieutenant does not check that the sender is the last on the path."""
 

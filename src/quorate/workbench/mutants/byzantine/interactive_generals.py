@@ -1,4 +1,4 @@
-"""Mutants of the interactive generals: two or three nodes are enough."""
+"""Mutants of the interactive generals. Two or three nodes are enough to catch them."""
 
 from __future__ import annotations
 

@@ -52,46 +52,46 @@ from quorate.workbench import mutants
 from quorate.workbench.mutants.byzantine.pbft_clock_worlds import (
     CLOCK,
     Backup,
-    Dater,
     FrozenBackup,
-    Waiter,
+    TickRequester,
+    TimestampReporter,
     early_expiry,
-    false_appeal,
-    neglect,
+    ignored_ticks,
     queueing,
-    rush,
+    starved_request,
     straggler,
     tampering,
-    unfairness,
+    tick_behind_full_batch,
+    unverifiable_request,
 )
 from quorate.workbench.mutants.byzantine.pbft_key_worlds import (
-    Latecomer,
-    Target,
+    KeyTheftVictim,
+    ViewChanger,
     Voter,
-    amnesia,
+    forged_new_view,
     missed_view,
-    succession,
-    usurpation,
+    primary_without_disk,
+    stolen_keys,
 )
 from quorate.workbench.mutants.byzantine.pbft_read_worlds import (
-    Patient,
+    TrustingReplica,
     isolation,
     stale_reads,
     versions,
 )
 from quorate.workbench.mutants.byzantine.pbft_request_worlds import (
-    Repeater,
+    ReplyReporter,
     Sender,
-    echo,
-    misdirection,
+    false_view_in_reply,
     partial_mac,
+    replayed_request,
 )
 from quorate.workbench.mutants.byzantine.pbft_state_worlds import (
     Hosted,
     early_read,
-    greed,
-    misled,
-    overtaken,
+    false_checkpoint,
+    status_flood,
+    superseded_checkpoint,
 )
 
 GENESIS = (0, digest(Snapshot()))
@@ -102,13 +102,16 @@ Batch = tuple[bytes, tuple[Sealed, ...]]
 
 
 def batch(request: Sealed, name: bytes = b"") -> Batch:
-    """A batch of one request, with its digest or a false one."""
+    """Return a digest and a batch of one request. A non-empty `name` replaces the true digest."""
     return name or batch_digest((request,)), (request,)
 
 
 def lies(nodes: int, batches: tuple[Batch, ...]) -> tuple[tuple[NodeId, Message], ...]:
-    """What r1 may say: as primary of view 0, as backup in view 1, about its past, and to
-    clients."""
+    """Return the messages that the Byzantine replica r1 may send, each with its receiver.
+
+    r1 may propose any of `batches` as the primary of view 0, vote for it in views 0 and 1, and
+    claim in a view change to have prepared it. r1 may also send c2 a false result.
+    """
     said: list[tuple[NodeId, Message]] = [("c2", Reply(0, 1, b"77"))]
     for to in [f"r{i}" for i in range(2, nodes + 1)]:
         for name, requests in batches:
@@ -124,15 +127,22 @@ def lies(nodes: int, batches: tuple[Batch, ...]) -> tuple[tuple[NodeId, Message]
 def with_byzantine_primary(
     nodes: int = 4, batches: tuple[Batch, ...] = (batch(A), batch(B))
 ) -> World:
-    """r1 and c1 are Byzantine; c2 has one request."""
+    """Build a world in which the primary r1 and the client c1 are Byzantine.
+
+    The correct client c2 makes one request.
+    """
     base = pbft.world(nodes, clients=2, operations=1, signed=True)
     return replace(base, byzantine={"r1": lies(nodes, batches), "c1": ()})
 
 
 def with_byzantine_backup(tentative: bool = False) -> World:
-    """r4 is Byzantine. It votes for everything, denies its votes when the view changes, and sends
-    clients every result that another replica might send."""
+    """Build a world in which the backup r4 is Byzantine.
+
+    r4 votes for every request, denies its votes when the view changes, and sends the clients every
+    result that another replica might send.
+    """
     base = pbft.world(operations=2, signed=True, tentative=tentative)
+
     said: list[tuple[NodeId, Message]] = []
     for client, number in product(("c1", "c2"), (1, 2)):
         said += [(client, Reply(0, number, result)) for result in (b"0", b"1", b"2")]
@@ -140,6 +150,7 @@ def with_byzantine_backup(tentative: bool = False) -> World:
         name = batch_digest((Signed(client, Operation(client, 1, f"{client}.1".encode())),))
         said += [(to, Prepare(0, seq, name)), (to, Commit(0, seq, name))]
         said.append((to, ViewChange(Signed("r4", ViewChangeBody(1, 0, (GENESIS,), (), ())))))
+
     byzantine = {"r4": tuple(dict.fromkeys(said))}
     return replace(base, byzantine=byzantine)
 
@@ -175,7 +186,7 @@ class CountsVotesForAnyDigest(Replica):
 
 @mutant(breaks="replica agreement", nodes=5)
 class QuorumTooSmall(Byzantine, frozen=True, tag=True):
-    """A quorum is 2f + 1 replicas, even of five."""
+    """A quorum is 2f + 1 replicas, even in a group of more than 3f + 1."""
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
         return len(voters) >= 2 * self.faults + 1
@@ -296,7 +307,7 @@ class AcceptsTooFewReadReplies(Reading, frozen=True):
 
 
 @mutants.mutant(breaks="linearizable counter", world=stale_reads)
-class ReadsBeforeExecutingPrepared(Patient):
+class ReadsBeforeExecutingPrepared(TrustingReplica):
     """A replica serves a read before it has executed what it has prepared."""
 
     def read_barrier(self) -> int:
@@ -313,14 +324,14 @@ class BelievesOneVersion(Reading, frozen=True):
 
 @mutants.mutant(breaks="a version is not stale", world=versions)
 class BelievesOldVersions(Reading, frozen=True):
-    """A client accepts a version that f + 1 replicas name, although the others are beyond it."""
+    """A client accepts a version that f + 1 replicas report, although the others are newer."""
 
     def is_fresh(self, group: Group, version: int, versions: dict[NodeId, int]) -> bool:
         return True
 
 
 @mutants.mutant(breaks="every request has its result", world=isolation)
-class DoesNotForwardDecisions(Patient):
+class DoesNotForwardDecisions(TrustingReplica):
     """Replicas do not forward decisions, although clients need a quorum of replies."""
 
     def on_fetch_decisions(self, ctx: Context, src: NodeId, m: FetchDecisions) -> None:
@@ -358,7 +369,7 @@ class AcceptsFutureTimestamps(Clock, frozen=True):
 
 @ends_early(margin_ms=0)
 class AcceptsAnyExpiryMargin(Clock, frozen=True):
-    """A backup accepts a stamp by which leases end without a margin."""
+    """A backup accepts a timestamp that lets leases expire without a safety margin."""
 
     def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:
         return Clock.accepts(self, self.stamp(stamp.time_ms), arrived_ms, now_ms)
@@ -373,8 +384,8 @@ class MarginOmitsSkewBetweenBackups(Clock, frozen=True):
         return self.lag_ms + self.skew_ms
 
 
-@mutants.mutant(breaks="a primary that stops the time is suspected", world=neglect)
-class BackupsRequestNoTicks(Waiter):
+@mutants.mutant(breaks="a primary that stops the time is suspected", world=ignored_ticks)
+class BackupsRequestNoTicks(TickRequester):
     """Backups leave it to the primary to notice that a lease is due."""
 
     def on_tick(self, ctx: Context, src: NodeId, m: Tick) -> None:
@@ -382,7 +393,7 @@ class BackupsRequestNoTicks(Waiter):
             Replica.on_tick(self, ctx, src, m)
 
 
-@mutants.mutant(breaks="no request starves", world=neglect)
+@mutants.mutant(breaks="no request starves", world=ignored_ticks)
 class AnyRequestRestartsTimer(Pending, frozen=True):
     """Any request that is executed restarts the timeout, however long another has waited."""
 
@@ -390,15 +401,15 @@ class AnyRequestRestartsTimer(Pending, frozen=True):
         return False
 
 
-@mutants.mutant(breaks="no request is overtaken for long", world=unfairness)
+@mutants.mutant(breaks="no request is overtaken for long", world=starved_request)
 class LetsClientRequestsStarve(Pending, frozen=True):
-    """Requests may overtake each other at will, as long as no tick waits."""
+    """A backup lets a client's request be overtaken indefinitely, as long as no tick waits."""
 
     def is_starving(self, group: Group, clock: Clock, served_ms: int, now_ms: int) -> bool:
         return Pending.is_starving(self, group, clock, 0, now_ms)
 
 
-@mutants.mutant(breaks="no backup waits for a correct primary in vain", world=false_appeal)
+@mutants.mutant(breaks="no backup waits for a correct primary in vain", world=unverifiable_request)
 class StartsTimerForUnsignedRequest(FrozenBackup):
     """A backup times a request that the primary may be unable to verify."""
 
@@ -408,7 +419,7 @@ class StartsTimerForUnsignedRequest(FrozenBackup):
 
 @mutants.mutant(breaks="no queue is endless", world=queueing, late_ms=CLOCK.queue_ms + 1)
 class AllowsUnboundedQueueing(Clock, frozen=True):
-    """A request may wait for any time behind others that are as old."""
+    """A request may wait indefinitely behind other requests that are at least as old."""
 
     @property
     def queue_ms(self) -> int:
@@ -423,7 +434,7 @@ class SuspectsPrimaryForQueueing(Pending, frozen=True):
         return Pending.is_starving(self, group, clock, now_ms, now_ms)
 
 
-@mutants.mutant(breaks="no tick queues behind requests", world=rush)
+@mutants.mutant(breaks="no tick queues behind requests", world=tick_behind_full_batch)
 class DoesNotPrioritizeTicks(Pending, frozen=True):
     """A primary orders ticks like other requests."""
 
@@ -432,7 +443,7 @@ class DoesNotPrioritizeTicks(Pending, frozen=True):
 
 
 @mutants.mutant(breaks="a replica that is behind keeps its view", world=straggler)
-class SuspectsPrimaryWhileLagging(Waiter):
+class SuspectsPrimaryWhileLagging(TickRequester):
     """A replica suspects the primary although it is itself behind the others."""
 
     def is_catching_up(self) -> bool:
@@ -440,7 +451,7 @@ class SuspectsPrimaryWhileLagging(Waiter):
 
 
 @mutants.mutant(breaks="a batch has one time", world=tampering)
-class SkipsTimestampDigestCheck(Dater):
+class SkipsTimestampDigestCheck(TimestampReporter):
     """A backup does not check that the digest of a batch covers its stamp."""
 
     def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
@@ -452,7 +463,7 @@ class SkipsTimestampDigestCheck(Dater):
 
 @mutants.mutant(breaks="a batch has the settings of the correct replicas", world=tampering)
 class AcceptsMismatchedSettings(Clock, frozen=True):
-    """A backup accepts a stamp that names other settings than its own."""
+    """A backup accepts a timestamp whose settings differ from the backup's own settings."""
 
     def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:
         own = replace(stamp, settings=self.settings)
@@ -462,7 +473,7 @@ class AcceptsMismatchedSettings(Clock, frozen=True):
 # The state of a host.
 
 
-@mutants.mutant(breaks="only true states are restored", world=misled)
+@mutants.mutant(breaks="only true states are restored", world=false_checkpoint)
 class RestoresUncertifiedCheckpoint(Hosted):
     """A replica restores a checkpoint that a single replica claims."""
 
@@ -470,7 +481,7 @@ class RestoresUncertifiedCheckpoint(Hosted):
         return self.state.seq < checkpoint[0] and bool(self.holders(checkpoint))
 
 
-@mutants.mutant(breaks="each batch finds the state before it", world=overtaken)
+@mutants.mutant(breaks="each batch finds the state before it", world=superseded_checkpoint)
 class ExecutesWhileRestoring(Host, frozen=True):
     """A replica gives its host the next batch before the host has the state."""
 
@@ -478,15 +489,15 @@ class ExecutesWhileRestoring(Host, frozen=True):
         return self.running is None
 
 
-@mutants.mutant(breaks="each batch finds the state before it", world=overtaken)
+@mutants.mutant(breaks="each batch finds the state before it", world=superseded_checkpoint)
 class ResumesAfterOutdatedRestore(Host, frozen=True):
-    """A replica goes on when its host has restored an earlier checkpoint than the latest."""
+    """A replica resumes execution although its host has restored an outdated checkpoint."""
 
     def is_current(self, request_id: int) -> bool:
         return True
 
 
-@mutants.mutant(breaks="f + 1 correct replicas have each stable checkpoint", world=misled)
+@mutants.mutant(breaks="f + 1 correct replicas have each stable checkpoint", world=false_checkpoint)
 class CountsUnfetchedCheckpoint(Hosted):
     """A replica counts itself among those that have a checkpoint while it still fetches it."""
 
@@ -494,15 +505,15 @@ class CountsUnfetchedCheckpoint(Hosted):
         return True
 
 
-@mutants.mutant(breaks="a replica keeps its view while it restores", world=overtaken)
+@mutants.mutant(breaks="a replica keeps its view while it restores", world=superseded_checkpoint)
 class SuspectsPrimaryWhileRestoring(Hosted):
-    """A replica suspects the primary for the time that its own host takes."""
+    """A replica suspects the primary while it is waiting for its own host."""
 
     def awaits_host(self) -> bool:
         return False
 
 
-@mutants.mutant(breaks="resending is bounded", world=greed)
+@mutants.mutant(breaks="resending is bounded", world=status_flood)
 class ResendsWithoutLimit(Hosted):
     """A replica resends as often as it is asked to."""
 
@@ -526,13 +537,13 @@ class ReadsWhileRestoring(Hosted):
     breaks="a correct primary takes no request that it cannot have executed", world=partial_mac
 )
 class AcceptsUnsignedRequests(Backup):
-    """A group with signatures also takes requests with MACs."""
+    """A group that requires signatures also accepts requests that have only MACs."""
 
     def is_authentic(self, sealed: Sealed) -> bool:
         return sealed.author == sealed.content.client and sealed.convinces(self.me)
 
 
-@mutants.mutant(breaks="requests go to the primary", world=misdirection)
+@mutants.mutant(breaks="requests go to the primary", world=false_view_in_reply)
 class AdoptsViewOfOneReply(Sender):
     """A client turns to the primary of the highest view that any reply names."""
 
@@ -541,9 +552,9 @@ class AdoptsViewOfOneReply(Sender):
         Client.finish(self, ctx, timestamp, result)
 
 
-@mutants.mutant(breaks="only its client has a result sent again", world=echo)
-class ResendsReplyOnReplayedRequest(Repeater):
-    """A replica sends a result again for each copy of the request, whoever has sent that."""
+@mutants.mutant(breaks="only its client has a result sent again", world=replayed_request)
+class ResendsReplyOnReplayedRequest(ReplyReporter):
+    """A replica resends its reply for each copy of a request, even a copy from another node."""
 
     def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
         self.asker = src
@@ -553,7 +564,9 @@ class ResendsReplyOnReplayedRequest(Repeater):
 # Views that a replica has missed, and new keys.
 
 contradicts = partial(mutants.mutant, breaks="no vote contradicts a committed batch")
-is_deceived = partial(mutants.mutant, breaks="lies under an old key do not count", world=succession)
+is_deceived = partial(
+    mutants.mutant, breaks="lies under an old key do not count", world=stolen_keys
+)
 
 
 @contradicts(world=missed_view)
@@ -575,22 +588,22 @@ class JoinsViewOnConflictingReports(ViewChanges, frozen=True):
 
 
 @contradicts(world=missed_view)
-class JoinsViewWithoutItsBatches(Latecomer):
-    """A replica enters a view without the batches that it has started with."""
+class JoinsViewWithoutItsBatches(ViewChanger):
+    """A replica enters a view without the batches that were carried over into that view."""
 
     def enter_view(self, ctx: Context, view_start: ViewStart) -> None:
         Replica.enter_view(self, ctx, self.view_start)
 
 
 @mutants.mutant(breaks="no vote in a view that was left", world=missed_view)
-class JoinsEarlierViews(Latecomer):
+class JoinsEarlierViews(ViewChanger):
     """A replica returns to a view that it has left, because f + 1 others are in it."""
 
     def may_join(self, view: int) -> bool:
         return self.group.primary(view) != self.me
 
 
-@contradicts(world=amnesia)
+@contradicts(world=primary_without_disk)
 class LeadsForgottenView(Voter):
     """A replica leads a view that it knows only from others, and so proposes a second time."""
 
@@ -599,80 +612,80 @@ class LeadsForgottenView(Voter):
 
 
 @is_deceived()
-class KeepsViewStartsOfOldKey(Target):
+class KeepsViewStartsOfOldKey(KeyTheftVictim):
     """A replica still counts the start of a view that was named under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
         kept = self.view_changes.started
-        Target.on_rekeyed(self, ctx, src, m)
+        KeyTheftVictim.on_rekeyed(self, ctx, src, m)
         self.view_changes = replace(self.view_changes, started=kept)
 
 
 @is_deceived()
-class KeepsCheckpointsOfOldKey(Target):
+class KeepsCheckpointsOfOldKey(KeyTheftVictim):
     """A replica still counts the checkpoints that were claimed under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
         kept = self.checkpoint_votes
-        Target.on_rekeyed(self, ctx, src, m)
+        KeyTheftVictim.on_rekeyed(self, ctx, src, m)
         self.checkpoint_votes = kept
 
 
 @is_deceived()
-class KeepsDecisionsOfOldKey(Target):
+class KeepsDecisionsOfOldKey(KeyTheftVictim):
     """A replica still counts the decisions that were forwarded under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
         kept = self.decisions
-        Target.on_rekeyed(self, ctx, src, m)
+        KeyTheftVictim.on_rekeyed(self, ctx, src, m)
         self.decisions = kept
 
 
 @is_deceived()
-class KeepsPrePreparesOfOldKey(Target):
+class KeepsPrePreparesOfOldKey(KeyTheftVictim):
     """A replica still counts an unverified pre-prepare that was sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
         kept = self.unverified
-        Target.on_rekeyed(self, ctx, src, m)
+        KeyTheftVictim.on_rekeyed(self, ctx, src, m)
         self.unverified = kept
 
 
 @is_deceived()
-class KeepsCommitsOfOldKey(Target):
+class KeepsCommitsOfOldKey(KeyTheftVictim):
     """A replica still counts the commits that were sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
         kept = self.commits
-        Target.on_rekeyed(self, ctx, src, m)
+        KeyTheftVictim.on_rekeyed(self, ctx, src, m)
         self.commits = kept
 
 
-@is_deceived(world=usurpation)
-class KeepsViewChangesOfOldKey(Target):
+@is_deceived(world=forged_new_view)
+class KeepsViewChangesOfOldKey(KeyTheftVictim):
     """A replica still counts a view change that was sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
         kept = self.view_changes.latest
-        Target.on_rekeyed(self, ctx, src, m)
+        KeyTheftVictim.on_rekeyed(self, ctx, src, m)
         self.view_changes = replace(self.view_changes, latest=kept)
 
 
-@is_deceived(world=usurpation)
-class KeepsAcksOfOldKey(Target):
+@is_deceived(world=forged_new_view)
+class KeepsAcksOfOldKey(KeyTheftVictim):
     """A replica still counts the acknowledgements that were sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
         kept = self.view_changes.acks
-        Target.on_rekeyed(self, ctx, src, m)
+        KeyTheftVictim.on_rekeyed(self, ctx, src, m)
         self.view_changes = replace(self.view_changes, acks=kept)
 
 
-@is_deceived(world=usurpation)
-class KeepsNewViewOfOldKey(Target):
+@is_deceived(world=forged_new_view)
+class KeepsNewViewOfOldKey(KeyTheftVictim):
     """A replica still counts an unverified new view that was sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
         kept = self.new_view
-        Target.on_rekeyed(self, ctx, src, m)
+        KeyTheftVictim.on_rekeyed(self, ctx, src, m)
         self.new_view = kept

@@ -1,7 +1,7 @@
-"""Worlds in which the checker tries the agreed clock of PBFT against a Byzantine primary.
+"""Worlds in which the checker tests the agreed clock of PBFT against a Byzantine primary.
 
-They are as small as the rules permit. The skew, the delay and the term of a lease are 1 ms each.
-r2 has the true time, r3 is ahead by the skew, and nothing arrives from r4.
+The worlds are as small as the rules permit. The clock skew, the message delay and the term of a
+lease are 1 ms each. r2 has the true time, r3 is ahead by the skew, and r4 is silent.
 """
 
 from __future__ import annotations
@@ -40,22 +40,22 @@ AHEAD_MS = {"r2": 0, "r3": CLOCK.skew_ms}
 
 
 class Expired(Output, frozen=True):
-    """This replica has ended the lease, at this true time."""
+    """The replica has expired the lease. `at_ms` is the true time."""
 
     at_ms: int
 
 
 class Trusted(Output, frozen=True):
-    """This replica has given the primary a new timeout, at this true time."""
+    """The replica has restarted its view-change timer. `at_ms` is the true time."""
 
     at_ms: int
 
 
 class Suspected(Output, frozen=True):
-    """This replica would leave the view."""
+    """The replica suspects the primary, and would start a view change."""
 
 
-class Dated(Output, frozen=True):
+class ExecutedWithStamp(Output, frozen=True):
     """This replica executes the first batch with this stamp."""
 
     stamp: Stamp
@@ -67,8 +67,11 @@ class Proposed(Output, frozen=True):
     has_tick: bool
 
 
-class Lessor(TimedReplica):
-    """Grants a lease with the first batch, and ends it as the service does. It has no timeouts."""
+class LeaseReplica(TimedReplica):
+    """A replica that grants a lease with the first batch, and expires it as the service does.
+
+    The replica has no view-change timer.
+    """
 
     expires_ms: int | None = None
 
@@ -87,8 +90,11 @@ class Lessor(TimedReplica):
         Replica.execute_batch(self, ctx, chosen)
 
 
-class Waiter(TimedReplica):
-    """Begins with a lease that is due. It only reports what it thinks of the primary."""
+class TickRequester(TimedReplica):
+    """A replica that requests a tick when it starts, as if a lease were due to expire.
+
+    The replica reports when it trusts or suspects the primary, but never changes its view.
+    """
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         self.on_tick(ctx, self.me, Tick())
@@ -101,8 +107,8 @@ class Waiter(TimedReplica):
         ctx.output(Suspected())
 
 
-class Advocate(Waiter):
-    """Begins with the request of a client, and hears from the primary only later."""
+class BackupWithRequest(TickRequester):
+    """A backup that starts with a client's request, and ignores pre-prepares at time 0."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         self.on_request(ctx, "c1", Request(Signed("c1", Operation("c1", 1, b"a"))))
@@ -112,36 +118,36 @@ class Advocate(Waiter):
             Replica.on_pre_prepare(self, ctx, src, m)
 
 
-class Queuer(Advocate):
-    """Also begins with the request that the primary will order."""
+class BackupWithQueue(BackupWithRequest):
+    """A backup that starts with two pending requests, of which the primary orders the second."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        Advocate.on_start(self, ctx, recovered)
+        BackupWithRequest.on_start(self, ctx, recovered)
         self.on_request(ctx, "r1", Request(Signed("r1", Operation("r1", 1, b"a"))))
 
 
-class Dater(Lessor):
-    """Reports the stamp that it executes a batch with."""
+class TimestampReporter(LeaseReplica):
+    """A replica that reports the timestamp of each batch that it executes."""
 
     def execute_batch(self, ctx: Context, chosen: bytes) -> None:
-        ctx.output(Dated(self.stamps[chosen]))
+        ctx.output(ExecutedWithStamp(self.stamps[chosen]))
         Replica.execute_batch(self, ctx, chosen)
 
 
-class Busy(Waiter):
+class BusyPrimary(TickRequester):
     """A primary that begins with a full batch of requests, and then requests a tick."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         for client in (f"c{i}" for i in range(BATCH_MAX)):
             self.add_pending(ctx, Signed(client, Operation(client, 1, b"a")))
-        Waiter.on_start(self, ctx, recovered)
+        TickRequester.on_start(self, ctx, recovered)
 
     def pre_prepare(self, ctx: Context, seq: int, batch: Batch, stamp: Stamp | None = None) -> None:
         ctx.output(Proposed(any(sealed.content.op == TICK for sealed in batch)))
 
 
 class Backup(Replica):
-    """Has no timeouts, so that a request that it times in vain stays pending."""
+    """A replica without a view-change timer. A request that is never ordered stays pending."""
 
     def start_timer(self, ctx: Context) -> None:
         pass
@@ -194,22 +200,29 @@ no_blame_from_behind = always(
 )
 one_stamp = always(
     "a batch has one time",
-    lambda state: len({dated.stamp for _, dated in state.outputs(Dated)}) < 2,
+    lambda state: len({executed.stamp for _, executed in state.outputs(ExecutedWithStamp)}) < 2,
 )
 true_settings = always(
     "a batch has the settings of the correct replicas",
-    lambda state: all(dated.stamp.settings == CLOCK.settings for _, dated in state.outputs(Dated)),
+    lambda state: all(
+        executed.stamp.settings == CLOCK.settings
+        for _, executed in state.outputs(ExecutedWithStamp)
+    ),
 )
 
 
 def early_expiry(start_ms: int = -CLOCK.lag_ms, margin_ms: int = CLOCK.margin_ms) -> World:
-    """A lease is requested at time 0. The primary stamps it with `start_ms`, by default the
-    earliest time that r2 accepts, and the next batch with the first time that ends the lease."""
+    """Build a world in which the primary tries to make a lease expire early.
+
+    The lease is requested at time 0. The primary gives the request the timestamp `start_ms`, which
+    by default is the earliest time that r2 accepts. The next batch gets the earliest timestamp that
+    expires the lease.
+    """
     first = Stamp(start_ms, margin_ms)
     second = Stamp(start_ms + TTL_MS + margin_ms, margin_ms)
     is_acceptable = CLOCK.accepts(first, 0, 0)
     return World(
-        processes=tuple(Lessor(name, GROUP) for name in GROUP.nodes),
+        processes=tuple(LeaseReplica(name, GROUP) for name in GROUP.nodes),
         properties=(no_early_expiry, some_expiry) if is_acceptable else (no_early_expiry,),
         byzantine={"r1": (*_proposals(1, [first]), *_proposals(2, [second])), "r4": ()},
         clocks=Clocks(tick_ms=TTL_MS, ticks=1, drift_ppm=0),
@@ -217,12 +230,14 @@ def early_expiry(start_ms: int = -CLOCK.lag_ms, margin_ms: int = CLOCK.margin_ms
     )
 
 
-def neglect() -> World:
-    """The backups request ticks at time 0. The primary orders none of them, but it may serve a
-    client, at once or after the wait limit has passed."""
+def ignored_ticks() -> World:
+    """Build a world in which the primary ignores the ticks that the backups request at time 0.
+
+    The primary may still serve a client, either at once or after the wait limit has passed.
+    """
     late_ms = CLOCK.wait_limit_ms + 1
     return World(
-        processes=tuple(Waiter(name, GROUP) for name in GROUP.nodes),
+        processes=tuple(TickRequester(name, GROUP) for name in GROUP.nodes),
         properties=(no_starvation, some_progress, time_passes),
         byzantine={"r1": _proposals(1, map(CLOCK.stamp, (0, late_ms))), "r4": ()},
         clocks=Clocks(tick_ms=late_ms, ticks=1, drift_ppm=0),
@@ -230,12 +245,14 @@ def neglect() -> World:
     )
 
 
-def unfairness() -> World:
-    """A client's request reaches the backups at time 0. The primary never orders it, but may
-    order one that comes much later."""
+def starved_request() -> World:
+    """Build a world in which the primary never orders a request that arrived at time 0.
+
+    The primary may order another request, which arrives much later.
+    """
     late_ms = CLOCK.wait_limit_ms + 1
     return World(
-        processes=tuple(Advocate(name, GROUP) for name in GROUP.nodes),
+        processes=tuple(BackupWithRequest(name, GROUP) for name in GROUP.nodes),
         properties=(no_overtaking,),
         byzantine={"r1": _proposals(1, [CLOCK.stamp(late_ms)]), "r4": ()},
         clocks=Clocks(tick_ms=late_ms, ticks=1, drift_ppm=0),
@@ -244,9 +261,9 @@ def unfairness() -> World:
 
 
 def queueing(late_ms: int = CLOCK.queue_ms) -> World:
-    """Two requests reach the backups at time 0. The primary orders one of them at `late_ms`."""
+    """Build a world in which two requests arrive at time 0, and one is ordered at `late_ms`."""
     return World(
-        processes=tuple(Queuer(name, GROUP) for name in GROUP.nodes),
+        processes=tuple(BackupWithQueue(name, GROUP) for name in GROUP.nodes),
         properties=(
             short_queue if late_ms > CLOCK.queue_ms else queue_tolerated,
             request_committed,
@@ -257,10 +274,10 @@ def queueing(late_ms: int = CLOCK.queue_ms) -> World:
     )
 
 
-def rush() -> World:
-    """The correct primary has more requests than fit into a batch, and the last one is a tick."""
+def tick_behind_full_batch() -> World:
+    """Build a world in which a correct primary has a full batch of requests, and then a tick."""
     return World(
-        processes=tuple(Busy(name, GROUP) for name in GROUP.nodes),
+        processes=tuple(BusyPrimary(name, GROUP) for name in GROUP.nodes),
         properties=(ticks_first, some_proposal),
         byzantine=dict.fromkeys(GROUP.nodes[1:], ()),
         clocks=Clocks(tick_ms=1, ticks=0, drift_ppm=0),
@@ -269,11 +286,13 @@ def rush() -> World:
 
 
 def straggler() -> World:
-    """r2 requests a tick, but lacks a checkpoint that the others have, and so executes nothing."""
+    """Build a world in which r2 requests a tick, but lacks a checkpoint and cannot execute."""
     others = "r1", "r3", "r4"
     claims = CheckpointVotes(Map.fromkeys(others, ((GROUP.interval, b"state"),)))
     return World(
-        processes=tuple(Waiter(name, GROUP, checkpoint_votes=claims) for name in GROUP.nodes),
+        processes=tuple(
+            TickRequester(name, GROUP, checkpoint_votes=claims) for name in GROUP.nodes
+        ),
         properties=(no_blame_from_behind,),
         byzantine=dict.fromkeys(others, ()),
         clocks=Clocks(tick_ms=GROUP.timeout_ms, ticks=2, drift_ppm=0),
@@ -282,13 +301,16 @@ def straggler() -> World:
 
 
 def tampering() -> World:
-    """The primary proposes a batch with a true stamp, or with other settings. It also offers r3
-    the digest of the first with another time."""
+    """Build a world in which the primary tampers with the timestamp of a batch.
+
+    The primary proposes the batch with a correct timestamp, or with one that names different
+    settings. It may also send r3 the digest of the correct proposal together with a different time.
+    """
     stamps = CLOCK.stamp(0), Stamp(0, CLOCK.margin_ms, "other")
     batch = (Signed("r1", Operation("r1", 1, b"a")),)
     swapped = PrePrepare(0, 1, batch_digest(batch, stamps[0]), batch, CLOCK.stamp(1))
     return World(
-        processes=tuple(Dater(name, GROUP) for name in GROUP.nodes),
+        processes=tuple(TimestampReporter(name, GROUP) for name in GROUP.nodes),
         properties=(one_stamp, true_settings, request_committed),
         byzantine={"r1": (*_proposals(1, stamps), ("r3", swapped)), "r4": ()},
         clocks=Clocks(tick_ms=1, ticks=0, drift_ppm=0),
@@ -296,8 +318,8 @@ def tampering() -> World:
     )
 
 
-def false_appeal() -> World:
-    """The primary is correct. A client sends r2 a request whose MAC only r2 can verify."""
+def unverifiable_request() -> World:
+    """Build a world in which a client sends r2 a request that the correct primary cannot verify."""
     group = msgspec.structs.replace(group_of(4, False, 4, 4, 1, False), clock=CLOCK)
     request = Request(Authenticated("c1", Operation("c1", 1, b"a"), ("r2",)))
     return World(
@@ -309,7 +331,7 @@ def false_appeal() -> World:
 
 
 def _proposals(seq: int, stamps: Iterable[Stamp]) -> tuple[tuple[NodeId, Message], ...]:
-    """What r1 may say to order a request of its own with any of these stamps."""
+    """Return the messages with which r1 can order its own request under any of `stamps`."""
     batch = (Signed("r1", Operation("r1", seq, b"a")),)
     said: list[tuple[NodeId, Message]] = []
     for to, stamp in product(AHEAD_MS, stamps):

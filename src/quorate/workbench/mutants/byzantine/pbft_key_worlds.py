@@ -1,6 +1,6 @@
-"""Worlds in which the checker tries the rules by which replicas of PBFT follow new keys.
+"""Worlds in which the checker tests how a PBFT replica handles missed views and replaced keys.
 
-Only one replica takes steps. The others send what they are given, at any time and in any order.
+Only one replica runs the protocol. The others send given messages, at any time and in any order.
 """
 
 from __future__ import annotations
@@ -51,15 +51,15 @@ class Voted(Output, frozen=True):
     """The replica votes for a digest at the first sequence number."""
 
     digest: bytes
-    has_left: bool  # the view of this vote
+    has_left: bool  # whether the replica had already left the view of this vote
 
 
 class Left(Output, frozen=True):
-    """The replica would leave the view."""
+    """The replica would start a view change."""
 
 
 class Voter(Replica):
-    """Reports its votes, and has no timeouts."""
+    """A replica that reports its votes, and has no view-change timer."""
 
     left_for: Stable[int] = 0
 
@@ -72,8 +72,8 @@ class Voter(Replica):
         Replica.vote(self, ctx, seq, digest)
 
 
-class Latecomer(Voter):
-    """May leave its view at any time, up to the last one."""
+class ViewChanger(Voter):
+    """A replica that may start a view change at any time, until it reaches the last view."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         ctx.set_timer("view", (1, 1))
@@ -85,8 +85,11 @@ class Latecomer(Voter):
             ctx.set_timer("view", (1, 1))
 
 
-class Target(Voter):
-    """Hears the attacker as r1 until that has a new key, and as r2 from then on."""
+class KeyTheftVictim(Voter):
+    """A replica that receives messages from an attacker who has stolen one key at a time.
+
+    The attacker acts as r1 until the key of r1 is replaced, and as r2 from then on.
+    """
 
     stolen: NodeId = "r1"
 
@@ -157,14 +160,18 @@ some_vote = sometimes("the replica votes", lambda state: bool(state.outputs(Vote
 
 
 def missed_view() -> World:
-    """A batch was committed without r4, and view 1 starts with it, as r1 and r3 say. The primary
-    r2 names other starts, and proposes another batch in its place."""
+    """Build a world in which r4 has missed the start of view 1.
+
+    A batch was committed without r4. r1 and r3 truthfully report that view 1 starts with that
+    batch. The primary r2 may report a different start, and proposes another batch for the same
+    sequence number.
+    """
     other = (Signed("r2", Operation("r2", 1, b"b")),)
     name = batch_digest(other)
     truth = _to("r4", ViewStarted(1, ViewStart(digests=(TRUE,))))
     starts = (ViewStarted(1, ViewStart(digests=digests)) for digests in ((), (name,), (TRUE,)))
     return World(
-        processes=tuple(Latecomer(node, GROUP) for node in GROUP.nodes),
+        processes=tuple(ViewChanger(node, GROUP) for node in GROUP.nodes),
         properties=(no_contradiction, no_return, some_vote),
         byzantine={
             "r1": truth,
@@ -177,9 +184,11 @@ def missed_view() -> World:
     )
 
 
-def amnesia() -> World:
-    """r2 has started view 1, has had a batch committed in it, and has lost its disk. r1 and r3 tell
-    it of that view, and r4 has a request."""
+def primary_without_disk() -> World:
+    """Build a world in which r2 has lost its disk after committing a batch as primary of view 1.
+
+    r1 and r3 tell r2 that view 1 has started, and r4 sends r2 a new request.
+    """
     truth = _to("r2", ViewStarted(1, ViewStart()))
     request = Request(Signed("r4", Operation("r4", 1, b"b")))
     return World(
@@ -190,10 +199,12 @@ def amnesia() -> World:
     )
 
 
-def succession() -> World:
-    """An attacker has the key of r1, and once that is replaced, the key of r2. With both, it tells
-    r4 of a false view, state and decision, and votes for a forged batch and for a true one that no
-    other correct replica has seen."""
+def stolen_keys() -> World:
+    """Build a world in which an attacker has the key of r1 and, after its replacement, that of r2.
+
+    With each key, the attacker sends r4 a false view, checkpoint and decision. The attacker also
+    votes for a forged batch, and for a genuine batch that no other correct replica has seen.
+    """
     forged = (Authenticated("r1", Operation("r1", 1, b"b"), ()),)
     false = batch_digest(forged)
     state = State(Snapshot(4, service=b"false"))
@@ -204,8 +215,9 @@ def succession() -> World:
         Commit(0, 1, TRUE),
     )
     proposals = PrePrepare(0, 1, false, forged), PrePrepare(0, 1, TRUE, TRUE_BATCH)
+
     return World(
-        processes=tuple(Target(node, GROUP) for node in GROUP.nodes),
+        processes=tuple(KeyTheftVictim(node, GROUP) for node in GROUP.nodes),
         properties=(no_deception, some_vote),
         byzantine={
             "r1": _to("r4", *shared, *proposals),
@@ -216,9 +228,12 @@ def succession() -> World:
     )
 
 
-def usurpation() -> World:
-    """The attacker of `succession` asks for a view change with each key. It also starts a view
-    from forged view changes with one key, and vouches for them with the other."""
+def forged_new_view() -> World:
+    """Build a world in which an attacker forges a new view with two successively stolen keys.
+
+    The attacker requests a view change with each key. It also starts a view from forged view-change
+    messages with one key, and acknowledges those messages with the other.
+    """
     group = replace(GROUP, signed=False, views_max=4)
     said: dict[NodeId, list[Message]] = {"r1": [], "r2": [], "r3": []}
     for view, witness in ((4, "r2"), (1, "r1")):
@@ -230,8 +245,9 @@ def usurpation() -> World:
         forged = (ViewChange(Authenticated(node, body, ())) for node in victims)
         said[primary] += [own, NewView(view, (own, *forged), ViewStart(digests=(b"false",)))]
         said[witness] += [ViewChangeAck(view, node, digest(body)) for node in victims]
+
     return World(
-        processes=tuple(Target(node, group) for node in group.nodes),
+        processes=tuple(KeyTheftVictim(node, group) for node in group.nodes),
         properties=(no_deception,),
         byzantine={node: _to("r4", *messages) for node, messages in said.items()},
         bounds=("one new key", "one sequence number"),

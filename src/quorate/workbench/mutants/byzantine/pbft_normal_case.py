@@ -23,7 +23,7 @@ from quorate.workbench.mutants import mutant
 
 
 def _attacked(base: World, **lies: Iterable[tuple[NodeId, Message]]) -> World:
-    """A world with Byzantine nodes, in which only the invariants must hold."""
+    """Make the nodes in `lies` Byzantine, and require only the invariants of the world."""
     return replace(
         base,
         properties=ordering.invariants(faults=1),
@@ -33,13 +33,13 @@ def _attacked(base: World, **lies: Iterable[tuple[NodeId, Message]]) -> World:
 
 
 def forging_primary() -> World:
-    """The primary proposes an operation that it has signed itself, and votes for it."""
+    """Build a world in which the primary proposes an operation that it has signed itself."""
     messages = PrePrepare(1, Signed("r1", Operation("forged"))), Commit(1, "forged")
     return _attacked(world(clients=1), r1=product(("r2", "r3"), messages))
 
 
 def false_primary() -> World:
-    """The backup r4, in league with the clients, acts as a primary and votes for either request."""
+    """Build a world in which the backup r4 colludes with the clients, and poses as the primary."""
     lies = (
         (to, message)
         for to, i in (("r2", 1), ("r3", 2))
@@ -49,7 +49,7 @@ def false_primary() -> World:
 
 
 def false_reply() -> World:
-    """The backup r4 replies with a false result."""
+    """Build a world in which the backup r4 replies with a false result."""
     return _attacked(world(clients=1), r4=[("c1", Reply(2))])
 
 

@@ -1,6 +1,6 @@
-"""Worlds in which the checker tries reads that are not ordered, and forwarding of decisions.
+"""Worlds in which the checker tests PBFT's unordered reads and its forwarding of decisions.
 
-r1 is a Byzantine primary. No view changes, because the replicas that it serves are content.
+r1 is a Byzantine primary. The view never changes, because r1 serves enough of the backups.
 """
 
 from __future__ import annotations
@@ -46,15 +46,15 @@ BOUNDS = ("view 0 alone", "one sequence number")
 Lies = tuple[tuple[NodeId, Message], ...]
 
 
-class Patient(Replica):
-    """Never suspects the primary."""
+class TrustingReplica(Replica):
+    """A replica that never suspects the primary."""
 
     def start_timer(self, ctx: Context) -> None:
         pass
 
 
-class Asker(Patient):
-    """Looks again and again whether it has stalled, and resends nothing."""
+class DecisionFetcher(TrustingReplica):
+    """A replica that periodically asks for decisions if it has stalled, and resends nothing."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         self.send_status(ctx)
@@ -66,7 +66,7 @@ class Asker(Patient):
 
 
 class Reader(Client):
-    """Abandons a read that would have to be ordered, and has no timeout."""
+    """A client that never retries, and that abandons a read instead of having it ordered."""
 
     def invoke(self, ctx: Context, m: Invoke) -> None:
         Client.invoke(self, ctx, m)
@@ -77,7 +77,7 @@ class Reader(Client):
             Client.send_request(self, ctx, operation, to)
 
 
-class Isolator(Actor):
+class IsolatingPrimary(Actor):
     """A primary that orders the first request without r4, and then tells its `lies`."""
 
     lies: Lies
@@ -91,12 +91,19 @@ class Isolator(Actor):
 
 
 def stale_reads() -> World:
-    """c1 adds one, and then reads. r1 claims that the counter is 0, or 1. r2 may crash, and so
-    forget that it has executed the addition."""
+    """Build a world in which c1 increments a counter and then reads it.
+
+    r1 may claim that the counter is 0 or 1. r2 may crash, and so forget that it has executed the
+    increment.
+    """
     replies = Reply(0, 1, b"1"), ReadReply(2, b"0"), ReadReply(2, b"1")
-    primary = Isolator("r1", tuple(("c1", reply) for reply in replies))
+    primary = IsolatingPrimary("r1", tuple(("c1", reply) for reply in replies))
     return World(
-        processes=(primary, *(Patient(name, GROUP) for name in BACKUPS), Reader("c1", GROUP, 2)),
+        processes=(
+            primary,
+            *(TrustingReplica(name, GROUP) for name in BACKUPS),
+            Reader("c1", GROUP, 2),
+        ),
         properties=(linearizable_counter, read_returns),
         observers=(History("history"),),
         crashes=1,
@@ -112,9 +119,13 @@ read_returns = sometimes(
 
 
 def isolation() -> World:
-    """r1 leaves r4 out, sends it a false decision, and does not reply to c1."""
-    primary = Isolator("r1", (("r4", Decision(1, OTHER)),))
-    backups = Patient("r2", GROUP), Patient("r3", GROUP), Asker("r4", GROUP)
+    """Build a world in which r1 excludes r4, sends it a false decision, and never replies to c1."""
+    primary = IsolatingPrimary("r1", (("r4", Decision(1, OTHER)),))
+    backups = (
+        TrustingReplica("r2", GROUP),
+        TrustingReplica("r3", GROUP),
+        DecisionFetcher("r4", GROUP),
+    )
     return World(
         processes=(primary, *backups, Reader("c1", GROUP, 1)),
         properties=(replica_agreement, decision_learned, replica_progress),
@@ -135,7 +146,7 @@ COMMITTED = 2
 
 
 class Store(Actor):
-    """Replies to a read at a version of its host's choice, but not before `oldest`."""
+    """A replica that replies to one read, at any version from `oldest` on."""
 
     oldest: int
     has_responded: bool = False
@@ -151,14 +162,17 @@ class Store(Actor):
 
 
 class VersionReader(Reader):
-    """Reads once, and needs the version."""
+    """A client that reads once, and also asks for the version of the result."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         self.invoke(ctx, Invoke(1, b"get", read_only=True, needs_version=True))
 
 
 def versions() -> World:
-    """r2 and r3 are fresh, and r4 may be at any version. r1 claims any result at any version."""
+    """Build a world in which the replicas reply to a read at different versions.
+
+    r2 and r3 are up to date, and r4 may be at any version. r1 may claim any result at any version.
+    """
     claims = product(sorted(set(RESULTS)), range(len(RESULTS) + 1))
     stores = (Store(name, 0 if name == "r4" else COMMITTED) for name in GROUP.nodes)
     return World(

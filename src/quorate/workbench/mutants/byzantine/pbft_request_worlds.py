@@ -1,4 +1,4 @@
-"""Worlds in which the checker tries what a faulty node can do with requests and replies in PBFT."""
+"""Worlds in which the checker tests how a faulty node can abuse requests and replies in PBFT."""
 
 from __future__ import annotations
 
@@ -34,21 +34,21 @@ class Addressed(Output, frozen=True):
 
 
 class Repeated(Output, frozen=True):
-    """The replica sends a result again, because this node has sent the request."""
+    """The replica resends a reply, because `asker` has sent it a copy of the request."""
 
     asker: NodeId
 
 
 class Sender(Client):
-    """Reports where it sends its requests."""
+    """A client that reports the replicas to which it sends each request."""
 
     def send_request(self, ctx: Context, operation: Operation, to: tuple[NodeId, ...]) -> None:
         ctx.output(Addressed(operation.timestamp, to))
         Client.send_request(self, ctx, operation, to)
 
 
-class Repeater(Replica):
-    """Reports the replies that it sends."""
+class ReplyReporter(Replica):
+    """A replica that reports which node's request caused each of its replies."""
 
     asker: NodeId = ""
 
@@ -83,8 +83,11 @@ some_repetition = sometimes("a result is sent again", lambda state: bool(state.o
 
 
 def partial_mac() -> World:
-    """The group has signatures, and r4 is silent. A client sends the correct primary a request with
-    its signature, or with a MAC that only the primary can verify."""
+    """Build a world in which a client may send a request whose MAC only the primary can verify.
+
+    The client may also sign the request, as the group requires. The primary is correct, and r4 is
+    silent.
+    """
     operation = Operation("c1", 1, b"a")
     seals = Signed("c1", operation), Authenticated("c1", operation, ("r1",))
     return World(
@@ -95,8 +98,8 @@ def partial_mac() -> World:
     )
 
 
-def misdirection() -> World:
-    """All replicas give c1 its first result, and r4 adds that it is the primary."""
+def false_view_in_reply() -> World:
+    """Build a world in which r4's reply to c1 names a false view, whose primary is r4."""
     replies = {name: Reply(3 if name == "r4" else 0, 1, b"1") for name in GROUP.nodes}
     return World(
         processes=(*(Replica(name, GROUP) for name in GROUP.nodes), Sender("c1", GROUP, 2)),
@@ -106,12 +109,12 @@ def misdirection() -> World:
     )
 
 
-def echo() -> World:
-    """r4 has executed a request of c1. It gets that again from c1, and a copy from r1."""
+def replayed_request() -> World:
+    """Build a world in which both c1 and r1 resend a request of c1 that r4 has executed."""
     group = replace(GROUP, served=True)
     state = Map({0: Snapshot(latest=(Performed("c1", 1, b"", b"large"),))})
     again = (("r4", Request(Signed("c1", Operation("c1", 1, b"a")))),)
-    replicas = (Repeater(name, group, checkpoints=state) for name in group.nodes)
+    replicas = (ReplyReporter(name, group, checkpoints=state) for name in group.nodes)
     return World(
         processes=(*replicas, Client("c1", group, 0)),
         properties=(no_echo, some_repetition),

@@ -1,7 +1,7 @@
-"""Worlds in which the checker tries the state transfer of a replica whose host has the state.
+"""Worlds in which the checker tests state transfer to a PBFT replica whose host keeps the state.
 
-Only r4 takes steps. The others send what they are given, at any time and in any order: r2 and r3
-nothing but the truth, and r1, the primary, also lies.
+Only r4 runs the protocol. The others send given messages, at any time and in any order. The
+messages of r2 and r3 are true, but the primary r1 may lie.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ class Applied(Output, frozen=True):
     store: bytes
 
 
-class Consulted(Output, frozen=True):
+class ReadServed(Output, frozen=True):
     """The host is given a read after batch `seq` while it has this state."""
 
     seq: int
@@ -51,13 +51,13 @@ class Consulted(Output, frozen=True):
 
 
 class Truncated(Output, frozen=True):
-    """The log is dropped up to a checkpoint that so many correct replicas have."""
+    """The replica has truncated its log at a checkpoint that `holders` correct replicas have."""
 
     holders: int
 
 
 class Left(Output, frozen=True):
-    """The replica would leave the view."""
+    """The replica would start a view change."""
 
     restoring: bool
 
@@ -69,7 +69,7 @@ class Answered(Output, frozen=True):
 
 
 class Hosted(Replica):
-    """A replica with its host, which takes any time to fetch a state and to say that it has it."""
+    """A replica together with its host, which may take arbitrarily long to restore a state."""
 
     store: bytes = b""
     installed: int = 0  # the id of the request that `store` was restored for
@@ -92,7 +92,7 @@ class Hosted(Replica):
         Replica.execute_batch(self, ctx, chosen)
 
     def serve_read(self, ctx: Context, client: NodeId, read: Read) -> None:
-        ctx.output(Consulted(self.state.seq, self.store))
+        ctx.output(ReadServed(self.state.seq, self.store))
 
     def stabilize(self, ctx: Context) -> None:
         former = self.stable_seq
@@ -124,13 +124,12 @@ right_order = always(
 fresh_reads = always(
     "each read finds the state of the last batch",
     lambda state: all(
-        TRUE_STATES.get(consulted.seq, b"") == consulted.store
-        for _, consulted in state.outputs(Consulted)
+        TRUE_STATES.get(read.seq, b"") == read.store for _, read in state.outputs(ReadServed)
     ),
 )
 late_read = sometimes(
     "a restored state is read",
-    lambda state: any(consulted.seq for _, consulted in state.outputs(Consulted)),
+    lambda state: any(read.seq for _, read in state.outputs(ReadServed)),
 )
 safe_truncation = always(
     "f + 1 correct replicas have each stable checkpoint",
@@ -151,8 +150,11 @@ few_responses = always(
 some_response = sometimes("a status is answered", lambda state: bool(state.outputs(Answered)))
 
 
-def misled() -> World:
-    """r4 has an empty disk. The others have checkpoint 2, and r1 also claims a false one."""
+def false_checkpoint() -> World:
+    """Build a world in which r4 has an empty disk, and r1 offers it a false checkpoint.
+
+    All three other replicas also announce the true checkpoint 2.
+    """
     true = State(Snapshot(2, service=TRUE_STATES[2]))
     false = State(Snapshot(2, service=b"false"))
     claim = Checkpoint(*true.checkpoint_id)
@@ -168,9 +170,12 @@ def misled() -> World:
     )
 
 
-def overtaken() -> World:
-    """r4 has heard of checkpoints 2 and 4, and of the others' votes for batch 5. It has yet to get
-    the states and the batch, in any order."""
+def superseded_checkpoint() -> World:
+    """Build a world in which a newer checkpoint may arrive while r4 restores an older one.
+
+    r4 knows of checkpoints 2 and 4, and has the votes of the others for batch 5. The two states and
+    the batch arrive in any order.
+    """
     states = [State(Snapshot(seq, service=store)) for seq, store in TRUE_STATES.items()]
     batch = (Signed("r1", Operation("r1", 1, b"a")),)
     name = batch_digest(batch)
@@ -178,6 +183,7 @@ def overtaken() -> World:
     votes = Map.fromkeys([(5, node) for node in others], Vote(0, name))
     claims = CheckpointVotes(Map.fromkeys(others, tuple(state.checkpoint_id for state in states)))
     returned = Hosted("r4", GROUP, checkpoint_votes=claims, prepares=votes, commits=votes)
+
     return World(
         processes=(*(Hosted(node, GROUP) for node in others), returned),
         properties=(right_order, no_blame, caught_up),
@@ -187,7 +193,7 @@ def overtaken() -> World:
 
 
 def early_read() -> World:
-    """r4 has heard of checkpoint 2, and has yet to get the state. A read arrives at any time."""
+    """Build a world in which a read may reach r4 before it has restored checkpoint 2."""
     group = msgspec.structs.replace(GROUP, reads=True)
     state = State(Snapshot(2, service=TRUE_STATES[2]))
     claims = CheckpointVotes(Map.fromkeys(group.nodes[:3], (state.checkpoint_id,)))
@@ -199,8 +205,8 @@ def early_read() -> World:
     )
 
 
-def greed() -> World:
-    """r1 sends its status to r4 as often as it likes, within one period."""
+def status_flood() -> World:
+    """Build a world in which r1 sends r4 any number of status messages within one period."""
     return World(
         processes=tuple(Hosted(name, GROUP) for name in GROUP.nodes),
         properties=(few_responses, some_response),

@@ -8,7 +8,7 @@ from quorate.workbench.mutants import mutant
 
 
 def to_both(value: str) -> tuple[tuple[NodeId, Message], ...]:
-    """Every message about `value`, to p2 and to p3."""
+    """Return every kind of message about `value`, addressed to p2 and to p3."""
     return tuple((to, kind(value)) for to in ("p2", "p3") for kind in (Initial, Echo, Ready))
 
 

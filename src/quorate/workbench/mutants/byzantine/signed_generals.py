@@ -10,8 +10,10 @@ from quorate.protocols.byzantine.signed_generals import Endorsed, Lieutenant, Pa
 from quorate.workbench import mutants
 
 
-def also(traitor: NodeId, path: Path) -> dict[NodeId, tuple[tuple[NodeId, Message], ...]]:
-    """What a traitor may send, and orders with the signatures of `path`."""
+def with_extra_orders(
+    traitor: NodeId, path: Path
+) -> dict[NodeId, tuple[tuple[NodeId, Message], ...]]:
+    """Return a traitor's usual messages, plus both orders signed by the generals in `path`."""
     usual = signed_generals.world(traitors=traitor).byzantine[traitor]
     orders = (signed_generals.ATTACK, signed_generals.RETREAT)
     more = tuple((to, signed_by(path, order)) for to in ("p2", "p4") for order in orders)
@@ -43,7 +45,7 @@ class DoesNotRelayOrders(Lieutenant):
         self.faults = faults
 
 
-@mutant(breaks="agreement", byzantine=also("p1", ("p1", "p1")), symmetry=())
+@mutant(breaks="agreement", byzantine=with_extra_orders("p1", ("p1", "p1")), symmetry=())
 class CountsDuplicateSignatures(Lieutenant):
     """A lieutenant counts two signatures of one general as two."""
 
@@ -51,7 +53,7 @@ class CountsDuplicateSignatures(Lieutenant):
         return path[:1] == (self.commander,) and path[-1] == src
 
 
-@mutant(breaks="obedience", byzantine=also("p3", ("p3",)), symmetry=())
+@mutant(breaks="obedience", byzantine=with_extra_orders("p3", ("p3",)), symmetry=())
 class AcceptsAnySignature(Lieutenant):
     """A lieutenant accepts orders that the commander has not signed."""
 

@@ -23,7 +23,10 @@ from quorate.workbench import mutants
 
 
 def duel(rounds: int = 1) -> World:
-    """Two leaders are about to start ballots; one acceptor knows that the participant prepared."""
+    """Build a world in which two leaders are about to start competing ballots.
+
+    Only one acceptor knows that the participant has prepared.
+    """
     world = paxos_commit.world(participants=1, leaders=2, rounds=rounds, apart=True)
     fields: dict[NodeId, dict[str, object]] = {
         "rm1": {"prepared": True, "inquires": False},

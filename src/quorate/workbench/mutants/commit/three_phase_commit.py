@@ -1,4 +1,8 @@
-"""Mutants of three-phase commit: of termination with timely messages, and of recovery alone."""
+"""Mutants of three-phase commit.
+
+The first mutants break the protocol although messages are timely. The others break its recovery
+after a crash.
+"""
 
 from __future__ import annotations
 

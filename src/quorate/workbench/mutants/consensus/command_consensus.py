@@ -11,12 +11,12 @@ from quorate.protocols.consensus.command_consensus import DEFAULT, Commander, Li
 from quorate.workbench import mutants
 
 
-def either(generals: int = 3, faults: int = 1, large: bool = False) -> World:
-    """The protocol's small configuration, or its main one."""
+def small_or_main(generals: int = 3, faults: int = 1, large: bool = False) -> World:
+    """Build the protocol's small world, or its main world if `large` is set."""
     return (command_consensus.world if large else command_consensus.small)(generals, faults)
 
 
-mutant = partial(mutants.mutant, world=either, at_large={"large": True})
+mutant = partial(mutants.mutant, world=small_or_main, at_large={"large": True})
 
 
 @mutant(breaks="agreement")

@@ -10,14 +10,14 @@ from quorate.protocols.consensus.flooding_consensus import Node, Patient, Values
 from quorate.workbench import mutants
 
 
-def either(faults: int = 1, large: bool = False) -> World:
-    """The protocol's small configuration, or its main one with as many nodes."""
+def small_or_main(faults: int = 1, large: bool = False) -> World:
+    """Build the protocol's small world, or its main world with three nodes if `large` is set."""
     if large:
         return flooding_consensus.world(3, faults)
     return flooding_consensus.small(faults=faults)
 
 
-mutant = partial(mutants.mutant, world=either, at_large={"large": True})
+mutant = partial(mutants.mutant, world=small_or_main, at_large={"large": True})
 patient = partial(mutants.mutant, world=flooding_consensus.patient, network=Network.FIFO)
 
 

@@ -1,4 +1,4 @@
-"""Mutants of interactive consistency, and of consensus by it."""
+"""Mutants of interactive consistency, and of the consensus protocol that is built on it."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from quorate.workbench import mutants
 from quorate.workbench.mutants.consensus import command_consensus
 
 
-def either(crashes: int = 1, large: bool = False) -> World:
-    """The protocol's small configuration, or its main one with as many nodes."""
+def small_or_main(crashes: int = 1, large: bool = False) -> World:
+    """Build the protocol's small world, or its main world with three nodes if `large` is set."""
     if large:
         return interactive_consistency.world(3, 1)
     return interactive_consistency.small(crashes=crashes)
 
 
-mutant = partial(mutants.mutant, world=either, at_large={"large": True})
+mutant = partial(mutants.mutant, world=small_or_main, at_large={"large": True})
 selecting = partial(
     mutants.mutant,
     world=interactive_consistency.consensus,

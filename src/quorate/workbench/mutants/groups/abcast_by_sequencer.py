@@ -7,9 +7,11 @@ from functools import partial
 from quorate.kernel import Context, NodeId
 from quorate.protocols.groups.abcast_by_sequencer import PROPERTIES, Member, Next, Payload
 from quorate.workbench import mutants
-from quorate.workbench.mutants.groups.causal_multicast import CHANGING, meeting
+from quorate.workbench.mutants.groups.causal_multicast import CHANGING, group_world_maker
 
-mutant = partial(mutants.mutant, world=meeting(Member, PROPERTIES), at_large={"messages": 3})
+mutant = partial(
+    mutants.mutant, world=group_world_maker(Member, PROPERTIES), at_large={"messages": 3}
+)
 
 
 @mutant(breaks="uniform total order")
@@ -51,7 +53,7 @@ class EveryMemberIsSequencer(Member):
 
 @mutant(breaks="total order", speakers=-2, views=2, at_large=CHANGING)
 class FlushesInArrivalOrder(Member):
-    """At the end of a view, messages without a place are delivered in order of arrival."""
+    """At the end of a view, messages that have no position yet are delivered in arrival order."""
 
     def ended(self, ctx: Context) -> None:
         for src, payload in self.waiting:

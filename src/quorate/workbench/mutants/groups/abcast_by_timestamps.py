@@ -8,9 +8,9 @@ from quorate.kernel import Context, NodeId
 from quorate.protocols.groups.abcast_by_sequencer import PROPERTIES
 from quorate.protocols.groups.abcast_by_timestamps import Member, Numbered, Offer, Place
 from quorate.workbench import mutants
-from quorate.workbench.mutants.groups.causal_multicast import CHANGING, meeting
+from quorate.workbench.mutants.groups.causal_multicast import CHANGING, group_world_maker
 
-mutant = partial(mutants.mutant, world=meeting(Member, PROPERTIES))
+mutant = partial(mutants.mutant, world=group_world_maker(Member, PROPERTIES))
 
 
 @mutant(breaks="uniform total order")

@@ -1,4 +1,4 @@
-"""Mutants of atomic broadcast by token, without checks that a fixed sequencer does not need."""
+"""Mutants of atomic broadcast by token. Each breaks a rule for passing the token."""
 
 from __future__ import annotations
 
@@ -8,9 +8,9 @@ from quorate.kernel import Context, NodeId
 from quorate.protocols.groups.abcast_by_sequencer import PROPERTIES, Member, Next, Payload
 from quorate.protocols.groups.abcast_by_token import Passer
 from quorate.workbench import mutants
-from quorate.workbench.mutants.groups.causal_multicast import meeting
+from quorate.workbench.mutants.groups.causal_multicast import group_world_maker
 
-mutant = partial(mutants.mutant, world=meeting(Passer, PROPERTIES))
+mutant = partial(mutants.mutant, world=group_world_maker(Passer, PROPERTIES))
 
 
 @mutant(breaks="delivery", found_by="seeds", speakers=-2, uniform=True)

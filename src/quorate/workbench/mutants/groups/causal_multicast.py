@@ -18,11 +18,11 @@ from quorate.protocols.groups.views.messages import MODEL_TIMEOUT_MS
 from quorate.workbench import mutants
 
 CHANGING = {"messages": 3, "views": 0, "rounds": 0, "beats": True, "members": 3}
-"""Settings for seeds that look for faults that only a view change reveals."""
+"""The simulator's settings for mutants that fail only when the view changes."""
 
 
-def meeting(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> WorldMaker:
-    """The configuration in which the checker finds mutants of ordered multicast."""
+def group_world_maker(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> WorldMaker:
+    """Return a function that builds a small group of `role`, for the mutants of multicast."""
 
     def world(
         nodes: int = 3,
@@ -50,7 +50,9 @@ def meeting(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> World
     return world
 
 
-mutant = partial(mutants.mutant, world=meeting(Member, PROPERTIES), at_large={"messages": 3})
+mutant = partial(
+    mutants.mutant, world=group_world_maker(Member, PROPERTIES), at_large={"messages": 3}
+)
 
 
 @mutant(breaks="causal order")
@@ -63,7 +65,7 @@ class IgnoresDependencies(Member):
 
 @mutant(breaks="causal order")
 class ChecksOneVectorEntry(Member):
-    """A message waits only for those of the first member."""
+    """A message waits only for its dependencies from the first member of the group."""
 
     def is_ready(self, sender: NodeId, stamped: Stamped) -> bool:
         return stamped.vector[0] <= self.vector[0]

@@ -21,7 +21,7 @@ from quorate.protocols.groups.views import (
     Welcome,
 )
 from quorate.workbench import mutants
-from quorate.workbench.mutants.groups.causal_multicast import meeting
+from quorate.workbench.mutants.groups.causal_multicast import group_world_maker
 
 LARGE = {
     "members": 3,
@@ -35,7 +35,7 @@ LARGE = {
 
 mutant = partial(
     mutants.mutant,
-    world=meeting(Talker, PROPERTIES),
+    world=group_world_maker(Talker, PROPERTIES),
     members=2,
     messages=0,
     speakers=1,
@@ -132,7 +132,7 @@ class SkipsTheFlush(Talker):
 
 @mutant(breaks="virtual synchrony", messages=1, crashing=1)
 class ReusesIncarnation(Talker):
-    """A restarted node passes for the member that it was."""
+    """A restarted node reuses its incarnation number, so the group does not notice the crash."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         self.incarnation -= recovered

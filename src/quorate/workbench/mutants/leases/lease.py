@@ -13,9 +13,11 @@ from quorate.protocols.leases.lease import RETRY_MS, Acceptor, Client, Grant, Re
 from quorate.workbench import mutants
 
 
-def either(small: bool = True, acceptors: int = 1, crashes: str = "") -> World:
-    """The protocol's small configuration, in which the node `crashes` may crash once, or its main
-    one."""
+def small_or_main(small: bool = True, acceptors: int = 1, crashes: str = "") -> World:
+    """Build the protocol's small world, or its main world if `small` is false.
+
+    In the small world, the node that `crashes` names may crash once.
+    """
     if not small:
         return lease.world()
     base = lease.small(acceptors)
@@ -26,7 +28,7 @@ def either(small: bool = True, acceptors: int = 1, crashes: str = "") -> World:
     return base
 
 
-mutant = partial(mutants.mutant, world=either, at_large={"small": False})
+mutant = partial(mutants.mutant, world=small_or_main, at_large={"small": False})
 
 
 @mutant(breaks="no stale write")

@@ -11,14 +11,16 @@ from quorate.protocols.paxos.multi_paxos import ReplicaState
 from quorate.workbench import mutants
 
 
-def either(small: bool = True, ticks: int = 0, writers: int = 0, term_ms: int = 300) -> World:
-    """The protocol's small configuration with this number of `ticks`, or its main one."""
+def small_or_main(
+    small: bool = True, ticks: int = 0, writers: int = 0, term_ms: int = 300
+) -> World:
+    """Build the protocol's small world with `ticks` ticks, or its main world if not `small`."""
     if small:
         return master_lease.small(ticks=ticks)
     return master_lease.world(3, 2, writers, 60, term_ms)
 
 
-mutant = partial(mutants.mutant, world=either, at_large={"small": False})
+mutant = partial(mutants.mutant, world=small_or_main, at_large={"small": False})
 
 
 @mutant(breaks="no two holders", ticks=1)

@@ -10,7 +10,7 @@ from quorate.workbench.mutants import mutant, swapped
 
 
 def modulo(senders: int = 1, items: int = 3, window: int = 1) -> World:
-    """The receiver expects numbers modulo 2."""
+    """Build a world whose receiver expects sequence numbers modulo 2."""
     return swapped(reliable_link.small(senders, items, window), ReceiverWrapsAround)
 
 

@@ -10,7 +10,7 @@ from quorate.protocols.paxos.multi_paxos import Replica, ReplicaState, Vote
 from quorate.workbench import mutants
 
 
-def either(
+def small_or_main(
     small: bool = True,
     rounds: int = 1,
     truncate: int = 0,
@@ -19,16 +19,17 @@ def either(
     values: int = 20,
     every: int = 4,
 ) -> World:
-    """Two rivals, or the protocol's main configuration with a log truncated `every` few slots.
+    """Build a world with two competing leaders, or the main world if `small` is false.
 
-    `clients`, `values` and `every` are settings of the latter: lowering them shrinks traces.
+    `clients`, `values` and `every` apply only to the main world, where `every` is the number of
+    slots between truncations of the log. The shrinker lowers these settings to shorten a trace.
     """
     if small:
         return multi_paxos.rivals(rounds=rounds, truncate=truncate, second=second)
     return multi_paxos.world(clients=clients, values=values, truncate=every)
 
 
-mutant = partial(mutants.mutant, world=either, at_large={"small": False})
+mutant = partial(mutants.mutant, world=small_or_main, at_large={"small": False})
 
 
 @mutant(breaks="log agreement", crashes=1)

@@ -26,7 +26,10 @@ decided_at_rest = at_rest("decided at rest", lambda state: any(state.outputs(Dec
 
 
 def rivals(proposers: int = 2, acceptors: int = 3, rounds: int = 1) -> World:
-    """Each proposer asks one majority only; p1 leads `rounds` rounds, the others one."""
+    """Build a world in which each proposer contacts only one majority of the acceptors.
+
+    p1 leads up to `rounds` rounds, and every other proposer leads one.
+    """
     base = paxos.small(proposers, acceptors, thrifty=True)
     first = base.processes[0]
     assert isinstance(first, Proposer)
@@ -34,12 +37,12 @@ def rivals(proposers: int = 2, acceptors: int = 3, rounds: int = 1) -> World:
     return _bounded(base)
 
 
-def fickle(rounds: int = 2) -> World:
-    """One proposer, whose client may want another value after a crash."""
+def changing_proposal(rounds: int = 2) -> World:
+    """Build a world with one proposer, which proposes a different value after a crash."""
     return mutants.swapped(rivals(1, rounds=rounds), FreshValue)
 
 
-class Asks(msgspec.Struct, frozen=True):
+class ProposerPlan(msgspec.Struct, frozen=True):
     """The acceptors that a proposer needs in each phase, and the rounds that it leads."""
 
     phase1: tuple[NodeId, ...]
@@ -48,40 +51,41 @@ class Asks(msgspec.Struct, frozen=True):
     last: int = 1
 
 
-def asking(asks: tuple[Asks, ...]) -> World:
-    """Proposers that ask only the acceptors that matter for the mutant."""
+def with_fixed_quorums(asks: tuple[ProposerPlan, ...]) -> World:
+    """Build a world with one proposer for each of `asks`, which sets its quorums and rounds."""
     acceptors = {node for ask in asks for node in (*ask.phase1, *ask.phase2)}
     base = paxos.small(len(asks), len(acceptors), learners=0)
-    leads = [process for process in base.processes if isinstance(process, Proposer)]
-    for lead, ask in zip(leads, asks, strict=True):
+    proposers = [process for process in base.processes if isinstance(process, Proposer)]
+    for proposer, ask in zip(proposers, asks, strict=True):
         quorums = (Threshold(nodes, len(nodes)) for nodes in (ask.phase1, ask.phase2))
-        lead.quorums = Flexible(*quorums)
-        lead.round = ask.first - 1
-        lead.rounds_max = ask.last
+        proposer.quorums = Flexible(*quorums)
+        proposer.round = ask.first - 1
+        proposer.rounds_max = ask.last
     return _bounded(base)
 
 
 def _bounded(base: World) -> World:
-    leads = (process for process in base.processes if isinstance(process, Proposer))
-    bounds = (f"{p.me} leads rounds {p.round + 1} to {p.rounds_max}" for p in leads)
+    """Record the rounds that each proposer may lead in the world's `bounds`."""
+    proposers = (process for process in base.processes if isinstance(process, Proposer))
+    bounds = (f"{p.me} leads rounds {p.round + 1} to {p.rounds_max}" for p in proposers)
     return msgspec.structs.replace(base, bounds=tuple(bounds))
 
 
 LOW_VOTE_AFTER_A_HIGH_ONE = (
-    Asks(("a2", "a3"), ("a2", "a3")),
-    Asks(("a1", "a3"), ("a1", "a2")),  # a2 votes without having promised
-    Asks(("a2", "a3"), ("a2", "a3")),
+    ProposerPlan(("a2", "a3"), ("a2", "a3")),
+    ProposerPlan(("a1", "a3"), ("a1", "a2")),  # a2 votes without having promised
+    ProposerPlan(("a2", "a3"), ("a2", "a3")),
 )
 TWO_VOTES_REPORTED = (
-    Asks(("a1", "a2"), ("a1", "a2")),
-    Asks(("a2", "a3"), ("a2", "a3")),
-    Asks(("a1", "a3"), ("a1", "a3")),
+    ProposerPlan(("a1", "a2"), ("a1", "a2")),
+    ProposerPlan(("a2", "a3"), ("a2", "a3")),
+    ProposerPlan(("a1", "a3"), ("a1", "a3")),
 )
 # One promise is a quorum where every acceptor must accept.
 TWO_ROUNDS_OF_ONE = (
-    Asks(("a2",), ("a1", "a2"), last=2),
-    Asks(("a2",), ("a1", "a2")),
-    Asks(("a1",), ("a1", "a2"), first=2, last=2),
+    ProposerPlan(("a2",), ("a1", "a2"), last=2),
+    ProposerPlan(("a2",), ("a1", "a2")),
+    ProposerPlan(("a1",), ("a1", "a2"), first=2, last=2),
 )
 
 mutant = partial(mutants.mutant, world=rivals, at_large={"rounds": 0})
@@ -120,7 +124,7 @@ class AcceptsBelowPromise(Acceptor):
         ctx.send(src, Accepted(m.ballot))
 
 
-@mutant(breaks="agreement", world=asking, asks=LOW_VOTE_AFTER_A_HIGH_ONE, at_large={})
+@mutant(breaks="agreement", world=with_fixed_quorums, asks=LOW_VOTE_AFTER_A_HIGH_ONE, at_large={})
 class AcceptsWithoutRaisingPromise(Acceptor):
     """An acceptor that accepts a ballot does not raise its promise to it."""
 
@@ -154,7 +158,7 @@ class IgnoresVotes(Proposer):
         Proposer.on_promise(self, ctx, src, paxos.Promise(m.ballot, None))
 
 
-@mutant(breaks="agreement", world=asking, asks=TWO_VOTES_REPORTED, at_large={})
+@mutant(breaks="agreement", world=with_fixed_quorums, asks=TWO_VOTES_REPORTED, at_large={})
 class TakesFirstVote(Proposer):
     """A proposer adopts the first vote that is reported, not the highest."""
 
@@ -198,7 +202,11 @@ class ProposesTwoValuesInOneBallot(Proposer):
 
 
 @mutant(
-    breaks="agreement", world=asking, asks=TWO_ROUNDS_OF_ONE, network=Network.MULTISET, at_large={}
+    breaks="agreement",
+    world=with_fixed_quorums,
+    asks=TWO_ROUNDS_OF_ONE,
+    network=Network.MULTISET,
+    at_large={},
 )
 class ReusesAcceptancesInNextRound(Proposer):
     """A proposer counts acceptances of its previous round."""
@@ -212,7 +220,11 @@ class ReusesAcceptancesInNextRound(Proposer):
 
 
 @mutant(
-    breaks="agreement", world=asking, asks=TWO_ROUNDS_OF_ONE, network=Network.MULTISET, at_large={}
+    breaks="agreement",
+    world=with_fixed_quorums,
+    asks=TWO_ROUNDS_OF_ONE,
+    network=Network.MULTISET,
+    at_large={},
 )
 class CountsOldAcceptances(Proposer):
     """A proposer counts acceptances of earlier ballots that arrive late."""
@@ -249,7 +261,7 @@ class GivesUpOnDuplicates(Proposer):
 
 @mutant(
     breaks="dynamic uniformity",
-    world=fickle,
+    world=changing_proposal,
     crashes=1,
     properties=(paxos.dynamic_uniformity, *paxos.PROPERTIES),
 )

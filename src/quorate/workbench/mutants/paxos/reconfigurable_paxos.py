@@ -9,7 +9,7 @@ from quorate.workbench.mutants import mutant
 
 @mutant(breaks="log agreement")
 class VotesOnAnyDisk(Replica):
-    """A node votes whatever disk it runs on."""
+    """A node votes even if its disk has been replaced."""
 
     def update_ready(self) -> None:
         self.ready = True
@@ -17,7 +17,7 @@ class VotesOnAnyDisk(Replica):
 
 @mutant(breaks="log agreement", copied=True)
 class TrustsDiskFromBackup(Replica):
-    """A disk that was brought back from a backup is taken for the one that it is a copy of."""
+    """A disk that was restored from a backup is mistaken for the original disk."""
 
     def on_greet(self, ctx: Context, src: NodeId, m: Greet) -> None:
         self.peer_incarnations = self.peer_incarnations.drop([src])
@@ -26,7 +26,7 @@ class TrustsDiskFromBackup(Replica):
 
 @mutant(breaks="log agreement", moved=True)
 class MissesCopiedDisk(Replica):
-    """A disk whose files are new ones is taken for the one that it is a copy of."""
+    """A node does not notice that its files are copies, and uses them as the original disk."""
 
     @property
     def copied(self) -> bool:

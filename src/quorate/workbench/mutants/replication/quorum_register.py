@@ -25,7 +25,7 @@ mutant = partial(mutants.mutant, at_large=LARGE | {"replicas": 3})
 
 @mutant(breaks="atomic")
 class QuorumsDoNotIntersect(Client):
-    """One replica of three is a quorum for a query, and two are for a store."""
+    """Read and write quorums need not intersect: of three replicas, a query needs only one."""
 
     def __post_init__(self) -> None:
         self.reading = Threshold(self.reading.nodes, 1)
