@@ -78,19 +78,24 @@ def with_adversaries(world: World, strategies: Iterable[tuple[NodeId, str]]) -> 
     """
     processes = {process.me: process for process in world.processes}
     names = tuple(sorted(world.hosts()))
+
     for node, name in strategies:
         if node not in processes:
             known = ", ".join(processes)
             raise UsageError(
                 f"unknown node {node!r} for the adversary {name}. Choose from: {known}"
             )
+
         alike = [
-            process for process in world.processes if _parts(process) == _parts(processes[node])
+            process
+            for process in world.processes
+            if _role_classes(process) == _role_classes(processes[node])
         ]
         same = tuple(sorted(role.me for process in alike for role in roles_of(process)))
         processes[node] = with_strategy(processes[node], strategy_of(name), names, alike=same)
     return msgspec.structs.replace(world, processes=tuple(processes.values()))
 
 
-def _parts(process: Actor) -> tuple[type[Actor], ...]:
+def _role_classes(process: Actor) -> tuple[type[Actor], ...]:
+    """Return the classes of the roles that a process runs."""
     return tuple(map(type, roles_of(process)))

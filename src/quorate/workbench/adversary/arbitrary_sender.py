@@ -41,19 +41,21 @@ class Traitor(Actor):
 
 
 def with_traitors(world: World) -> World:
-    """The world with a Traitor in place of each Byzantine role, and of all roles that share a
-    process with one.
+    """Return a copy of the world in which a `Traitor` replaces each Byzantine role.
 
-    Raises UsageError for unknown names, and for keys of correct nodes.
+    The roles that share a process with a Byzantine role are replaced, too. Raises UsageError if
+    `world.byzantine` names an unknown node, or has a message that needs the key of a correct node.
     """
     if not world.byzantine:
         return world
+
     hosts = world.hosts()
     shared = {
         role.me
         for name in world.byzantine.keys() & hosts.keys()
         for role in roles_of(world.processes[hosts[name]])
     }
+
     for name, universe in world.byzantine.items():
         for role in (name, *(to for to, _ in universe)):
             if role not in hosts:
@@ -64,6 +66,7 @@ def with_traitors(world: World) -> World:
                     "a Byzantine node cannot forge the signatures of correct nodes, but "
                     f"World.byzantine gives {name} a message that requires the key of {whose}"
                 )
+
     traitors = {hosts[name] for name in world.byzantine}
     processes = (
         _traitor(process, world.byzantine) if index in traitors else process

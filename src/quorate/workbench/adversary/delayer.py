@@ -13,7 +13,7 @@ MAIL_MAX = 200
 
 
 class Delayer(Strategy, gc=False):
-    """Delays all messages, almost as long as the timeouts of others."""
+    """Delays every outgoing message, for up to almost as long as the timeouts of other nodes."""
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
         inner = core(event)
@@ -27,6 +27,7 @@ class Delayer(Strategy, gc=False):
         envelopes = [envelope_of(self.me, effect) for effect in effects]
         held = tuple(envelope for envelope in envelopes if envelope is not None)
         rest = tuple(e for e, envelope in zip(effects, envelopes, strict=True) if envelope is None)
+
         if held and not self.mail:
             timer = SetTimer(TIMER, DELAY_MS)
             rest += (By(held[0][0], timer) if isinstance(self, Process) else timer,)

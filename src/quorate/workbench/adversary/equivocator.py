@@ -11,8 +11,10 @@ from quorate.workbench.adversary.strategy import Strategy, next_member
 
 
 class Equivocator(Strategy, gc=False):
-    """Changes all values in messages to every second node, and signs them with its own key; content
-    signed by others is passed on unchanged.
+    """Changes all values in the messages that it sends to every second node.
+
+    The node signs the changed content with its own key. Content that other nodes have signed is
+    forwarded unchanged.
 
     Source: Lamport, Shostak and Pease, The Byzantine Generals Problem, TOPLAS 4(3) 1982, section 1.
     """
@@ -29,7 +31,7 @@ class Equivocator(Strategy, gc=False):
         return By(role, told) if type(effect) is By else told
 
     def _changed(self, me: NodeId, value: Any) -> Any:
-        """Change every string and every yes or no in `value`, except for the names of nodes."""
+        """Change the strings, bytes, booleans and enums in `value`, but not the names of nodes."""
         match value:
             case enum.Enum():  # even if it is a string
                 return next_member(value)

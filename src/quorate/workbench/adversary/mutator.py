@@ -1,4 +1,4 @@
-"""Random changes of messages, within the limits of a node's own keys."""
+"""Strategies that corrupt messages, without using the keys of other nodes."""
 
 from __future__ import annotations
 
@@ -42,9 +42,11 @@ class Corruptor(Strategy, gc=False):
 
 
 class Mutator(Strategy, gc=False):
-    """Changes one value in about every second message, drops some, and duplicates others. New
-    values are taken from earlier messages, or invented; its random numbers depend on its own steps
-    only."""
+    """Changes one value in about every second message, drops some messages and duplicates others.
+
+    A new value is either taken from an earlier message or invented. The random choices depend only
+    on the node's own steps, so a run can be replayed.
+    """
 
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
         acted: list[Effect] = []
@@ -53,6 +55,7 @@ class Mutator(Strategy, gc=False):
             if envelope is None:
                 acted.append(effect)
                 continue
+
             self.tally += 1
             draw = random.Random(f"{self.me}/{self.tally}")
             lie = draw.random()
@@ -62,11 +65,12 @@ class Mutator(Strategy, gc=False):
                 )
             if lie > 0.9:
                 acted.append(self.send_effect(self._changed(envelope, draw)))
+
             self.mail = (*self.mail, envelope)[-MAIL_MAX:]
         return tuple(acted)
 
     def _changed(self, envelope: Envelope, draw: random.Random) -> Envelope:
-        """Change one value in a message, at any depth, or take it from an earlier message."""
+        """Replace one value in a message with an invented value, or one from an earlier message."""
         role, to, msg = envelope
         mine = (role, self.me)
         places = len(_values(msg, mine))
@@ -79,12 +83,13 @@ class Mutator(Strategy, gc=False):
             same = [v for v in seen if type(v) is type(value) and v != value]
             if same and not isinstance(value, tuple) and draw.random() < 0.6:
                 return draw.choice(same)
-            return _other(value, draw, (*self.outsiders, role))
+            return _invented(value, draw, (*self.outsiders, role))
 
         return role, to, _replaced(msg, mine, [at], change)
 
 
-def _other(value: Any, draw: random.Random, names: tuple[str, ...]) -> Any:
+def _invented(value: Any, draw: random.Random, names: tuple[str, ...]) -> Any:
+    """Invent a value of the same type as `value`. A string becomes one of `names`."""
     match value:
         case enum.Enum():
             return next_member(value)
@@ -112,31 +117,38 @@ def _parts(value: Any, mine: tuple[str, ...]) -> tuple[Any, ...] | None:
     return None
 
 
-def _is_place(value: Any) -> bool:
-    """Return whether a value can be replaced by another of its type: a number, a string, bytes, or
-    a tuple of items of one type."""
+def _is_replaceable(value: Any) -> bool:
+    """Return whether a value can be replaced by another value of its type.
+
+    This is true of booleans, integers, strings, bytes, enums, and non-empty tuples whose items all
+    have the same type.
+    """
     if type(value) is tuple:
         return len(value) > 0 and len(set(map(type, value))) == 1
     return isinstance(value, bool | int | str | bytes | enum.Enum)
 
 
-def _places(value: Any, mine: tuple[str, ...]) -> Iterator[Any]:
+def _replaceable_values(value: Any, mine: tuple[str, ...]) -> Iterator[Any]:
     """Yield all values that can be changed, at any depth."""
-    if _is_place(value):
+    if _is_replaceable(value):
         yield value
     for part in _parts(value, mine) or ():
-        yield from _places(part, mine)
+        yield from _replaceable_values(part, mine)
 
 
 @functools.lru_cache(maxsize=1_000)
 def _values(msg: Message, mine: tuple[str, ...]) -> tuple[Any, ...]:
-    """Return the result of `_places` for a message, cached."""
-    return tuple(_places(msg, mine))
+    """Return all values in a message that can be changed. The result is cached."""
+    return tuple(_replaceable_values(msg, mine))
 
 
 def _replaced(value: Any, mine: tuple[str, ...], left: list[int], change: Change) -> Any:
-    """Return the value with one place changed. `left[0]` is its index among `_places`."""
-    if _is_place(value):
+    """Return a copy of `value` in which `change` has been applied to one replaceable part.
+
+    `left[0]` is the number of replaceable parts to skip first. The recursive calls share the list,
+    and count it down.
+    """
+    if _is_replaceable(value):
         if left[0] == 0:
             left[0] = -1
             return change(value)

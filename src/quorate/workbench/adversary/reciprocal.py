@@ -18,9 +18,11 @@ HELD_MAX = 200
 
 
 class Reciprocal(Strategy, gc=False):
-    """A faithful node that sends to each similar node at most `CREDIT` messages more than it has
-    received from it, and holds back the others. Since messages may be lost, debts shrink by one
-    whenever a timer fires."""
+    """Follows the protocol, but holds back messages for peers that do not send their share.
+
+    The node sends each peer with the same roles at most `CREDIT` more messages than it has received
+    from that peer. Because messages may be lost, each debt shrinks by one whenever a timer fires.
+    """
 
     faithful = True
 
@@ -30,19 +32,23 @@ class Reciprocal(Strategy, gc=False):
             self.accounts = self.accounts.put(inner.src, self.debt(inner.src) - 1)
         elif type(inner) is Timeout:
             self.accounts = forgiven(self.accounts)
+
         envelopes = [envelope_of(self.me, effect) for effect in effects]
-        mine = [envelope is None or envelope[1] not in self.alike for envelope in envelopes]
-        waiting = [x for x, free in zip(envelopes, mine, strict=True) if x is not None and not free]
+        is_exempt = [envelope is None or envelope[1] not in self.alike for envelope in envelopes]
+        waiting = [
+            x for x, free in zip(envelopes, is_exempt, strict=True) if x is not None and not free
+        ]
         held: list[Envelope] = []
-        left = [effect for effect, free in zip(effects, mine, strict=True) if free]
+        allowed = [effect for effect, free in zip(effects, is_exempt, strict=True) if free]
+
         for envelope in (*self.mail, *waiting):
             if self.debt(envelope[1]) < CREDIT:
                 self.accounts = self.accounts.put(envelope[1], self.debt(envelope[1]) + 1)
-                left.append(self.send_effect(envelope))
+                allowed.append(self.send_effect(envelope))
             else:
                 held.append(envelope)
         self.mail = tuple(held[-HELD_MAX:])
-        return tuple(left)
+        return tuple(allowed)
 
     def debt(self, node: NodeId) -> int:
         """Count what another node owes this one.
@@ -57,5 +63,5 @@ class Reciprocal(Strategy, gc=False):
 
 
 def forgiven(accounts: Map[NodeId, int]) -> Map[NodeId, int]:
-    """The same accounts, with each debt reduced by one."""
+    """Return a copy of the accounts in which each positive debt is reduced by one."""
     return accounts.update({node: owed - 1 for node, owed in accounts.items() if owed > 0})

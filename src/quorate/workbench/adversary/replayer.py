@@ -10,8 +10,10 @@ REPEATED = 10  # messages for each timer
 
 
 class Replayer(Strategy, gc=False):
-    """Resends earlier messages whenever one of its timers fires, each to its receiver and to
-    another node."""
+    """Resends earlier messages whenever one of its timers fires.
+
+    Each message goes to its original receiver and to one other node.
+    """
 
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
         again: list[Effect] = []
@@ -20,6 +22,7 @@ class Replayer(Strategy, gc=False):
                 other = self.outsiders[(self.outsiders.index(to) + 1) % len(self.outsiders)]
                 again += [self.send_effect((role, to, msg)), self.send_effect((role, other, msg))]
             self.mail = self.mail[REPEATED:] + self.mail[:REPEATED]
+
         envelopes = [envelope_of(self.me, effect) for effect in effects]
         said = tuple(
             envelope

@@ -1,4 +1,4 @@
-"""Omission: a node that sends correct messages, but only to some."""
+"""Omission: a node that sends correct messages, but only to some of the other nodes."""
 
 from __future__ import annotations
 

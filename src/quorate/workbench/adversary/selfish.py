@@ -32,9 +32,10 @@ class Selfish(Strategy, gc=False):
         }
         if outputs & OUTCOMES and not self.omits:
             self.notes |= {"has its outcome"}
-        return tuple(effect for effect in effects if not self._saves(effect))
+        return tuple(effect for effect in effects if not self._is_omitted(effect))
 
-    def _saves(self, effect: Effect) -> bool:
+    def _is_omitted(self, effect: Effect) -> bool:
+        """Return whether the effect sends a message that this node omits."""
         envelope = envelope_of(self.me, effect)
         return envelope is not None and (
             bool(self.notes) or type(envelope[2]).__name__ in self.omits
@@ -46,7 +47,7 @@ OUTCOMES = frozenset({"Decided", "Committed", "Aborted", "Chosen", "Delivered"})
 
 
 def omitting(kinds: frozenset[str]) -> type[Selfish]:
-    """A selfish node that never sends these types of message."""
+    """Return a selfish strategy that never sends messages of the classes named in `kinds`."""
     return types.new_class(
         "Selfish", (Selfish,), {"gc": False}, lambda body: body.update(omits=kinds)
     )

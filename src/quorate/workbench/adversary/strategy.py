@@ -89,8 +89,9 @@ class Strategy(Actor, gc=False):
     outsiders: ClassVar[tuple[NodeId, ...]] = ()
     alike: ClassVar[tuple[NodeId, ...]] = ()
 
-    if TYPE_CHECKING:  # a field of the mixed class; a field here would be one of every base
-        # Its memory, which is lost in a crash.
+    if TYPE_CHECKING:
+        # These fields are the strategy's memory, which is lost in a crash. They are declared here
+        # only for the type checker: `_mixed` adds them to the class that it creates.
         notes: frozenset[str]
         mail: tuple[Envelope, ...]
         tally: int
@@ -137,6 +138,7 @@ class Strategy(Actor, gc=False):
         acted = new.act(event, effects)
         if self.hosted:  # real signatures are verified by the receivers
             return new, acted
+
         _reject_forgery(self, event, acted)
         if not self.faithful:
             acted = tuple(e for e in acted if type(unwrapped(e)) is not Emit)
@@ -208,6 +210,7 @@ def _mixed(
                 "it"
             )
         namespace |= {"__annotations__": MEMORY, **START}
+
     name = strategy.__name__ + base.__name__
     mixed: type[Actor] = types.new_class(
         name, (strategy, base), {}, lambda body: body.update(namespace)
@@ -224,6 +227,10 @@ def _without_sender(event: Event) -> Event:
 
 
 def _reject_forgery(actor: Actor, event: Event, effects: tuple[Effect, ...]) -> None:
+    """Raise UsageError if the effects use another node's name, or forge its signature or MAC.
+
+    A node may forward a signature or MAC that it has stored or has just received.
+    """
     mine = {role.me for role in roles_of(actor)}
     proofs = [proof for effect in effects for proof in proofs_in(effect)]
     for effect in effects:
@@ -232,6 +239,7 @@ def _reject_forgery(actor: Actor, event: Event, effects: tuple[Effect, ...]) -> 
                 f"the strategy of {actor.me} must not act as another role, but it acted as "
                 f"{effect.role}"
             )
+
     foreign = {proof for proof in proofs if proof.author not in mine}
     forged = foreign.difference(proofs_in(actor), proofs_in(event)) if foreign else ()
     if forged:
@@ -248,7 +256,10 @@ def envelope_of(me: NodeId, effect: Effect) -> Envelope | None:
 
 
 def next_member(value: enum.Enum) -> enum.Enum:
-    """Another member of an enum, if there is one: nodes would reject anything else."""
+    """Return the next member of an enum, wrapping around at the end.
+
+    A lie must be a valid member, because the receiver would reject any other value.
+    """
     members: list[enum.Enum] = [*type(value)]
     return members[(members.index(value) + 1) % len(members)]
 

@@ -55,10 +55,11 @@ class Twins(Strategy, gc=False):
         elif type(inner) is Timeout or type(inner) is Choice:
             field = "timer" if type(inner) is Timeout else "key"
             name = getattr(inner, field)
-            bare = _first(name, lambda word: word.removeprefix(MARK))
+            bare = _renamed(name, lambda word: word.removeprefix(MARK))
             second = bare != name
             first = not second
-            event = _around(event, msgspec.structs.replace(inner, **{field: bare}))
+            event = _with_inner_event(event, msgspec.structs.replace(inner, **{field: bare}))
+
         new, effects = super().step(event) if first else (self.__copy__(), ())  # type: ignore[attr-defined]
         if second and self.twin is not None:
             new.twin, more = self.twin.step(event)
@@ -72,29 +73,30 @@ class Twins(Strategy, gc=False):
         return not (second and type(inner) in (Persist, Emit))
 
 
-def _around(event: Event, inner: Event) -> Event:
+def _with_inner_event(event: Event, inner: Event) -> Event:
+    """Replace the event inside any `At` and `For` wrappers with `inner`."""
     match event:
         case At(at_ms, within):
-            return At(at_ms, _around(within, inner))
+            return At(at_ms, _with_inner_event(within, inner))
         case For(role, within):
-            return For(role, _around(within, inner))
+            return For(role, _with_inner_event(within, inner))
     return inner
 
 
-def _first(timer: Timer, change: Callable[[str], str]) -> Timer:
-    """The timer under another name."""
+def _renamed(timer: Timer, change: Callable[[str], str]) -> Timer:
+    """Apply `change` to the name of a timer, which is its first item if the timer is a tuple."""
     return change(timer) if type(timer) is str else (change(timer[0]), *timer[1:])
 
 
 def _marked(effect: Effect) -> Effect:
-    """An effect of the second twin, with the prefix in its names."""
+    """Prefix the name of the timer or choice in an effect, to mark it as the second twin's."""
     match effect:
         case By(role, within):
             return By(role, _marked(within))
         case SetTimer(timer, after_ms):
-            return SetTimer(_first(timer, MARK.__add__), after_ms)
+            return SetTimer(_renamed(timer, MARK.__add__), after_ms)
         case CancelTimer(timer):
-            return CancelTimer(_first(timer, MARK.__add__))
+            return CancelTimer(_renamed(timer, MARK.__add__))
         case Choose(key, options):
             return Choose(MARK + key, options)
     return effect

@@ -150,7 +150,7 @@ def _member(roles: Roles, node: NodeId) -> Actor:
 
 
 def world(roles: Roles, texts: int = 4, repeats: bool = False) -> World:
-    """Three members, each of which multicasts `texts`. `repeats`: all texts are equal."""
+    """Three members each multicast `texts` texts. With `repeats`, all texts are equal."""
     nodes = (Process(name, (Chatter(name, texts, repeats), _member(roles, name))) for name in NODES)
     return World(processes=tuple(nodes), properties=PROPERTIES, crashable=frozenset())
 

@@ -132,6 +132,7 @@ class Application(detection.Detector):
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
         if not isinstance(output, Suspect | Trust):
             return ctx.ignore(f"expected the output Suspect or Trust, got {output!r}")
+
         node = runner_of(output.peer)
         if isinstance(output, Suspect) != (node in self.suspected):
             self.suspected ^= {node}
@@ -150,7 +151,11 @@ class Application(detection.Detector):
 
 
 class Auditor(Application):
-    """Notes the suspects at `AUDIT_MS` in `unrevoked`, and removes each one that is trusted."""
+    """An application that checks whether every suspicion is eventually withdrawn.
+
+    At `AUDIT_MS`, it copies the current suspects to `unrevoked`. It removes a node from that set
+    when the detector trusts the node again.
+    """
 
     unrevoked: frozenset[NodeId] | None = None
 
@@ -168,7 +173,7 @@ class Auditor(Application):
 
 
 def _as_reported(state: GlobalState) -> GlobalState:
-    """Keep only the applications, and so only what the detectors have reported."""
+    """Reduce a state to the applications, so that properties see only what detectors report."""
     return GlobalState(
         {application.me: application for application in state.roles(Application)}, state.emitted
     )
@@ -186,7 +191,7 @@ def _nodes(roles: Roles, kind: type[Application], down: str = "") -> tuple[Actor
 
 
 def world(roles: Roles, down: str = "") -> World:
-    """Three nodes that monitor each other. `down`: one that has crashed before the start."""
+    """Three nodes monitor each other. The node `down`, if given, is down from the start."""
     return World(
         processes=_nodes(roles, Application, down),
         properties=(
@@ -215,7 +220,7 @@ def prompt(roles: Roles) -> World:
 
 
 def slow(roles: Roles) -> World:
-    """A suspicion has to end, but may come back: `Stalls` judges whether a detector learns."""
+    """Every suspicion must end, but may recur. The stage `Stalls` tests that a detector learns."""
 
     def is_revoked(state: GlobalState) -> bool:
         """No running node is suspected for good, however long its messages take."""
@@ -226,7 +231,7 @@ def slow(roles: Roles) -> World:
 
 
 def _slow(draw: random.Random) -> Faults:
-    """Delays that vary widely, and go on doing so."""
+    """Draw message delays that vary widely throughout the run."""
     return Faults(
         delay_us=(1_000, draw.choice((400, 1_000, 4_000)) * 1_000),
         unsafe_ms=AUDIT_MS,
@@ -235,7 +240,7 @@ def _slow(draw: random.Random) -> Faults:
 
 
 def _distant(draw: random.Random) -> Faults:
-    """Round trips that always take longer than a prompt detector waits at first."""
+    """Return delays that always exceed the initial timeout of a prompt detector."""
     return Faults(delay_us=(700_000, 900_000), unsafe_ms=AUDIT_MS, heal_ms=SLOW_HEAL_MS)
 
 

@@ -18,7 +18,7 @@ FieldPath = tuple[str | int, ...]
 
 
 class Forger:
-    """Knows the values of each field of the observed messages.
+    """Forges messages from the values that each field has had in the observed messages.
 
     A field that names one of `nodes` can also be changed to the name of `traitor`.
     """
@@ -44,7 +44,7 @@ class Forger:
 
 
 def _parts(value: Any, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:
-    """Return the parts of a value at any depth. What is signed can only be replaced as a whole."""
+    """Yield each nested part of a value with its path. Signed content counts as a single part."""
     children: Iterable[tuple[str | int, Any]] = ()
     if field_names(value) and not isinstance(value, Signed | Authenticated):
         children = [(name, getattr(value, name)) for name in field_names(value)]
@@ -56,6 +56,7 @@ def _parts(value: Any, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:
 
 
 def _replaced(value: Any, path: FieldPath, new: Any) -> Any:
+    """Return a copy of `value` in which the part at `path` is `new`."""
     if not path:
         return new
     key, rest = path[0], path[1:]

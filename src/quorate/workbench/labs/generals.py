@@ -109,7 +109,7 @@ OBSERVED_STEPS_MAX = 200
 
 
 def _world(roles: Roles, order: str, faulty: str, round_ms: int = ROUND_MS) -> World:
-    """All generals run the student's code, but nothing is required of `faulty`."""
+    """Build a world in which all generals run the student's code, and `faulty` need not decide."""
 
     def all_decided(state: GlobalState) -> bool:
         """Every loyal lieutenant decides."""
@@ -122,6 +122,7 @@ def _world(roles: Roles, order: str, faulty: str, round_ms: int = ROUND_MS) -> W
         )
         for name in LIEUTENANTS
     )
+
     return World(
         processes=(
             roles.create("commander", COMMANDER, lieutenants=LIEUTENANTS, order=order),
@@ -149,10 +150,11 @@ def _vocabulary(roles: Roles) -> tuple[Message, ...]:
 
 
 def world(roles: Roles, order: str = "attack", traitor: str = "p3") -> World:
-    """The commander p1 and three lieutenants. `traitor`: one of them, or "" for none."""
+    """The commander p1 has three lieutenants. `traitor` names a general, or is "" for none."""
     base = _world(roles, order, traitor)
     if not traitor:
         return base
+
     loyal: list[NodeId] = [name for name in LIEUTENANTS if name != traitor]
     vocabulary = _vocabulary(roles)
     forger = Forger(vocabulary, (COMMANDER, *LIEUTENANTS), traitor)
@@ -162,7 +164,7 @@ def world(roles: Roles, order: str = "attack", traitor: str = "p3") -> World:
 
 
 def silent(roles: Roles, order: str = "attack", traitor: str = "p3", real: bool = False) -> World:
-    """The traitor sends nothing. `real`: rounds are long enough for real sockets."""
+    """The traitor sends nothing. With `real`, the rounds are long enough for real sockets."""
     base = _world(roles, order, traitor, REAL_ROUND_MS if real else ROUND_MS)
     return with_stopped(base, traitor)
 

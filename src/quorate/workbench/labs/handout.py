@@ -25,6 +25,7 @@ def starter_files(lab: Lab) -> dict[str, str]:
         )
         for number, stage in enumerate(lab.stages, start=1)
     ]
+
     template = Template(resources.files(__package__).joinpath("handout.md").read_text("utf-8"))
     handout = template.substitute(
         title=lab.title,

@@ -1,4 +1,4 @@
-"""Parts for the worlds of labs, which have to work with actors of any design."""
+"""Building blocks for the worlds of labs. They work with student actors of any design."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ def stopping(actor: Actor, steps: int) -> Actor:
 
 
 def with_stopped(world: World, *nodes: NodeId, after: int = 0) -> World:
-    """Return a world in which some nodes crash for good `after` some steps; see `stopping`."""
+    """Return a copy of the world in which each of `nodes` stops permanently after `after` steps."""
     actors = (
         stopping(process, after) if process.me in nodes else process for process in world.processes
     )
@@ -176,6 +176,7 @@ def _never_early_class(base: type[Actor]) -> Any:
             if (left_ms := due_ms.get(inner.timer, 0) - now_ms) > 0:
                 return self, (SetTimer(inner.timer, (left_ms, left_ms)),)
             due_ms = due_ms.drop([inner.timer])
+
         after, effects = base.step(self, event)
         for effect in effects:
             if type(effect) is SetTimer:
@@ -194,6 +195,7 @@ def _limited_class(base: type[Actor], unreachable: frozenset[NodeId]) -> Any:
             if not self.timeouts_left:
                 return self, ()
             self = msgspec.structs.replace(self, timeouts_left=self.timeouts_left - 1)
+
         after, effects = plan_of(type(self)).step(self, event)
         return after, tuple(
             effect

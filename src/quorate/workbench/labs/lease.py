@@ -192,10 +192,10 @@ def world(
     crashing: str = "",
     long_terms: bool = False,
 ) -> World:
-    """Clients c1…, three acceptors and r.
+    """The clients c1, c2, … get leases from three acceptors, and write to the resource r.
 
-    `down`: a node that stops for good `after` some steps. `crashing`: only the nodes whose names
-    begin with this may crash or pause. `long_terms`: a grant lasts 3 s instead of 200 ms.
+    The node `down` stops permanently after `after` steps. Only the nodes whose names begin with
+    `crashing` may crash or pause. With `long_terms`, a grant lasts 3 s instead of 200 ms.
     """
     base = _world(roles, clients, ACCEPTORS, LONG_TERM_MS if long_terms else TERM_MS, down)
     crashable = frozenset(actor.me for actor in base.processes if actor.me.startswith(crashing))
@@ -205,7 +205,7 @@ def world(
 def ticking(
     roles: Roles, clients: int = 3, acceptors: int = 3, long_terms: bool = False, drift: bool = True
 ) -> World:
-    """A world with clocks for walks. Without `drift`, a term has 40 ticks."""
+    """The clocks advance in ticks, as walks require. Without `drift`, a term has 40 ticks."""
     term_ms = LONG_TERM_MS if long_terms else TERM_MS
     clocks = Clocks(
         tick_ms=DRIFTING_TICK_MS if drift else term_ms // 40,
@@ -240,7 +240,7 @@ def without_resource(roles: Roles) -> World:
 
 
 def small(roles: Roles, crashes: str = "a1") -> World:
-    """Two clients and one acceptor, for the checker. `crashes`: the node that may crash once."""
+    """Two clients share one acceptor, for the checker. The node `crashes` may crash once."""
     base = _world(roles, 2, ACCEPTORS[:1], TERM_MS)
     actors = (limited(actor, timeouts=3) for actor in base.processes)
     return msgspec.structs.replace(
@@ -263,7 +263,7 @@ def _with_clocks(model: FaultModel) -> FaultModel:
 
 
 def _quiet(draw: random.Random) -> Faults:
-    """No faults, but some seconds for a client to act, even if no property waits for that."""
+    """Inject no faults, but run for three seconds, so that a client has time to misbehave."""
     return msgspec.structs.replace(_with_clocks(no_faults)(draw), unsafe_ms=3_000)
 
 

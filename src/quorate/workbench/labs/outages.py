@@ -36,7 +36,7 @@ sender that doubles its timeout without a limit waits about as long again before
 
 
 class _Outage(NamedTuple):
-    """An outage from `start_ms` on, of the links of one node, or of all links if that is None."""
+    """An outage that begins at `start_ms`, and cuts off the node `isolated`, or else every node."""
 
     world: World
     start_ms: int
@@ -102,6 +102,7 @@ class Outages(Stage, frozen=True, kw_only=True):
                 grade = violation(run.violated, run.trace)
                 return replace(grade, detail=f"{grade.detail} with an outage of {length_ms:,} ms")
             undecided += run.bounded
+
         if undecided:
             return Grade(
                 Mark.CUT_SHORT,

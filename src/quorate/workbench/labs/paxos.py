@@ -102,7 +102,7 @@ VALUES = {"p1": "red", "p2": "green", "p3": "blue"}
 
 
 def world(roles: Roles, proposers: int = 3, down: str = "", after: int = 0) -> World:
-    """Proposers p1… and three acceptors. `down`: a node that stops for good `after` some steps."""
+    """The proposers p1, p2, … use three acceptors. The node `down` stops after `after` steps."""
     values = dict(list(VALUES.items())[:proposers])
     running = {name: value for name, value in values.items() if name != down}
 
@@ -116,6 +116,7 @@ def world(roles: Roles, proposers: int = 3, down: str = "", after: int = 0) -> W
         *(roles.create("proposer", me, acceptors=ACCEPTORS, value=values[me]) for me in values),
         *(roles.create("acceptor", me, acceptors=ACCEPTORS) for me in ACCEPTORS),
     )
+
     base = World(
         processes=actors,
         properties=(
@@ -129,7 +130,10 @@ def world(roles: Roles, proposers: int = 3, down: str = "", after: int = 0) -> W
 
 
 def small(roles: Roles, retries: bool = False) -> World:
-    """Two proposers that share only a2, for the checker. Each `retries` once, or a node crashes."""
+    """Two proposers have only the acceptor a2 in common, which keeps the checker's search small.
+
+    With `retries`, each proposer may retry once. Otherwise, one node may crash.
+    """
     base = world(roles, proposers=2)
     unreachable = {"p1": ["a3"], "p2": ["a1"]}
 

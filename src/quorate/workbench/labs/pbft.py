@@ -131,7 +131,7 @@ OBSERVED_STEPS_MAX = 500
 
 
 def _world(roles: Roles, operations: dict[NodeId, str]) -> World:
-    """All replicas run the student's code, as do the clients that have an operation."""
+    """Build a world without a traitor, in which only the clients in `operations` start."""
     replicas = (
         roles.create("replica", name, replicas=REPLICAS, clients=tuple(OPERATIONS))
         for name in REPLICAS
@@ -144,6 +144,7 @@ def _world(roles: Roles, operations: dict[NodeId, str]) -> World:
     )
     requests = [(name, ordering.Requested(operation)) for name, operation in operations.items()]
     properties = (*ordering.invariants(faults=1), ordering.progress)
+
     return World(
         processes=(*replicas, *clients),
         properties=tuple(with_inputs(prop, requests) for prop in properties),
@@ -207,6 +208,7 @@ def _attacked(base: World, observed: Iterable[Envelope], traitor: NodeId, collud
                     lies["c1"][to, lie] = None
         if colluding and src in OPERATIONS and receiver not in faulty:
             lies[src][receiver, message] = None
+
     return replace(
         base,
         properties=base.properties[: -1 if colluding or traitor == PRIMARY else None],
@@ -216,8 +218,11 @@ def _attacked(base: World, observed: Iterable[Envelope], traitor: NodeId, collud
 
 
 def world(roles: Roles, traitor: str = "", colluding: bool = False, absent: str = "") -> World:
-    """Four replicas and two clients. `traitor`: a replica, or "" for none; `colluding`: the clients
-    are in league with it; `absent`: a client that never starts."""
+    """Four replicas serve two clients.
+
+    `traitor` names a faulty replica, or is "" for none. With `colluding`, the clients are in league
+    with the traitor. `absent` names a client that never starts.
+    """
     base = _world(
         roles, {name: operation for name, operation in OPERATIONS.items() if name != absent}
     )
@@ -257,7 +262,7 @@ def small(roles: Roles) -> World:
 
 
 def _late(draw: random.Random) -> Faults:
-    """Messages are duplicated, and late enough for those of a traitor to overtake them."""
+    """Draw faults that duplicate messages, and delay them so that a traitor's can overtake them."""
     return Faults(
         duplicate=draw.choice((0.0, 0.3)),
         delay=draw.choice((0.3, 1.0)),

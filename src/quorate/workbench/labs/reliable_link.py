@@ -144,7 +144,7 @@ class Consumer(Actor):
 
 
 def world(roles: Roles, senders: int = 2, items: int = 10, repeats: bool = False) -> World:
-    """Senders s1…, each with `items` for the receiver r. `repeats`: many items are equal."""
+    """The senders s1, s2, … each send `items` items to r. With `repeats`, many items are equal."""
     receiver = instance("r", "link")
     nodes = []
     for name in (f"s{number}" for number in range(1, senders + 1)):

@@ -128,7 +128,7 @@ class ClientResponse(Message, frozen=True):
 
 
 class Client(Actor):
-    """Alternates between appends and reads, and tries one replica after the other."""
+    """A client that alternates between appends and reads, and retries at the next replica."""
 
     requests: int
     reads_first: bool
@@ -184,7 +184,7 @@ def _replica(roles: Roles, name: NodeId) -> Actor:
 def world(
     roles: Roles, clients: int = 3, requests: int = 6, down: str = "", after: int = 0
 ) -> World:
-    """Three replicas, and clients c1…. `down`: one that stops for good `after` some steps."""
+    """Three replicas serve the clients c1, c2, …. The replica `down` stops after `after` steps."""
     base = _world(
         [_replica(roles, name) for name in REPLICAS],
         [Client(f"c{n + 1}", requests, n == 1, n % len(REPLICAS)) for n in range(clients)],

@@ -29,7 +29,7 @@ class StageReport(msgspec.Struct, frozen=True):
 
 
 class LabReport(msgspec.Struct, frozen=True):
-    """The grades of all stages. `lab` is None if the file could not be imported to find it out."""
+    """The grades of all stages. `lab` is None if the solution could not be imported."""
 
     lab: str | None
     file: str
@@ -65,6 +65,7 @@ class LabReport(msgspec.Struct, frozen=True):
             skipped=str(marks.count(Mark.SKIPPED)),
             time=f"{sum(stage.seconds for stage in self.stages):.3f}",
         )
+
         for stage in self.stages:
             case = ElementTree.SubElement(
                 suite, "testcase", classname=name, name=stage.stage, time=f"{stage.seconds:.3f}"
@@ -77,6 +78,7 @@ class LabReport(msgspec.Struct, frozen=True):
                 ElementTree.SubElement(case, "skipped", message=stage.detail)
             else:
                 ElementTree.SubElement(case, "system-out").text = f"{stage.mark}: {stage.detail}"
+
         ElementTree.indent(root)
         # A student's messages and exceptions may contain characters that XML 1.0 does not allow.
         text = _NOT_IN_XML.sub("?", ElementTree.tostring(root, encoding="unicode"))

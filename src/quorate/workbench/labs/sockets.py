@@ -52,6 +52,7 @@ class OnSockets(Stage, frozen=True, kw_only=True):
                 failure = run(cluster.judge(self))
             if failure is None:
                 continue
+
             if not cluster.may_be_too_slow:
                 return failure
             simulated = without_faults(file, (case,))
@@ -105,10 +106,12 @@ class _LiveRun:
             for node in self._nodes.values():
                 await node.stop()
             await self._proxy.stop()
+
         if self._errors:
             raise self._errors[0]
         if violated is None:
             return None
+
         within = "" if self._monitor.violated else f" for {stage.timeout_s:g} s"
         outputs = "; ".join(self._outputs[-OUTPUTS_SHOWN:]) or "none"
         return Grade(Mark.FAILED, f"violates {violated}{within}; last outputs: {outputs}", violated)
@@ -121,6 +124,7 @@ class _LiveRun:
             await asyncio.sleep(POLL_S)
             now = time.monotonic()
             unmet = self._monitor.unmet_eventually()
+
             if restarts and (self._outputs or unmet is None):
                 name = restarts.pop()
                 address = self._nodes[name].transport.address

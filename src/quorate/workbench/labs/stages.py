@@ -164,14 +164,17 @@ class Simulated(Stage, frozen=True, kw_only=True):
                 failures.append(run)
             elif run.bounded and not failures:
                 return _too_long(run)
+
         if not failures:
             return Grade(Mark.PASSED, f"no violation in {self.extent()}")
+
         shortest = min(failures, key=lambda run: run.steps)
         seed = shortest.seed
         header = header_for(file, self.cases[seed % len(worlds)], "sim")
         run = simulate_solution(
             worlds[seed % len(worlds)], seed, self.faults(random.Random(seed)), header
         )
+
         if run.violated != shortest.violated:
             raise ProtocolBug(
                 f"handlers must be deterministic, but a violation of {shortest.violated} could "
@@ -208,6 +211,7 @@ class Walks(Stage, frozen=True, kw_only=True):
         progress = without_faults(file)
         if not progress.mark.passes:
             return progress
+
         worlds = [self._world(file, case) for case in self.cases]
         with ExitStack() as watchers:
             for world in worlds:
@@ -215,6 +219,7 @@ class Walks(Stage, frozen=True, kw_only=True):
             return self._judge(file, self._walks(worlds))
 
     def _judge(self, file: str, walks: Iterable[tuple[Case, Walk]]) -> Grade:
+        """Grade the walks, and prefer a violated property to an exception as the failure."""
         exception: Grade | None = None
         further = 0
         for case, walk in walks:
@@ -304,6 +309,7 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
         progress = without_faults(file)
         if not progress.mark.passes:
             return progress
+
         states = 0
         bounds: dict[str, None] = {}
         gaps = []
@@ -320,9 +326,11 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
                 states_max=self.states_max,
                 reduce=self.reduce,
             )
+
             for verdict in result.verdicts:
                 if verdict.trace is not None:
                     return violation(verdict.name, verdict.trace)
+
             states += result.distinct
             bounds |= dict.fromkeys(result.bounds)
             if result.cut:
@@ -335,12 +343,14 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
                     if unmet.kind == Kind.SOMETIMES.value
                     else f"left {unmet.name!r} open ({unmet.reason})"
                 )
+
         if gaps:
             return Grade(
                 Mark.CUT_SHORT,
                 f"no violation was found, but not all schedules were checked: {len(gaps)} of "
                 f"{len(self.cases)} searches {', or '.join(dict.fromkeys(gaps))}",
             )
+
         within = f" ({'; '.join(bounds)})" if bounds else ""
         judged = "the invariants and liveness" if self.liveness else "the invariants"
         return Grade(Mark.PASSED, f"{judged} hold in all {states:,} states{within}")
@@ -383,6 +393,7 @@ class MessageCost(Stage, frozen=True, kw_only=True):
                 assert run.trace is not None  # because it has a header
                 trace = self._counted_part(run.trace, world)
                 counted.append((measure(build_diagram(trace, world.processes)).messages, trace))
+
         messages, trace = max(counted, key=lambda pair: pair[0])
         detail = f"{messages:,} messages (limit {self.messages_max:,})"
         if messages > self.messages_max:
@@ -390,6 +401,7 @@ class MessageCost(Stage, frozen=True, kw_only=True):
         return Grade(Mark.PASSED, detail)
 
     def _counted_part(self, trace: Trace, world: World) -> Trace:
+        """Return the beginning of a trace, up to the last step whose messages are counted."""
         if self.during_ms:
             end = sum(record.at_us <= self.during_ms * 1000 for record in trace.records)
         else:

@@ -90,7 +90,10 @@ class _Experiment:
         return self._run_until(is_suspected=False, limit_ms=RECOVERY_MS)
 
     def stall(self) -> int | None:
-        """Return the silence in ms after which the peer is suspected, or None if it is not."""
+        """Stall the messages, and return how many ms of silence made the observer suspect the peer.
+
+        Returns None if the peer is not suspected within `TOLERATED_MS`.
+        """
         self._links.stall()
         if not self._run_until(is_suspected=True, limit_ms=TOLERATED_MS):
             return None
@@ -131,7 +134,10 @@ def _keeps_growing(silences_ms: Sequence[int]) -> bool:
 
 
 class Stalls(Stage, frozen=True, kw_only=True):
-    """A stage that makes `observer` suspect the running `peer` again and again, in one case."""
+    """A stage that repeatedly makes `observer` suspect `peer`, although `peer` is running.
+
+    The stage must have exactly one case.
+    """
 
     observer: NodeId
     peer: NodeId
@@ -155,6 +161,7 @@ class Stalls(Stage, frozen=True, kw_only=True):
             silences_ms.append(silence_ms)
             if len(silences_ms) == STALLS_MAX or experiment.simulation.steps >= STEPS_MAX:
                 break
+
         count = len(silences_ms)
         first, middle, last = silences_ms[0], silences_ms[count // 2], silences_ms[-1]
         if _keeps_growing(silences_ms):

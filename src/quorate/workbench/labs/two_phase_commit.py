@@ -123,12 +123,12 @@ def _world(roles: Roles, names: tuple[NodeId, ...], votes_no: str) -> World:
 
 
 def world(roles: Roles, votes_no: str = "") -> World:
-    """The coordinator tm and three participants. `votes_no`: one that cannot commit."""
+    """The coordinator tm has three participants. The participant `votes_no` cannot commit."""
     return _world(roles, PARTICIPANTS, votes_no)
 
 
 def calm(roles: Roles) -> World:
-    """All participants can commit, and have to. The simulator must inject no faults."""
+    """All participants vote yes, and the transaction must commit. No faults may be injected."""
     base = world(roles)
     commits = msgspec.structs.replace(commit.nontriviality, kind=Kind.EVENTUALLY)
     return msgspec.structs.replace(
