@@ -16,7 +16,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.campaigns import Task, campaign
-from quorate.workbench.studies.lockstep import Lockstep, Seat
+from quorate.workbench.studies.lockstep import Lockstep, NodeCopy
 from support.pins import pin
 
 
@@ -28,14 +28,14 @@ class Hall:
         world = build_world("interactive_generals", "main", size)
         model = Model(world, Network.FIFO, 0)
         self.hosts, self.traitor = world.hosts(), traitor
-        self.seats = [Seat(model, number) for number in range(nodes)]
+        self.copies = [NodeCopy(model, number) for number in range(nodes)]
         self.places: list[tuple[tuple[str, ...], str]] = []
         self.vectors(None)
 
     def vectors(self, lies: dict[Any, str] | None) -> dict[NodeId, dict[NodeId, str]]:
         """The vector of each other node. None: nobody lies, and all chances to lie are recorded."""
 
-        def twist(seat: int, to: NodeId, message: Any) -> Message:
+        def tamper(copy: int, to: NodeId, message: Any) -> Message:
             place = message.path, to
             if runner_of(message.path[-1]) != self.traitor:
                 return Says(message.order, message.path)
@@ -44,10 +44,10 @@ class Hall:
                 return Says(message.order, message.path)
             return Says(lies[place], message.path)
 
-        run = Lockstep(self.seats, lambda _, to: self.hosts[to], twist)
+        run = Lockstep(self.copies, lambda _, to: self.hosts[to], tamper)
         vectors = {}
-        for seat in range(len(self.seats)):
-            process = run.actor(seat)
+        for copy in range(len(self.copies)):
+            process = run.actor(copy)
             assert isinstance(process, Process)
             collector = process.actors[0]
             assert isinstance(collector, Collector)

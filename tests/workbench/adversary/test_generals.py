@@ -18,7 +18,7 @@ from quorate.protocols.byzantine.byzantine_generals import ATTACK, RETREAT, Lieu
 from quorate.workbench.modelcheck import Result, check
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim.campaigns import Task, campaign
-from quorate.workbench.studies.lockstep import Lockstep, Seat
+from quorate.workbench.studies.lockstep import Lockstep, NodeCopy
 from support.protocols.generals import Lie, Path, decisions, slots
 
 
@@ -121,19 +121,19 @@ class Council:
         world = generals(generals=count, faults=faults, order=order, traitors="")
         model = Model(world, Network.FIFO, 0)
         self.names = [process.me for process in world.processes]
-        self.seats = [Seat(model, number) for number in range(count)]
+        self.copies = [NodeCopy(model, number) for number in range(count)]
 
     def obeyed(self, lies: Lie) -> dict[str, str]:
         """The order that each loyal lieutenant obeys."""
         liars = {path[-1] for path, _ in lies}
 
-        def twist(seat: int, to: NodeId, message: Any) -> Message | None:
-            if self.names[seat] not in liars:
+        def tamper(copy: int, to: NodeId, message: Any) -> Message | None:
+            if self.names[copy] not in liars:
                 return Says(message.order, message.path)
             said = lies.get((message.path, to), message.order)
             return None if said is None else Says(said, message.path)
 
-        run = Lockstep(self.seats, lambda _, to: self.names.index(to), twist)
+        run = Lockstep(self.copies, lambda _, to: self.names.index(to), tamper)
         return {
             name: run.actor(number).verdict()  # type: ignore[attr-defined]
             for number, name in enumerate(self.names)

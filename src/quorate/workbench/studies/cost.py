@@ -27,10 +27,10 @@ from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.traces.cost import measure
 
 SIZES = (-1, 0, 1, 2, 4)
-"""What is added to the default of a size that is not in RANGES."""
+"""The offsets from its default at which a size setting is measured, unless it is in `RANGES`."""
 
 RANGES: Mapping[str, Sequence[int]] = {"participants": range(2, 9), "faults": range(4)}
-"""The values of sizes with these names."""
+"""The values at which the size settings with these names are measured."""
 
 NODES = ("participants", "nodes", "acceptors", "senders")
 
@@ -55,7 +55,7 @@ class CostFigure(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def expected(protocol: Protocol, settings: Mapping[str, object]) -> Cost:
-    """The cost by the formula."""
+    """Return the cost that the protocol's formula predicts for these settings."""
     known = {**settings_of(protocol.worlds["main"]), **protocol.failure_free, **settings}
     return protocol.cost(**{name: known[name] for name in sizes(protocol)})
 
@@ -63,7 +63,7 @@ def expected(protocol: Protocol, settings: Mapping[str, object]) -> Cost:
 def cost_rows(
     protocol: Protocol, ranges: Mapping[str, Sequence[int]] = RANGES
 ) -> Iterator[CostFigure]:
-    """Measure failure-free runs of many sizes, without those that the world rejects."""
+    """Measure failure-free runs of many sizes, and skip the sizes that the world rejects."""
     choices = [_range(protocol, name, kind, ranges) for name, kind in sizes(protocol).items()]
     for values in itertools.product(*choices):
         try:
@@ -73,10 +73,10 @@ def cost_rows(
 
 
 def size_rows(protocol: Protocol, settings: dict[str, Any]) -> Iterator[CostFigure]:
-    """Measure the failure-free run of one size, and its write delays if participants can prepare
-    without being asked.
+    """Measure the failure-free run of one size, and yield one figure for each quantity.
 
-    Raises UsageError for a size that the world rejects.
+    If participants can prepare without being asked, the write delays of that variant are measured,
+    too. Raises UsageError for a size that the world rejects.
     """
     formula = expected(protocol, settings)
     nodes = next((settings[name] for name in NODES if name in settings), 0)
@@ -107,7 +107,7 @@ def size_rows(protocol: Protocol, settings: dict[str, Any]) -> Iterator[CostFigu
 
 
 def sizes(protocol: Protocol) -> dict[str, Any]:
-    """The settings that the formula depends on, with their types."""
+    """Return the names and types of the settings on which the cost formula depends."""
     hints = annotations_of(protocol.cost)
     return {name: kind for name, kind in hints.items() if name != "return"}
 
@@ -155,6 +155,7 @@ def cost_command(
         for entry in terminal.progress(chosen, lambda protocol: protocol.name)
         for row in cost_rows(entry)
     ]
+
     if json:
         lines = ",\n".join(msgspec.json.encode(row).decode() for row in rows)
         print(f'{{"rows": [\n{lines}\n]}}')
@@ -170,13 +171,17 @@ def cost_command(
 
 
 def _summary(chosen: Sequence[Protocol], participants: int, faults: int) -> list[CostFigure]:
-    """Show one size of each: commit protocols as asked for, the others by default."""
+    """Print the cost of each protocol at one size, and return the figures.
+
+    Settings other than `participants` and `faults` keep their default sizes.
+    """
     asked = {"participants": participants, "faults": faults}
     commit: list[CostFigure] = []
     others: list[CostFigure] = []
     for protocol in chosen:
         for settings in _shapes(protocol, asked):
             (commit if "participants" in settings else others).extend(size_rows(protocol, settings))
+
     people = f"{participants} participants"
     if commit:
         _table(f"{people}, {format_count(faults, 'fault')}", commit, _shape)
@@ -188,7 +193,7 @@ def _summary(chosen: Sequence[Protocol], participants: int, faults: int) -> list
 
 
 def _shapes(protocol: Protocol, asked: dict[str, int]) -> Iterator[dict[str, Any]]:
-    """The settings of one size, for all combinations of its boolean ones."""
+    """Yield the settings of one size, once for each combination of the boolean settings."""
     defaults = {**settings_of(protocol.worlds["main"]), **protocol.failure_free, **asked}
     choices = [
         (False, True) if kind is bool else (defaults[name],)
@@ -215,6 +220,7 @@ def _table(title: str, rows: Sequence[CostFigure], label: Callable[[CostFigure],
         mark = "*" if row.exception else ""
         run = runs.setdefault((row.protocol, label(row)), {})
         run[row.quantity] = f"{row.measured}{mark}{differs}"
+
     shown = [name for name in HEADINGS if any(name in found for found in runs.values())]
     cells = ((run, *(found.get(name, "") for name in shown)) for (_, run), found in runs.items())
     terminal.table((title, *(HEADINGS[name] for name in shown)), cells)

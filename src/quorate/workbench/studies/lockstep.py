@@ -1,7 +1,8 @@
-"""Lock-step runs: all messages take the same time, and timers expire as early as possible.
+"""Lock-step runs, in which all messages take the same time and timers expire at the earliest.
 
-So a node behaves the same in any place, as long as it receives the same messages. Seats hold nodes
-of one or more worlds, and can be connected in any way.
+In such a run, a node's behaviour depends only on the messages that it receives. A run consists of
+numbered copies of nodes. The copies may come from several worlds, and can be connected in any way.
+
 Source: the scenarios of Fischer, Lynch and Merritt, Easy Impossibility Proofs for Distributed
 Consensus Problems, Distributed Computing 1(1) 1986.
 """
@@ -55,11 +56,11 @@ STEPS_MAX = 10_000
 DELIVER, FIRE = range(2)
 
 
-class Staged(msgspec.Struct, frozen=True):
+class TraitorRun(msgspec.Struct, frozen=True):
     """A run of a world in which some nodes were traitors.
 
-    `lies`: the messages of each traitor, with their receivers. `trace`: the run, which can be
-    replayed. `violated`: the properties that it violates.
+    `lies` has the messages of each traitor, with their receivers. `trace` can be replayed, and
+    `violated` names the properties that the run violates.
     """
 
     lies: dict[NodeId, tuple[tuple[NodeId, Message], ...]]
@@ -67,69 +68,72 @@ class Staged(msgspec.Struct, frozen=True):
     violated: tuple[str, ...]
 
 
-class Seat(NamedTuple):
-    """A node of a world."""
+class NodeCopy(NamedTuple):
+    """A copy of a node in a lock-step run: the model of its world, and its index in that world."""
 
     model: Model
     process: int
 
 
-class SeatStep(NamedTuple):
-    """An event at a seat; seats have numbers."""
+class CopyStep(NamedTuple):
+    """An event of a lock-step run, with the number of the node copy that handles it."""
 
-    seat: int
+    copy: int
     event: Event
 
 
 Route = Callable[[int, NodeId], int | None]
-"""Returns the seat that gets a message from a given seat to a given name; None: nobody."""
-Twist = Callable[[int, NodeId, Any], Message | None]
-"""Returns what a seat sends to a name in place of a given message; None: nothing."""
+"""Maps the sending copy and the receiver's name to the receiving copy, or to None for nobody."""
+Tamper = Callable[[int, NodeId, Any], Message | None]
+"""Maps the sending copy, the receiver's name and a message to the message to send, or to None."""
 
 
-def honest(seat: int, to: NodeId, message: Message) -> Message:
+def honest(copy: int, to: NodeId, message: Message) -> Message:
     """Send the message unchanged, as the protocol does."""
     return message
 
 
 class Lockstep:
-    """One run of some seats. `steps`: its events, in order. `over`: whether nothing is left to do.
+    """A lock-step run of some node copies, which the constructor performs.
 
-    Raises UsageError for nodes that make random choices, and for endless runs.
+    `steps` has the events in order, and `over` says whether no event was left at the end. Raises
+    UsageError if a node makes a random choice or raises an exception, or if the run is endless.
     """
 
-    def __init__(self, seats: Sequence[Seat], route: Route, twist: Twist = honest) -> None:
-        self.steps: list[SeatStep] = []
-        self._seats = seats
+    def __init__(self, copies: Sequence[NodeCopy], route: Route, tamper: Tamper = honest) -> None:
+        self.steps: list[CopyStep] = []
+        self._copies = copies
         self._route = route
-        self._twist = twist
-        self._locals = [LocalState(seat.model.initials[seat.process]) for seat in seats]
+        self._tamper = tamper
+        self._locals = [LocalState(copy.model.initials[copy.process]) for copy in copies]
         self._due: dict[tuple[int, NodeId, Timer], tuple[int, int]] = {}  # time, number
         self._number = itertools.count().__next__
         self._heap: list[tuple[int, int, str, int, int, Event]] = []
-        for number in range(len(seats)):
+
+        for number in range(len(copies)):
             self._step(0, number, Start())
         while self._heap and self._heap[0][0] <= UNTIL_MS:
-            at_ms, kind, _, number, seat, event = heapq.heappop(self._heap)
-            if kind == DELIVER or self._rings(seat, event, number):
-                self._step(at_ms, seat, event)
+            at_ms, kind, _, number, copy, event = heapq.heappop(self._heap)
+            if kind == DELIVER or self._is_timer_current(copy, event, number):
+                self._step(at_ms, copy, event)
             if len(self.steps) > STEPS_MAX:
                 raise UsageError(f"the lock-step run did not terminate within {STEPS_MAX:,} steps")
         self.over = not self._heap
 
-    def actor(self, seat: int) -> Actor:
-        """The actor at a seat, as the run left it."""
-        return self._locals[seat].actor
+    def actor(self, copy: int) -> Actor:
+        """Return the actor of a node copy, in its state at the end of the run."""
+        return self._locals[copy].actor
 
-    def _rings(self, seat: int, event: Event, number: int) -> bool:
-        role = role_of(event, self._locals[seat].actor.me)
-        known = self._due.get((seat, role, core(event).timer))
+    def _is_timer_current(self, copy: int, event: Event, number: int) -> bool:
+        """Return whether a timeout is still valid, because its timer was not reset or cancelled."""
+        role = role_of(event, self._locals[copy].actor.me)
+        known = self._due.get((copy, role, core(event).timer))
         return known is not None and known[1] == number
 
-    def _step(self, at_ms: int, seat: int, event: Event) -> None:
-        self.steps.append(SeatStep(seat, event))
-        model, process = self._seats[seat]
-        local, effects, sent = model.apply(process, self._locals[seat], event)
+    def _step(self, at_ms: int, copy: int, event: Event) -> None:
+        self.steps.append(CopyStep(copy, event))
+        model, process = self._copies[copy]
+        local, effects, sent = model.apply(process, self._locals[copy], event)
         if local.failure:
             raise UsageError(f"{local.actor.me} raised {local.failure}")
         if local.offers:
@@ -137,79 +141,83 @@ class Lockstep:
                 f"a lock-step run requires a deterministic protocol, but {local.actor.me} "
                 "calls ctx.choose"
             )
-        self._locals[seat] = local
-        self._set_timers(at_ms, seat, effects)
-        for src, to, msg in sent:
-            self._send(at_ms, seat, src, to, msg)
 
-    def _set_timers(self, at_ms: int, seat: int, effects: Iterable[Effect]) -> None:
-        actor = self._locals[seat].actor
+        self._locals[copy] = local
+        self._set_timers(at_ms, copy, effects)
+        for src, to, msg in sent:
+            self._send(at_ms, copy, src, to, msg)
+
+    def _set_timers(self, at_ms: int, copy: int, effects: Iterable[Effect]) -> None:
+        actor = self._locals[copy].actor
         for role, effect in by_role(actor.me, effects):
             match effect:
                 case SetTimer(timer, (least, _)):
                     number = self._number()
                     when = at_ms + least
-                    self._due[seat, role, timer] = when, number
-                    ring = address(actor, role, Timeout(timer))
-                    heapq.heappush(self._heap, (when, FIRE, role, number, seat, ring))
+                    self._due[copy, role, timer] = when, number
+                    timeout = address(actor, role, Timeout(timer))
+                    heapq.heappush(self._heap, (when, FIRE, role, number, copy, timeout))
                 case CancelTimer(timer):
-                    self._due.pop((seat, role, timer), None)
+                    self._due.pop((copy, role, timer), None)
                 case _:
                     pass
 
-    def _send(self, at_ms: int, seat: int, src: NodeId, to: NodeId, msg: Message) -> None:
-        target = self._route(seat, to)
-        said = self._twist(seat, to, msg)
+    def _send(self, at_ms: int, copy: int, src: NodeId, to: NodeId, msg: Message) -> None:
+        target = self._route(copy, to)
+        said = self._tamper(copy, to, msg)
         if target is None or said is None:
             return
         event = address(self._locals[target].actor, to, Receive(src, said))
-        # Messages that reach a seat at the same time arrive in the order of the senders' names.
+        # Messages that reach a copy at the same time arrive in the order of the senders' names.
         entry = (at_ms + DELAY_MS, DELIVER, src, self._number(), target, event)
         heapq.heappush(self._heap, entry)
 
 
 @restart_on_actor_access
-def staged(
+def as_traitor_run(
     world: World,
     run: Lockstep,
     nodes: Mapping[int, int],
     traitors: frozenset[NodeId],
     header: Header,
-) -> Staged:
-    """The run as some seats saw it, in a world in which all other nodes are traitors.
+) -> TraitorRun:
+    """Rebuild what some node copies saw as a run of `world`, whose other nodes are traitors.
 
-    The traitors send what these seats received in their names. `nodes`: for each of the seats, its
-    process in the world. Raises UsageError if a traitor would have to sign for others.
+    `nodes` maps the number of each such copy to its process in the world. The traitors send the
+    messages that these copies received under the traitors' names. Raises UsageError if a traitor
+    would have to forge a signature.
     """
-    way: Path = [(nodes[step.seat], (step.event,)) for step in run.steps if step.seat in nodes]
+    path: Path = [(nodes[step.copy], (step.event,)) for step in run.steps if step.copy in nodes]
     lies: dict[NodeId, dict[tuple[NodeId, Message], None]] = {name: {} for name in sorted(traitors)}
-    for process, (event,) in way:
+    for process, (event,) in path:
         arrival = arrival_of(event, world.processes[process].me)
         if arrival is not None and arrival[0] in traitors:
             src, role, msg = arrival
             lies[src][role, msg] = None
+
     said = {name: tuple(envelopes) for name, envelopes in lies.items()}
     promised = tuple(prop for prop in world.properties if prop.kind is not Kind.SOMETIMES)
     world = msgspec.structs.replace(world, byzantine=said, properties=promised, symmetry=())
     model = Model(world, Network.FIFO, 0)
     hosts = world.hosts()
-    full: Path = [*((hosts[name], (Start(),)) for name in said), *way]
-    violated = _judged(model, way, run.over)
+    full: Path = [*((hosts[name], (Start(),)) for name in said), *path]
+
+    violated = _violated_properties(model, path, run.over)
     plain = {
         name: tuple((to, msgspec.to_builtins(msg, enc_hook=encode_hook)) for to, msg in pairs)
         for name, pairs in said.items()
     }
     header = msgspec.structs.replace(header, violated=next(iter(violated), None), lies=plain)
-    return Staged(said, Trace(header, records_of_path(model, full)), violated)
+    return TraitorRun(said, Trace(header, records_of_path(model, full)), violated)
 
 
-def _judged(model: Model, way: Path, over: bool) -> tuple[str, ...]:
-    """The properties that a run violates; if it is `over`, including those judged at the end."""
+def _violated_properties(model: Model, path: Path, over: bool) -> tuple[str, ...]:
+    """Return the properties that a run violates. Liveness is checked only if the run is `over`."""
     evaluator = Evaluator(model)
     here = [
         LocalState(initial, up=p not in model.traitors) for p, initial in enumerate(model.initials)
     ]
-    for process, (trace_event,) in way:
+    for process, (trace_event,) in path:
         here[process] = model.apply(process, here[process], trace_event)[0]
         evaluator.check_state(None, tuple(model.intern(p, local) for p, local in enumerate(here)))
     if not over:

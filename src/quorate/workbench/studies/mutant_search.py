@@ -25,8 +25,10 @@ from quorate.workbench.sim.shrinker import shrink
 
 
 class Search(msgspec.Struct, frozen=True):
-    """A mutant to look for. It is given by name, since a world cannot be sent to other
-    processes."""
+    """A request to simulate one mutant until it fails.
+
+    The mutant is given by name, because a world cannot be sent to another process.
+    """
 
     protocol: str
     mutant: str
@@ -35,10 +37,11 @@ class Search(msgspec.Struct, frozen=True):
 
 
 class SearchResult(msgspec.Struct, frozen=True, kw_only=True):
-    """The first of `seeds` seeds that finds a mutant, or None.
+    """The result of simulating one mutant with up to `seeds` seeds.
 
-    `steps` is the length of its run, `shrunk` that of the shrunk trace. A property that some run
-    must reach is violated if no seed reaches it.
+    `seed` is the first seed that catches the mutant, or None. `steps` is the length of that run,
+    and `shrunk` is its length after shrinking. A `sometimes` property counts as violated if no seed
+    satisfies it.
     """
 
     protocol: str
@@ -54,7 +57,7 @@ class SearchResult(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def searches(protocols: Iterable[str], seeds: int) -> list[Search]:
-    """Every mutant of some protocols."""
+    """Return a search for each mutant of the given protocols."""
     return [
         Search(protocol, mutant.name, seeds)
         for protocol in protocols
@@ -63,7 +66,7 @@ def searches(protocols: Iterable[str], seeds: int) -> list[Search]:
 
 
 def trial_of(protocol: str, name: str) -> tuple[Task, World]:
-    """The task of a mutant, and its world with only the property that the mutant must break."""
+    """Return a mutant's task, and its world with only the property that it must violate."""
     mutant = find_mutant(protocol, name)
     task = Task(protocol=protocol, mutant=name, settings=dict(mutant.at_large))
     world = task.build()
@@ -77,7 +80,8 @@ def search(wanted: Search) -> SearchResult:
     mutant = find_mutant(wanted.protocol, wanted.mutant)
     task, world = trial_of(wanted.protocol, wanted.mutant)
     (prop,) = world.properties
-    seed = _first(task, world, wanted.seeds)
+    seed = _first_failing_seed(task, world, wanted.seeds)
+
     steps = None
     shrunk = None
     if seed is not None and wanted.shrinks and prop.kind is not Kind.SOMETIMES:
@@ -85,6 +89,7 @@ def search(wanted: Search) -> SearchResult:
         assert run.trace is not None
         steps = len(run.trace.records)
         shrunk = shrink(run.trace).after
+
     return SearchResult(
         protocol=wanted.protocol,
         mutant=mutant.name,
@@ -99,7 +104,11 @@ def search(wanted: Search) -> SearchResult:
     )
 
 
-def _first(task: Task, world: World, seeds: int) -> int | None:
+def _first_failing_seed(task: Task, world: World, seeds: int) -> int | None:
+    """Return the first seed that violates the world's only property, or None.
+
+    If no seed satisfies a `sometimes` property, the result is the last seed.
+    """
     (prop,) = world.properties
     for seed in range(seeds):
         run = task.run(seed, world)
@@ -111,8 +120,10 @@ def _first(task: Task, world: World, seeds: int) -> int | None:
 
 
 def find_all(work: Sequence[Search], executor: Executor | None, json: bool) -> int:
-    """Search for mutants, and report how many seeds each took. Returns 2 if seeds did not suffice
-    for some."""
+    """Run the searches, and print how many seeds each one took.
+
+    Returns the exit code, which is 2 if a mutant was not caught or the user interrupted.
+    """
     found: list[SearchResult] = []
     with closing(spread(search, work, executor)) as results:
         try:
@@ -121,6 +132,7 @@ def find_all(work: Sequence[Search], executor: Executor | None, json: bool) -> i
             )
         except KeyboardInterrupt:
             terminal.warn(f"interrupted after {len(found)} of {len(work)} searches")
+
     if json:
         terminal.print_json(found)
     else:
@@ -139,6 +151,7 @@ def show(found: Sequence[SearchResult]) -> None:
         for result in found
     ]
     terminal.table(("mutant", "seeds", "steps"), rows)
+
     missed = [f"{result.protocol} {result.mutant}" for result in found if result.seed is None]
     print(f"{len(found) - len(missed)} of {len(found)} found by seeds.")
     if missed:

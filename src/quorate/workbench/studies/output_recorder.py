@@ -17,12 +17,12 @@ class OutputRecorder(Monitor):
         self._simulation = simulation
 
     def output(self, node: NodeId, output: Output) -> None:
-        """A node emitted an output, now."""
+        """Record a node's output with the current virtual time."""
         self.outputs.append((self._simulation.now_us, node, output))
 
 
 def recorded(world: World, seed: int, faults: Faults) -> tuple[Simulation, OutputRecorder]:
-    """A simulation that has started, and the recorder of its outputs."""
+    """Start a simulation, and return it together with the recorder of its outputs."""
     simulation = Simulation(world, seed, faults)
     recorder = OutputRecorder(world, simulation)
     simulation.monitor = recorder

@@ -38,10 +38,10 @@ SEEDS = 100
 
 
 class DecisionTimes(msgspec.Struct, frozen=True):
-    """Virtual time until the first decision with one timeout, over all seeds.
+    """The virtual time until the first decision, for one timeout and over all seeds.
 
-    Runs without a decision count with the limit. `low_ms` and `high_ms` are the first and the ninth
-    decile; `deliveries` is the mean number of messages.
+    A run without a decision counts as taking `LIMIT_MS`. `low_ms` and `high_ms` are the 10th and
+    90th percentiles, and `deliveries` is the mean number of messages.
     """
 
     timeout_ms: int
@@ -54,7 +54,7 @@ class DecisionTimes(msgspec.Struct, frozen=True):
 
 
 class TimeoutFigures(msgspec.Struct, frozen=True):
-    """What `--json` prints. `delay_ms` is the mean delay of a message."""
+    """The results that `--json` prints. `delay_ms` is the mean delay of a message."""
 
     delay_ms: float
     loss: float
@@ -67,11 +67,11 @@ def _decided(state: GlobalState) -> bool:
 
 
 UNDECIDED = always("undecided", lambda state: not _decided(state))
-"""The first decision violates it, which ends the run."""
+"""An invariant that the first decision violates, so that the run ends there."""
 
 
 def sweep(seeds: int = SEEDS, timeouts_ms: Sequence[int] = TIMEOUTS_MS) -> Iterator[DecisionTimes]:
-    """Measure one timeout after the other."""
+    """Measure the time to a decision for each of the timeouts."""
     for timeout_ms in timeouts_ms:
         world = rivals(timeout_ms)
         runs = [_run(world, seed) for seed in range(seeds)]
@@ -88,7 +88,7 @@ def sweep(seeds: int = SEEDS, timeouts_ms: Sequence[int] = TIMEOUTS_MS) -> Itera
 
 
 def rivals(timeout_ms: int) -> World:
-    """Three proposers and five acceptors; each timeout is drawn from one to two `timeout_ms`."""
+    """Build three proposers and five acceptors, with timeouts of one to two times `timeout_ms`."""
     world = build_world("paxos", settings=_settings(timeout_ms))
     return msgspec.structs.replace(world, properties=(UNDECIDED,))
 
@@ -161,7 +161,7 @@ def show(rows: Sequence[DecisionTimes]) -> None:
 
 
 def draw(rows: Sequence[DecisionTimes], path: Path) -> None:
-    """Draw times against timeouts, both logarithmic."""
+    """Plot the time to a decision against the timeout, on logarithmic axes."""
     with log_log(
         path, "timeout of a proposer, at least, ms", "time until some node decides, ms"
     ) as axes:

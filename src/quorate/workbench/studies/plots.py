@@ -1,4 +1,4 @@
-"""Pictures of measurements. The same figures give the same bytes."""
+"""Plots of measurements. The same data always produces the same file."""
 
 from __future__ import annotations
 
@@ -12,28 +12,30 @@ from quorate.errors import UsageError
 
 
 def check_can_plot(path: Path | None) -> Path | None:
-    """The callback of an option --plot. Without matplotlib, it raises UsageError before the
-    measurement has begun."""
+    """Return `path`, or raise UsageError if a plot is requested and matplotlib is missing.
+
+    The `--plot` options use this callback, so that they fail before a long measurement begins.
+    """
     if path is not None and find_spec("matplotlib") is None:
         raise UsageError("--plot requires matplotlib; run: pip install 'quorate[lab]'")
     return path
 
 
 @contextmanager
-def log_log(path: Path, across: str, up: str) -> Iterator[Any]:
-    """Axes to draw on, both logarithmic and with these labels; see `picture`."""
+def log_log(path: Path, x_label: str, y_label: str) -> Iterator[Any]:
+    """Yield logarithmic axes with the given labels, and then save the plot to `path`."""
     with picture(path, (7, 5)) as figure:
         axes = figure.add_subplot(xscale="log", yscale="log")
         yield axes
-        axes.set_xlabel(across)
-        axes.set_ylabel(up)
+        axes.set_xlabel(x_label)
+        axes.set_ylabel(y_label)
         axes.grid(alpha=0.3)
         axes.legend()
 
 
 @contextmanager
 def picture(path: Path, inches: tuple[float, float]) -> Iterator[Any]:
-    """A figure to draw on, which is then written, in the format of its name."""
+    """Yield a figure to draw on, and then save it in the format that `path`'s suffix names."""
     import matplotlib as mpl
     from matplotlib.figure import Figure
 

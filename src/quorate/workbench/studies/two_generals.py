@@ -28,8 +28,7 @@ CHAIN_ROUNDS = 3
 
 
 class Indistinguishable(msgspec.Struct, frozen=True):
-    """Two runs in which one general, `by`, has the same history: `less` lacks a letter of
-    `more`."""
+    """Two runs that the general `by` cannot tell apart, although `less` loses one more letter."""
 
     more: Pattern
     less: Pattern
@@ -37,7 +36,7 @@ class Indistinguishable(msgspec.Struct, frozen=True):
 
 
 def histories(pattern: Pattern) -> tuple[int, int]:
-    """The final history of each general, as a number that is equal for equal histories."""
+    """Return a number for each general's final history. Equal histories get equal numbers."""
     known: list[object] = ["ordered to attack", "not ordered"]
     for to_b, to_a in pattern:
         a, b = known
@@ -53,13 +52,13 @@ def _number(history: object) -> int:
 
 
 def patterns(rounds: int) -> Iterator[Pattern]:
-    """Every pattern of loss."""
+    """Return every pattern of delivered and lost letters for this number of rounds."""
     fates = [(to_b, to_a) for to_b in (True, False) for to_a in (True, False)]
     return product(fates, repeat=rounds)
 
 
 def chain(rounds: int) -> tuple[Indistinguishable, ...]:
-    """Lead from the run in which every letter arrives to the one in which none does.
+    """Return a chain of runs that leads from all letters arriving to none arriving.
 
     Each step drops the last letter that arrives, which its writer cannot notice. Raises
     AssertionError if the writer notices, which would refute the theorem.
@@ -75,9 +74,9 @@ def chain(rounds: int) -> tuple[Indistinguishable, ...]:
 
 
 def without_last(pattern: Pattern) -> tuple[Pattern, int] | None:
-    """A pattern without the last letter that arrives, and its writer; None if no letter arrives.
+    """Drop the last letter that arrives, and return the new pattern and the letter's writer.
 
-    Of two letters in one round, b's counts as the last.
+    Returns None if no letter arrives. If both letters of a round arrive, b's counts as the last.
     """
     for index in range(len(pattern) - 1, -1, -1):
         to_b, to_a = pattern[index]
@@ -89,9 +88,9 @@ def without_last(pattern: Pattern) -> tuple[Pattern, int] | None:
 
 
 def groups(runs: Iterable[Pattern]) -> int:
-    """The number of groups of runs, where runs that one general cannot tell apart are in one group.
+    """Count the groups of runs, where runs that a general cannot tell apart share a group.
 
-    If there is one group, generals that agree in every run do the same in every run.
+    If there is only one group, generals that agree in every run do the same in every run.
     """
     parent: dict[tuple[int, int], tuple[int, int]] = {}
 
@@ -107,7 +106,7 @@ def groups(runs: Iterable[Pattern]) -> int:
 
 
 def report() -> Iterator[str]:
-    """The result of the search, line by line."""
+    """Run the search, and yield the lines of its report."""
     for rounds in range(1, ROUNDS_MAX + 1):
         yield (
             f"{format_count(rounds, 'round')}, {4**rounds:,} patterns of loss: "
@@ -123,7 +122,7 @@ def report() -> Iterator[str]:
 
 
 def _drawn(pattern: Pattern) -> str:
-    """A pair of dots for each round, filled if a's or b's letter arrives."""
+    """Format a pattern as two dots per round. A dot is filled if its letter arrives."""
     return " ".join(
         "".join("●" if arrives else "○" for arrives in arrivals) for arrivals in pattern
     )

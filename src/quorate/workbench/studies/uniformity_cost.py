@@ -44,10 +44,10 @@ ORDERED = {"nodes": NODES, "crashing": 0, "messages": MESSAGES}
 
 
 class Flavour(msgspec.Struct, frozen=True):
-    """A way to deliver messages in one order.
+    """One variant of totally ordered delivery in the comparison.
 
-    `sizes` are the settings that its cost depends on; `load` those with which one node multicasts
-    one message after the other.
+    `sizes` has the settings on which the cost formula depends. `load` has the settings for
+    measuring latency, with which one node multicasts a series of messages.
     """
 
     name: str
@@ -111,7 +111,7 @@ class DeliveryCost(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UniformityFigures(msgspec.Struct, frozen=True):
-    """What `--json` prints: one row for each flavour, over `seeds` runs of `messages` each."""
+    """The results that `--json` prints, with one row for each flavour of ordered delivery."""
 
     nodes: int
     seeds: int
@@ -121,7 +121,7 @@ class UniformityFigures(msgspec.Struct, frozen=True):
 
 
 def compare(seeds: int = SEEDS) -> Iterator[DeliveryCost]:
-    """Measure one flavour after the other."""
+    """Measure the cost and the latency of each flavour of ordered delivery."""
     for flavour in FLAVOURS:
         runs = seeds * (MESSAGES if flavour.protocol == "paxos" else 1)
         times = sorted(time for seed in range(runs) for time in _latencies(flavour, seed))
@@ -140,7 +140,7 @@ def compare(seeds: int = SEEDS) -> Iterator[DeliveryCost]:
 
 
 def _latencies(flavour: Flavour, seed: int) -> list[int]:
-    """The latency of each message of a run, in µs."""
+    """Simulate one run, and return the latency of each message in µs."""
     world = build_world(flavour.protocol, settings=flavour.load)
     simulation, recorder = recorded(msgspec.structs.replace(world, properties=()), seed, FAULTS)
     for second in range(1, LIMIT_S + 1):
@@ -153,7 +153,7 @@ def _latencies(flavour: Flavour, seed: int) -> list[int]:
 
 
 def _served(outputs: list[tuple[int, NodeId, Output]]) -> list[int]:
-    """The time from each multicast to its delivery at the sender."""
+    """Return the time from each multicast to its delivery at the sender, in µs."""
     asked: dict[tuple[NodeId, str | bytes], int] = {}
     latencies: dict[tuple[NodeId, str | bytes], int] = {}
     for at_us, node, output in outputs:
@@ -167,7 +167,7 @@ def _served(outputs: list[tuple[int, NodeId, Output]]) -> list[int]:
 
 
 def _busiest(flavour: Flavour) -> int:
-    """The number of messages that the busiest node sends and receives in a failure-free run."""
+    """Count the messages that the busiest node sends and receives in a failure-free run."""
     protocol = find(flavour.protocol)
     diagram = failure_free_diagram(protocol, flavour.sizes)
     return max(loads(diagram, expected(protocol, flavour.sizes).counted).values())
@@ -247,6 +247,7 @@ def draw(rows: Sequence[DeliveryCost], path: Path) -> None:
             at = [-names.index(row.flavour) + (0.0 if uniform else 0.25) for row in chosen]
             axes.barh(at, [row.p50_ms for row in chosen], 0.25, color=colour, label=label)
             axes.plot([row.p99_ms for row in chosen], at, "|", color=colour, markersize=12)
+
         axes.set_yticks([-place for place in range(len(names))], names)
         axes.set_xlabel("ms until a sender knows the place of its message: median, and 99 %")
         axes.grid(alpha=0.3, axis="x")

@@ -108,9 +108,9 @@ ORDERS = ("attack", "retreat")
 def test_oral_messages_are_refuted_by_one_lie() -> None:
     scene = refuted(scenes("byzantine_generals", "three", ORDERS))
     assert scene is not None
-    assert scene.staged is not None
-    assert (scene.traitor, scene.staged.violated) == ("p3", ("agreement", "obedience"))
-    assert [(to, repr(msg)) for to, msg in scene.staged.lies["p3"]] == [("p2", "3:1:retreat")]
+    assert scene.run is not None
+    assert (scene.traitor, scene.run.violated) == ("p3", ("agreement", "obedience"))
+    assert [(to, repr(msg)) for to, msg in scene.run.lies["p3"]] == [("p2", "3:1:retreat")]
 
 
 def test_the_judged_pairs_are_neighbours_in_the_ring() -> None:
@@ -141,11 +141,11 @@ def test_a_protocol_in_a_file_is_refuted_by_a_run_that_can_be_replayed(
     path.write_text(text)
     scene = refuted(scenes(str(path)))
     assert scene is not None
-    assert scene.staged is not None
-    assert (scene.traitor, scene.staged.violated) == (traitor, violated)
-    assert len(scene.staged.lies[traitor]) == lies
-    scene.staged.trace.write(trace)
-    header = scene.staged.trace.header
+    assert scene.run is not None
+    assert (scene.traitor, scene.run.violated) == (traitor, violated)
+    assert len(scene.run.lies[traitor]) == lies
+    scene.run.trace.write(trace)
+    header = scene.run.trace.header
     world = world_of(header)
     again = replay(world, read_trace(trace, messages_of(world.processes)))
     assert (again.violated, again.difference) == (violated[0], None)
@@ -153,7 +153,7 @@ def test_a_protocol_in_a_file_is_refuted_by_a_run_that_can_be_replayed(
 
 def test_with_signatures_the_traitor_would_have_to_sign_for_the_commander() -> None:
     found = scenes("signed_generals", "three", ORDERS)
-    assert not any(scene.staged and scene.staged.violated for scene in found)
+    assert not any(scene.run and scene.run.violated for scene in found)
     for scene in found:
         loyal = "p1" in scene.loyal
         assert bool(scene.obstacle) is loyal

@@ -44,11 +44,11 @@ ROWS = {
     "converged": "all read the same at the end",
 }
 LIVE = Plan(calls=40, cut=10, mend=20, reads=12, pace_ms=150)
-"""For real time, with margins for a busy machine."""
+"""The plan for real processes, which leaves enough time for a busy machine."""
 
 
 class CapFigures(msgspec.Struct, frozen=True):
-    """What `--json` prints."""
+    """The results of the CAP experiment, as `--json` prints them."""
 
     plan: Plan
     runs: int
@@ -69,7 +69,7 @@ def cap(runs: int | None, live: bool, plot: Path | None, json: bool) -> int:
 
 
 def measure(runs: int, plan: Plan, live: bool = False) -> CapFigures:
-    """Run every store with seeds 0, 1, …, each of which draws other calls."""
+    """Run every store `runs` times. Each run has its own seed, and so different calls."""
     transcripts = []
     with terminal.ticker() as tick:
         for seed in range(runs):
@@ -87,7 +87,7 @@ def measure(runs: int, plan: Plan, live: bool = False) -> CapFigures:
 
 
 def show(figures: CapFigures) -> None:
-    """The figures as a table."""
+    """Print the results as a table, with one column for each store."""
     plan = figures.plan
     where = "processes of this machine" if figures.live else "simulated sites"
     terminal.say(
@@ -96,6 +96,7 @@ def show(figures: CapFigures) -> None:
         "is partitioned: two of them are the majority, the third is the minority."
     )
     print()
+
     lines = [
         (f"served {words}, {side}", *(f"{row.served[side][phase]:.0%}" for row in figures.rows))
         for phase, words in PHASES.items()
@@ -108,6 +109,7 @@ def show(figures: CapFigures) -> None:
     lines.append(("writes reordered", *(f"{row.moved:,}" for row in figures.rows)))
     lines.append(("served writes that are lost", *(f"{row.lost:,}" for row in figures.rows)))
     terminal.table(("", *(row.kind for row in figures.rows)), lines)
+
     print()
     terminal.say(
         "; ".join(f"{row.kind}: {row.protocol}" for row in figures.rows) + " with votes=2."
@@ -120,7 +122,7 @@ def _held(row: StoreResult, name: str, runs: int) -> str:
 
 
 def draw(figures: CapFigures, path: Path) -> None:
-    """Draw what share of calls is served on each side, over time, a row for each store."""
+    """Plot the share of served calls over time, for each store and each side of the partition."""
     plan = figures.plan
     with picture(path, (7, 6)) as figure:
         every = figure.subplots(len(figures.rows), sharex=True)
@@ -134,6 +136,7 @@ def draw(figures: CapFigures, path: Path) -> None:
             axes.set_title(f"{row.kind}: {row.protocol}", loc="left", fontsize="medium")
             axes.set_ylim(-8, 108)
             axes.set_yticks((0, 50, 100))
+
         every[0].legend(loc="lower right")
         figure.supylabel("calls served, %", fontsize="medium")
         every[-1].set_xlabel("time, s; the network is cut where it is grey")

@@ -56,7 +56,7 @@ class Transcriber(Observer, frozen=True):
     transcript: Transcript = ()
 
     def see(self, node: NodeId, output: Output) -> Transcriber:
-        """See Observer."""
+        """Return a copy of this observer with the output appended to its transcript."""
         return Transcriber(self.me, (*self.transcript, (node, output)))
 
 
@@ -73,7 +73,7 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     pace_ms: int = 100
 
     def tasks(self, seed: int) -> tuple[tuple[Task, ...], ...]:
-        """The calls of each client."""
+        """Draw the calls of each client from the seed."""
         draw = random.Random(f"{seed}/cap")
         return tuple(self._tasks(draw, f"c{site}") for site in range(1, SITES + 1))
 
@@ -89,10 +89,11 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Call(msgspec.Struct, frozen=True):
-    """A client's call: was it served before the next one, and in which phase of the network?
+    """A client's call, with the phase of the network in which it was made.
 
-    If the phase changed in the meantime, a call without a response counts as made during the
-    partition, and one with a response as made outside it.
+    `served` says whether the response arrived before the client's next call. If the phase changed
+    while the call was open, a call without a response counts as made during the partition, and a
+    call with a response counts as made outside the partition.
     """
 
     client: NodeId
@@ -102,7 +103,7 @@ class Call(msgspec.Struct, frozen=True):
 
 
 def calls_of(transcript: Transcript) -> list[Call]:
-    """Every call of a run."""
+    """Return all calls that the clients made in a run."""
     phase = BEFORE
     calls = list[Call]()
     made: Counter[NodeId] = Counter()
@@ -121,13 +122,14 @@ def calls_of(transcript: Transcript) -> list[Call]:
         if isinstance(output, Called):
             made[node] += 1
             begun[node] = phase
+
     for client in tuple(begun):
         end(client, False)
     return calls
 
 
 def history_of(transcript: Transcript) -> tuple[RecordedOperation, ...]:
-    """The operations of the clients."""
+    """Return the clients' operations in the form that the consistency checkers read."""
     history = History("history")
     for node, output in transcript:
         history = history.see(node, output)
@@ -135,9 +137,9 @@ def history_of(transcript: Transcript) -> tuple[RecordedOperation, ...]:
 
 
 class Guarantees(msgspec.Struct, frozen=True, kw_only=True):
-    """Verdicts on one run: "holds", "violated" or "unknown".
+    """The verdicts on one run, each of which is "holds", "violated" or "unknown".
 
-    `moved` and `lost` count served writes that changed places in the order, or are lost.
+    `moved` counts the acknowledged writes that were reordered, and `lost` those that were lost.
     """
 
     linearizable: str
@@ -149,14 +151,14 @@ class Guarantees(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def guarantees(transcript: Transcript) -> Guarantees:
-    """Check one run."""
+    """Check which consistency guarantees held in one run."""
     operations = history_of(transcript)
     lost = {(f.key, value) for _, f in transcript if isinstance(f, Conflict) for value in f.lost}
     return Guarantees(
         linearizable=check_history(operations, Register()).verdict,
         sequential=check_sequential(operations).verdict,
-        sessions=_verdict(_keep_what_they_saw(transcript)),
-        converged=_verdict(_agree_in_the_end(operations)),
+        sessions=_verdict(_session_guarantees_hold(transcript)),
+        converged=_verdict(_has_converged(operations)),
         moved=_moved(transcript),
         lost=len(lost),
     )
@@ -166,17 +168,19 @@ def _verdict(holds: bool) -> str:
     return "holds" if holds else "violated"
 
 
-def _keep_what_they_saw(transcript: Transcript) -> bool:
-    """The four session guarantees.
+def _session_guarantees_hold(transcript: Transcript) -> bool:
+    """Return whether the four session guarantees held in a run.
 
-    Where replicas output the writes they hold, these are checked. Elsewhere there is one sequence
-    of versions, and a client loses a value if it reads after a conflict that dropped it.
+    Bayou's replicas report the writes that they hold, so the guarantees are checked directly. In
+    the other stores, a guarantee is violated if a client reads a key after a conflict has discarded
+    a value of that key that the client had read or written.
     """
     if any(isinstance(output, Held) for _, output in transcript):
         sessions = Sessions("sessions")
         for node, output in transcript:
             sessions = sessions.see(node, output)
         return not sessions.broken.intersection(guarantee.name for guarantee in bayou.SESSIONS)
+
     saw: dict[NodeId, set[tuple[Value, Value]]] = {}
     lost: set[tuple[Value, Value]] = set()
     called: dict[NodeId, Called] = {}
@@ -195,15 +199,15 @@ def _keep_what_they_saw(transcript: Transcript) -> bool:
     return True
 
 
-def _agree_in_the_end(operations: Iterable[RecordedOperation]) -> bool:
-    """Return whether the last reads of each key returned the same to all clients."""
+def _has_converged(operations: Iterable[RecordedOperation]) -> bool:
+    """Return whether all clients got the same value from their last read of each key."""
     reads = [op for op in operations if op.name == "read" and op.returned is not None]
     last = {(op.process, op.key): op.result for op in reads}
     return len({(key, result) for (_, key), result in last.items()}) == len(KEYS)
 
 
 def _moved(transcript: Transcript) -> int:
-    """The number of writes that some replica undid after the partition, to apply others first."""
+    """Count the writes that some replica undid after the partition, to apply others first."""
     held: dict[NodeId, tuple[Dot, ...]] = {}
     moved: set[Dot] = set()
     healed = False
@@ -259,8 +263,12 @@ class StoreResult(msgspec.Struct, frozen=True, kw_only=True):
     series: dict[str, list[float]]
 
     def is_as_expected(self, runs: int) -> bool:
-        """Return whether the store either stays consistent and rejects the minority's calls, or
-        serves them and is inconsistent: for a while (AP), or until somebody repairs it (CA)."""
+        """Return whether the store behaved as its kind predicts.
+
+        A consistent store rejects the minority's calls during the partition, and stays
+        linearizable. The AP and CA stores serve those calls, and lose linearizability. Of these
+        two, only the AP store keeps the session guarantees.
+        """
         rejects = self.served["minority"][DURING] == 0
         if self.kind in ("AP", "CA"):
             kept = self.holds["sessions"] == runs
@@ -279,6 +287,7 @@ def summed_up(store: Store, runs: Sequence[Transcript]) -> StoreResult:
     by_side = {
         side: [call for call in calls if call.client in clients] for side, clients in SIDES.items()
     }
+
     return StoreResult(
         kind=store.kind,
         protocol=store.protocol,

@@ -24,9 +24,10 @@ async def run_all(plan: Plan, seed: int) -> list[Transcript]:
 
 
 async def run_store(store: Store, plan: Plan, seed: int) -> Transcript:
-    """Run a store in real time. The network is cut, and healed, once all clients have got so far.
+    """Run a store on real processes, and return its outputs.
 
-    Raises TimeoutError if that takes more than five minutes.
+    The network is cut when all clients have made `plan.cut` calls, and healed when they have made
+    `plan.mend` calls. Raises TimeoutError if the run takes more than five minutes.
     """
     sites = store.sites(plan.tasks(seed), plan.pace_ms)
     calls = Counter[NodeId]()

@@ -62,7 +62,7 @@ class ProcessGroup:
         self._pipes: dict[NodeId, Connection] = {}
         self._processes: list[subprocess.Popen[bytes]] = []
         self._ready = asyncio.Event()
-        self._waits = {actor.me for actor in actors}
+        self._not_ready = {actor.me for actor in actors}
         self._ended: NodeId | None = None
         self._user: asyncio.Task[Any] | None = None
 
@@ -80,6 +80,7 @@ class ProcessGroup:
         await self.switch.start()
         cluster = Cluster(f"ensemble-{secrets.token_hex(4)}", secrets.token_bytes(32))
         hosts = {role.me: actor.me for actor in self._actors for role in roles_of(actor)}
+
         for actor in self._actors:
             mine, theirs = Pipe()
             command = [sys.executable, "-m", __name__, str(theirs.fileno())]
@@ -88,30 +89,32 @@ class ProcessGroup:
             self._pipes[actor.me] = mine
             peers = self.switch.peers(actor.me)
             mine.send(ProcessSpec(actor, self._directory / actor.me, cluster, peers, hosts))
-            asyncio.get_running_loop().add_reader(mine.fileno(), self._hear, actor.me, mine)
+            asyncio.get_running_loop().add_reader(mine.fileno(), self._receive, actor.me, mine)
+
         await self._ready.wait()
         for pipe in self._pipes.values():
             pipe.send(None)
 
-    def _hear(self, node: NodeId, pipe: Connection) -> None:
+    def _receive(self, node: NodeId, pipe: Connection) -> None:
         """Handle what a process sends: that it is ready, its address, or an output."""
         try:
-            said = pipe.recv()
+            message = pipe.recv()
         except (EOFError, ConnectionError):
             asyncio.get_running_loop().remove_reader(pipe.fileno())
             if self._ended is None and self._user is not None:
                 self._ended = node
                 self._user.cancel()
             return
-        if said is None:
-            self._waits.discard(node)
-            if not self._waits:
+
+        if message is None:
+            self._not_ready.discard(node)
+            if not self._not_ready:
                 self._ready.set()
-        elif len(said) == 2:
-            self.switch.register(node, said)
+        elif len(message) == 2:
+            self.switch.register(node, message)
         else:
-            self.emitted.append(said)
-            self._on_output(said[1], said[2])
+            self.emitted.append(message)
+            self._on_output(message[1], message[2])
 
     def note(self, role: NodeId, output: Output) -> None:
         """Record an output from outside the processes."""
@@ -123,12 +126,14 @@ class ProcessGroup:
         for pipe in self._pipes.values():
             loop.remove_reader(pipe.fileno())
             pipe.close()
+
         for process in self._processes:
             try:
                 await loop.run_in_executor(None, process.wait, END_S)
             except subprocess.TimeoutExpired:
                 process.kill()
                 process.wait()
+
         await self.switch.stop()
         self.emitted.sort(key=lambda entry: entry[0])
         if kind is asyncio.CancelledError and self._ended is not None and self._user is not None:
@@ -136,8 +141,12 @@ class ProcessGroup:
             raise StorageError(f"process of {self._ended} exited unexpectedly")
 
 
-def play(pipe: Connection) -> None:
-    """Run one process. It reports that it is ready, starts when told to, and ends with the pipe."""
+def run_child(pipe: Connection) -> None:
+    """Run one node in a child process.
+
+    The child reports that it is ready, starts when the parent tells it to, and stops when the pipe
+    closes.
+    """
     spec: ProcessSpec = pipe.recv()
 
     def on_output(role: NodeId, output: Output) -> None:
@@ -169,4 +178,4 @@ def play(pipe: Connection) -> None:
 
 if __name__ == "__main__":
     with contextlib.suppress(EOFError, KeyboardInterrupt):
-        play(Connection(int(sys.argv[1])))
+        run_child(Connection(int(sys.argv[1])))

@@ -33,7 +33,7 @@ WARM_MS = 1_500
 """The time of the first call, by which a leader is elected."""
 
 Task = tuple[str, str | None]
-"""Write this value to this key; None: read it."""
+"""A key and the value to write to it. If the value is None, the key is read instead."""
 
 
 def keep_pace(ctx: Context, timer: str, calls_left: int, pace_ms: int) -> None:
@@ -88,7 +88,7 @@ class Caller(Actor):
         ctx.send(self.machine, Ask(self.number, key, value))
 
     def on_response(self, ctx: Context, src: NodeId, m: Response) -> None:
-        """Take the first response: all machines send one."""
+        """Complete the open call with its first response. Every state machine sends one."""
         if not self.open or m.number != self.number:
             return ctx.ignore("not the current call")
         self.open = False
@@ -107,7 +107,7 @@ class Machine(Actor):
         ctx.broadcast(self.replicas, multi_paxos.Propose(command))
 
     def on_chosen(self, ctx: Context, src: NodeId, m: multi_paxos.Chosen) -> None:
-        """Ignore it: the log reports the same, in order."""
+        """Ignore the notification, because the log reports the same decisions in order."""
         ctx.ignore("applied from the log")
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
@@ -123,7 +123,7 @@ class Machine(Actor):
 
 
 def consistent(tasks: tuple[tuple[Task, ...], ...], pace_ms: int) -> list[Actor]:
-    """Multi-Paxos."""
+    """Return the roles of the CP store, which is a state machine on Multi-Paxos."""
     sites = range(1, len(tasks) + 1)
     logs = Majority(tuple(instance(f"s{site}", "log") for site in sites))
     roles: list[Actor] = []
@@ -138,7 +138,7 @@ def consistent(tasks: tuple[tuple[Task, ...], ...], pace_ms: int) -> list[Actor]
 
 
 class Session(bayou.Session):
-    """A session that does not wait for the last response."""
+    """A Bayou session that makes calls at a steady pace, without waiting for responses."""
 
     pace_ms: int = 0
 
@@ -150,11 +150,11 @@ class Session(bayou.Session):
         bayou.Session.on_timer(self, ctx, timer)
 
     def pause(self, ctx: Context) -> None:
-        """The timer sees to the next call."""
+        """Do nothing, because `keep_pace` has already scheduled the next call."""
 
 
 def available(tasks: tuple[tuple[Task, ...], ...], pace_ms: int) -> list[Actor]:
-    """Bayou; the primary is on the first site."""
+    """Return the roles of the AP store, which is Bayou with its primary on the first site."""
     written = [
         tuple(
             bayou.Task(key, () if new is None else (bayou.Change(key, new),)) for key, new in mine
@@ -170,11 +170,11 @@ def available(tasks: tuple[tuple[Task, ...], ...], pace_ms: int) -> list[Actor]:
     ]
 
 
-# Both, as long as a silent replica has stopped.
+# Consistent and available, but only if every silent replica has really stopped.
 
 
 class Client(read_one_write_all.Client):
-    """A client that does not wait for the last response."""
+    """A client that makes calls at a steady pace, without waiting for responses."""
 
     pace_ms: int = 0
 
@@ -186,11 +186,11 @@ class Client(read_one_write_all.Client):
         read_one_write_all.Client.on_timer(self, ctx, timer)
 
     def pause(self, ctx: Context) -> None:
-        """The timer sees to the next call."""
+        """Do nothing, because `keep_pace` has already scheduled the next call."""
 
 
 def both(tasks: tuple[tuple[Task, ...], ...], pace_ms: int, votes: int = 1) -> list[Actor]:
-    """Read one, write all available."""
+    """Return the roles of the CA store, which reads one replica and writes all available ones."""
     sites = range(1, len(tasks) + 1)
     quorum = Threshold(tuple(f"s{site}" for site in sites), votes)
     timeout_ms = (pace_ms * 4 // 10, pace_ms * 4 // 10)
@@ -202,19 +202,19 @@ def both(tasks: tuple[tuple[Task, ...], ...], pace_ms: int, votes: int = 1) -> l
 
 
 def voting(tasks: tuple[tuple[Task, ...], ...], pace_ms: int) -> list[Actor]:
-    """Read one, write all available, with quorum voting."""
+    """Return the roles of the CA store with quorum voting, which needs a majority of replicas."""
     return both(tasks, pace_ms, votes=len(tasks) // 2 + 1)
 
 
 class Store(msgspec.Struct, frozen=True):
-    """A store: its two of the three letters of CAP, its protocol, and its roles."""
+    """A store of the experiment. `kind` names the two CAP properties that it chooses."""
 
     kind: str
     protocol: str
     roles: Callable[[tuple[tuple[Task, ...], ...], int], list[Actor]]
 
     def sites(self, tasks: tuple[tuple[Task, ...], ...], pace_ms: int) -> tuple[Actor, ...]:
-        """Nodes n1…, each with the roles of its site."""
+        """Return the nodes n1, n2, …, each of which runs the roles of one site."""
         roles = self.roles(tasks, pace_ms)
         return placed(roles, lambda role: f"n{role.partition('.')[0][1:]}")
 

@@ -42,7 +42,7 @@ CLASSES = {
     (False, False, True): "◇Q",
     (False, False, False): "◇W",
 }
-"""Keys: is completeness strong? Is accuracy perpetual, not eventual? Is accuracy strong?"""
+"""The name of each class, by three flags: strong completeness, perpetual and strong accuracy."""
 
 NONE = "none"
 COMPLETENESS = {True: completeness, False: weak_completeness}
@@ -65,8 +65,11 @@ OUTAGES = 6
 
 
 class Model(msgspec.Struct, frozen=True):
-    """A model of links: its faults, further acts of the adversary, and when properties that hold
-    eventually are checked. In every model one node stops."""
+    """A model of the network, under which detectors are classified.
+
+    `faults` are the random faults, and `acts` the scripted ones. Eventual properties are checked at
+    `look_ms`. In every model, one node stops permanently.
+    """
 
     name: str
     means: str
@@ -76,15 +79,18 @@ class Model(msgspec.Struct, frozen=True):
 
 
 def _outages(within_reach: tuple[str, ...]) -> tuple[tuple[Act, ...], int]:
-    """One node after another is cut off for a while, each time for twice as long: never for good,
-    and in the end for longer than any timeout. Returns the acts, and when to check: right after
-    the last of them.
+    """Script outages that cut off one node after another, each for twice as long as the last.
+
+    No outage is permanent, but the last one is longer than any timeout. The nodes `within_reach`
+    are never cut off. Returns the acts, and a time in ms just after the last outage, at which to
+    check the properties.
     """
     apart = tuple(node for node in NAMES if node not in within_reach)
     cut_off = sorted(node for node in LIVE if node in apart)
     acts: list[Act] = []
     at_ms = 3_000
     long_ms = FIRST_MS
+
     for number in range(OUTAGES):
         node = cut_off[number % len(cut_off)]
         others = tuple(other for other in apart if other != node)
@@ -150,10 +156,11 @@ class Membership(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def broken(detector: Detector, model: Model, seed: int, judged: tuple[Property, ...]) -> set[str]:
-    """The properties, of those `judged`, that a detector violates in one run."""
+    """Simulate one run, and return the names of the properties in `judged` that it violates."""
     world = msgspec.structs.replace(detector.build(), properties=judged)
     stop_ms = random.Random(f"{seed}/stop").randrange(500, 2_500)
     acts = (Act(do=Action.STOP, at_ms=stop_ms, nodes=(STOPS,)), *model.acts)
+
     simulation = Simulation(world, seed, model.faults)
     simulation.start()
     conduct(simulation, acts, model.look_ms * 1000, STEPS_MAX)
@@ -163,7 +170,7 @@ def broken(detector: Detector, model: Model, seed: int, judged: tuple[Property, 
 
 
 def strongest(lost: Collection[str]) -> str:
-    """The strongest classes that do not ask for any of the `lost` properties."""
+    """Return the strongest classes that require none of the properties in `lost`."""
     left = [
         parts
         for parts in CLASSES
@@ -180,13 +187,14 @@ def strongest(lost: Collection[str]) -> str:
 
 
 def classify(detector: Detector, model: Model, seeds: int = SEEDS) -> Membership:
-    """Run a detector under a model with many seeds."""
+    """Find the strongest classes to which a detector belongs under a model, in all seeds."""
     first: dict[str, int] = {}
     for seed in range(seeds):
         # Strong accuracy is checked in a run of its own, since a violation ends the run.
         for judged in ((strong_accuracy,), EVENTUAL):
             for name in sorted(broken(detector, model, seed, judged)):
                 first.setdefault(name, seed)
+
     return Membership(
         detector=detector.name,
         model=model.name,

@@ -30,7 +30,7 @@ from quorate.workbench.studies.detectors.quality import (
 
 
 class DetectorFigures(msgspec.Struct, frozen=True):
-    """What `--json` prints."""
+    """The quality and the classes of the detectors, as `--json` prints them."""
 
     nodes: int
     watched_ms: int
@@ -60,12 +60,13 @@ def detectors_command(
 
 
 def measure(seeds: int) -> DetectorFigures:
-    """Run all detectors."""
+    """Measure the quality of every detector, and classify it under every model."""
     rows: list[Metric] = []
     graded = product(DETECTORS, FAULTS)
     for detector, kind in terminal.progress(graded, lambda pair: f"{pair[0].name}: {pair[1]}"):
         rows += grade(detector, kind, seeds)
     rows += map(first_ask, (4, 8, 16))
+
     classified = product(CLASSIFIED, MODELS)
     classes = [
         classify(detector, model, seeds)

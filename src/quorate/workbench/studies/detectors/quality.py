@@ -44,7 +44,7 @@ class Detector(msgspec.Struct, frozen=True):
     world: str = "main"
 
     def build(self) -> World:
-        """Its world, without the properties that are usually checked."""
+        """Build the detector's world, without any properties to check."""
         world = build_world(self.protocol, self.world, {"nodes": NODES, **self.settings})
         return msgspec.structs.replace(world, properties=())
 
@@ -80,7 +80,7 @@ FAULTS: Mapping[str, Faults] = {
     "10 % late by up to 300 ms": Faults(delay=0.1, extra_delay_us=300_000),
     "asynchronous": Faults(timing=Timing.ASYNCHRONOUS),
 }
-"""Detectors are compared under each of these."""
+"""The kinds of fault under which the detectors are compared."""
 
 
 class Metric(msgspec.Struct, frozen=True, kw_only=True):
@@ -103,7 +103,7 @@ class Metric(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Suspicion(msgspec.Struct, frozen=True):
-    """A node suspected another one between these times; None: until the end of the run."""
+    """A period in which `by` suspected `node`. `until_us` is None if the suspicion never ended."""
 
     by: NodeId
     node: NodeId
@@ -112,7 +112,7 @@ class Suspicion(msgspec.Struct, frozen=True):
 
 
 def suspicions(outputs: list[tuple[int, NodeId, Output]]) -> Iterator[Suspicion]:
-    """Every suspicion in the outputs of a run."""
+    """Yield every period of suspicion in the outputs of a run."""
     since: dict[tuple[NodeId, NodeId], int] = {}
     for at_us, by, output in outputs:
         if isinstance(output, Suspected):
@@ -124,9 +124,11 @@ def suspicions(outputs: list[tuple[int, NodeId, Output]]) -> Iterator[Suspicion]
 
 
 def _mistakes(detector: Detector, faults: Faults, seeds: int) -> tuple[list[float], float, float]:
-    """Measure runs in which no node fails. Returns the duration of each mistake in ms, the mistakes
-    that one node makes about another in a minute, and the messages that a node sends in a
-    second."""
+    """Measure the false suspicions in runs in which no node fails.
+
+    Returns the duration of each mistake in ms, the number of mistakes per minute that one node
+    makes about another, and the number of messages per second that one node sends.
+    """
     durations: list[float] = []
     messages = 0
     end_us = (WARM_UP_MS + WATCHED_MS) * 1000
@@ -139,23 +141,26 @@ def _mistakes(detector: Detector, faults: Faults, seeds: int) -> tuple[list[floa
             for suspicion in suspicions(recorder.outputs)
             if suspicion.since_us >= WARM_UP_MS * 1000
         ]
+
     pairs = NODES * (NODES - 1)
     rate = len(durations) / seeds / pairs / (WATCHED_MS / 60_000)
     return durations, rate, messages / seeds / NODES / (end_us / 1e6)
 
 
 def _detection_times(detector: Detector, faults: Faults, seeds: int) -> list[float]:
-    """The time, in ms, until each other node suspects a stopped node for good."""
+    """Stop a node, and return how many ms each other node takes to suspect it permanently."""
     times = []
     for seed in range(seeds):
         draw = random.Random(f"{seed}/failure")
         at_us = (WARM_UP_MS + draw.randrange(1_000)) * 1000 + draw.randrange(1_000)
         simulation, recorder = recorded(detector.build(), seed, faults)
         simulation.run(at_us, STEPS_MAX)
+
         failed = simulation.nodes[-1]
         failed.gone = True
         simulation.crash(failed)
         simulation.run(at_us + AFTER_MS * 1000, STEPS_MAX)
+
         times += [
             max(suspicion.since_us - at_us, 0) / 1000
             for suspicion in suspicions(recorder.outputs)
@@ -163,6 +168,7 @@ def _detection_times(detector: Detector, faults: Faults, seeds: int) -> list[flo
             and suspicion.by != failed.me
             and suspicion.until_us is None
         ]
+
     if len(times) < seeds * (NODES - 1):  # the mean would leave out the slowest
         raise AssertionError(f"{detector.name} did not detect a crash within {AFTER_MS} ms")
     return times
@@ -196,15 +202,17 @@ def grade(detector: Detector, kind: str, seeds: int = SEEDS) -> Iterator[Metric]
 
 
 def periods_to_ask(nodes: int, periods: int) -> list[int]:
-    """Periods until some node pings a failed one, in SWIM without a fixed order of turns.
+    """Measure how many periods pass until SWIM pings a failed node, if targets are random.
 
-    There is one entry for each time that it is pinged, over `periods` periods.
+    The run lasts for `periods` periods. The result has one entry for each period in which some node
+    pings the failed node.
     """
     world = build_world("swim", settings={"nodes": nodes, "in_turn": False})
     simulation, _ = recorded(msgspec.structs.replace(world, properties=()), 0, Faults())
     failed = simulation.nodes[-1]
     failed.gone = True
     simulation.crash(failed)
+
     waits = []
     wait = 0
     for period in range(periods):
@@ -218,7 +226,7 @@ def periods_to_ask(nodes: int, periods: int) -> list[int]:
 
 
 def first_ask(nodes: int, periods: int = 2_000) -> Metric:
-    """The mean of `periods_to_ask`, with the value that SWIM's paper expects."""
+    """Measure SWIM's mean wait until a failed node is pinged, and compare it with the paper's."""
     return Metric(
         detector=f"SWIM, not in turn, {nodes} nodes",
         faults=NO_FAULTS,
@@ -249,6 +257,7 @@ def show_quality(metrics: Iterable[Metric]) -> None:
         else:
             rows = cells.setdefault(metric.faults, {})
             rows.setdefault(metric.detector, {})[metric.quantity] = _figure(metric)
+
     for faults, rows in cells.items():
         terminal.table(
             (faults, *COLUMNS.values()),

@@ -1,10 +1,10 @@
 """Can a schedule keep a protocol from ever deciding, although no process fails?
 
-This is the adversary of the theorem's proof. The processes take turns, one in each stage. It takes
-its oldest pending message, or a timer if there is none, after as few steps of others as leave
-several decisions reachable (lemma 3). Runs in which one process or another is slow show that they
-are reachable. Every message arrives and no process starves, but nothing is decided in as many
-stages as asked for.
+This module implements the adversary from the proof of the theorem. The processes take turns, one in
+each stage. In its stage, a process receives its oldest pending message, or a timeout if there is no
+message. Before that, the adversary inserts as few other steps as are needed to keep several
+decisions reachable (lemma 3). To find the reachable decisions, it tries runs in which one process
+is slow. No message is lost and no process starves, but nothing is decided.
 
 Source: Fischer, Lynch and Paterson, Impossibility of Distributed Consensus with One Faulty Process,
 JACM 32(2) 1985, section 3; Constable, Effectively Nonblocking Consensus Procedures Can Execute
@@ -78,7 +78,8 @@ def stall(
 ) -> Stall:
     """Keep a world from deciding for `stages` stages, or until no suitable schedule is found.
 
-    If none is found, there may still be one. Raises UsageError for a protocol that flips coins.
+    The search is limited, so it may miss a suitable schedule. Raises UsageError for a protocol that
+    flips coins.
     """
     adversary = _Adversary(world, decision)
     state, path = adversary.begin()
@@ -87,6 +88,7 @@ def stall(
     turns = dict.fromkeys(names, 0)
     stuck = None if len(decisions) > 1 else names[0]
     completed = 0
+
     while completed < stages and stuck is None:
         process = completed % len(names)
         if next(adversary.pending(state, process), None) is not None:
@@ -98,6 +100,7 @@ def stall(
             path += steps
             turns[names[process]] += 1
         completed += 1
+
     records = records_of_path(adversary.model, [(process, (event,)) for process, event in path])
     possible = tuple(sorted(adversary.reachable(state), key=str))
     notes = (Note(len(records), still_possible(possible)),) if possible else ()
@@ -123,7 +126,7 @@ class _Adversary:
         return state, path
 
     def pending(self, state: _State, process: int) -> Iterator[Event]:
-        """Events that a process can take: messages, the oldest first, then timers."""
+        """Yield the pending events of a process: its messages, oldest first, then its timers."""
         initial = self.model.initials[process]
         local = state.locals[process]
         for src, to, msg in state.flight:
@@ -146,6 +149,7 @@ class _Adversary:
                 )
             self._known[key] = local, tuple(sent)
         local, more = self._known[key]
+
         flight = list(state.flight)
         inner = core(event)
         if type(inner) is Receive:
@@ -160,7 +164,7 @@ class _Adversary:
         return next((d for d in map(self._decision, outputs) if d is not None), None)
 
     def reachable(self, state: _State) -> frozenset[Hashable]:
-        """Return the decisions of runs in which one process or another is slow, or none."""
+        """Return the decisions that are reached from a state if at most one process is slow."""
         known = self._reachable.get(state)
         if known is None:
             slow = (None, *range(len(state.locals)))
@@ -180,6 +184,7 @@ class _Adversary:
         if not heard:
             kept = (envelope for envelope in state.flight if self.model.hosts[envelope[0]] != slow)
             state = state._replace(flight=tuple(kept))
+
         for _ in range(RUN_MAX):
             if (value := self.decided(state)) is not None:
                 return value
@@ -193,7 +198,10 @@ class _Adversary:
         return None
 
     def stage(self, state: _State, process: int) -> tuple[_State, list[Step]] | None:
-        """Steps that end with the first pending event of a process and keep the decision open."""
+        """Find steps that end with the first pending event of a process, in a bivalent state.
+
+        Returns the new state and the steps, or None if the search finds no such steps.
+        """
         due = (process, next(self.pending(state, process)))
         seen = {state}
         waiting: list[tuple[_State, list[Step]]] = [(state, [])]
@@ -201,6 +209,7 @@ class _Adversary:
             after = self.after(here, due)
             if self.decided(after) is None and len(self.reachable(after)) > 1:
                 return after, [*path, due]
+
             for other in range(len(here.locals)):
                 for event in self.pending(here, other):
                     if (other, event) == due:

@@ -71,7 +71,8 @@ def flp_command(
     configuration bivalent, which means that both decisions are still possible.
     """
     if world is None:
-        # A duel has no end, which the point of no return needs, and few settings.
+        # The world "duel" has few settings and infinitely many states, but the search for the
+        # point of no return must explore every state.
         preferred = ("small",) if point or settings or inputs else ("duel", "small")
         world = next((name for name in preferred if name in worlds_of(protocol)), "main")
     headers = _headers(protocol, world, display.parse_settings(settings), inputs)
@@ -79,13 +80,16 @@ def flp_command(
         name: build_world(header.protocol, header.world, header.settings)
         for name, header in headers.items()
     }
+
     if point:
         return _point_of_no_return(worlds, headers, network, states_max, trace, json)
+
     if stages:
         name, first = next(iter(worlds.items()))
         stalled = adversary.stall(first, stages, header=headers[name])
         _print(stalled, adversary.show, stalled.trace, trace, json)
         return 2 if stalled.stuck else 0
+
     result = trilemma.flp(worlds, network=network, states_max=states_max, headers=headers)
     run = result.given_up.trace if result.given_up else None
     _print(result, trilemma.show, run, trace, json)
@@ -145,7 +149,7 @@ def _print(
 def _headers(
     protocol: str, world: str, settings: Mapping[str, str], inputs: str | None
 ) -> dict[str, Header]:
-    """The headers of traces from each initial configuration, by its name."""
+    """Return the trace header of each initial configuration, by the configuration's name."""
     base = dict(settings)
     given = {ONE: base}
     if inputs is not None:

@@ -42,7 +42,8 @@ from quorate.workbench.studies.flp.trilemma import STATES_MAX, Decision, decisio
 class Point(msgspec.Struct, frozen=True):
     """A shortest path to a state from which only `decision` can be reached.
 
-    `steps` counts all steps of the state space that settle it, by message or event.
+    `steps` counts all steps in the state space that settle this decision, by the type of their
+    message or event.
     """
 
     decision: Hashable
@@ -51,8 +52,10 @@ class Point(msgspec.Struct, frozen=True):
 
 
 class PointsOfNoReturn(msgspec.Struct, frozen=True):
-    """One point for each decision, the nearest first; the number of states, and of those that are
-    `open`, that is, bivalent."""
+    """The points of no return of a world: one for each decision, with the shortest path first.
+
+    `states` is the number of states, and `open` is the number of bivalent states.
+    """
 
     points: tuple[Point, ...]
     states: int
@@ -89,6 +92,7 @@ def points_of_no_return(
             f"the world is too large to explore completely (stopped at {graph.stop_reason}); "
             "use a smaller one"
         )
+
     where = graph.where
     decisions = set[Hashable]()
 
@@ -104,12 +108,14 @@ def points_of_no_return(
     target = graph.target
     source = graph.sources()
     order = sorted(decisions, key=str)
+
     reach = [
         graph.leading_to(where(lambda state, value=value: value in decided(state), False))
         for value in order
     ]
     several = np.sum(reach, axis=0) > 1
     settles = several[source] & ~several[target] & ~bounded[target]
+
     points = []
     for value, can in zip(order, reach, strict=True):
         steps = np.flatnonzero(settles & can[target])
@@ -126,19 +132,22 @@ def _point(
     last = int(steps[0])  # states are numbered in the order of their distance
     _, path = graph.path(graph.source(last))
     lasso = Lasso(int(graph.target[last]), (*path, last), ())
+
     kinds: Counter[str] = Counter()
-    told: dict[int, str] = {}
+    names: dict[int, str] = {}
     for step in steps.tolist():
         label = graph.label[step]
-        if label not in told:
-            told[label] = _told(graph.event(step)[1])
-        kinds[told[label]] += 1
+        if label not in names:
+            names[label] = _event_name(graph.event(step)[1])
+        kinds[names[label]] += 1
+
     trace = runs.trace(lasso, header or Header(protocol="", executor="check"))
     note = Note(len(trace.records), f"the point of no return: only {value} can be decided now")
     return Point(value, msgspec.structs.replace(trace, notes=(note,)), dict(kinds.most_common()))
 
 
-def _told(trace_events: tuple[TraceEvent, ...]) -> str:
+def _event_name(trace_events: tuple[TraceEvent, ...]) -> str:
+    """Return the name of the type of message, or of the other event, that a step handles."""
     event = core(trace_events[-1])
     return type(event.msg).__name__ if isinstance(event, Receive) else type(event).__name__
 

@@ -46,7 +46,7 @@ NEVER = "no node stops, and none ever decides"
 VIOLATIONS = (DISAGREES, BLOCKS, NEVER)
 
 Decision = Callable[[Output], Hashable | None]
-"""The decision in an output; None for other outputs."""
+"""A function that returns the decision in an output, or None if the output is not a decision."""
 
 
 def decision_of(output: Output) -> Hashable | None:
@@ -62,8 +62,11 @@ def still_possible(decisions: Iterable[Hashable]) -> str:
 
 
 class Violation(msgspec.Struct, frozen=True):
-    """One of VIOLATIONS. `result` is "found", with a run from an initial configuration; "excluded"
-    for all runs of all configurations; or "not found" in the part that was explored."""
+    """The result of the search for one of the three `VIOLATIONS`.
+
+    If `result` is "found", `trace` shows the violation from the configuration `initial`. "excluded"
+    means that no run has the violation, and "not found" means that the search was incomplete.
+    """
 
     name: str
     result: str
@@ -74,7 +77,8 @@ class Violation(msgspec.Struct, frozen=True):
 class Initial(msgspec.Struct, frozen=True):
     """An initial configuration and the decisions that can be reached from it.
 
-    One decision makes it univalent, several bivalent; there may be more unless `complete`.
+    The configuration is univalent if one decision is reachable, and bivalent if several are. Unless
+    `complete` is true, the search may have missed some decisions.
     """
 
     name: str
@@ -83,7 +87,7 @@ class Initial(msgspec.Struct, frozen=True):
 
 
 class FlpResult(msgspec.Struct, frozen=True):
-    """Each of VIOLATIONS, in that order, and the initial configurations of a protocol.
+    """The result for each of the three `VIOLATIONS`, and the valence of each initial configuration.
 
     `limits` says what kept the search from covering all runs.
     """
@@ -124,12 +128,13 @@ def flp(
     headers: Mapping[str, Header] = {},
     progress: Progress | None = None,
 ) -> FlpResult:
-    """Explore a protocol from each of its initial configurations, which are worlds by name.
+    """Search for the three `VIOLATIONS` from each initial configuration in `worlds`.
 
-    At most one node stops, of those that the world allows to crash; none if ballots grow without
-    end. `network` replaces the world's own. Every message arrives, possibly more than once if the
-    network is a set. `headers` are those of the traces, by name. Raises UsageError for a protocol
-    that flips coins, to which the theorem does not apply.
+    At most one of the crashable nodes stops. If ballots grow without bound, no node stops.
+    `network` replaces the network model of the worlds. Every message arrives, possibly more than
+    once if the network is a set. `headers` has the trace header for each world's name. Raises
+    UsageError for a protocol that flips coins, because the theorem does not apply to such a
+    protocol.
     """
     found: dict[str, Violation] = {}
     limits: list[str] = []
@@ -139,6 +144,7 @@ def flp(
         header = headers.get(name, Header(protocol="", executor="check"))
         decisions: set[Hashable] = set()
         complete = False
+
         for runs in _explored(world, links, states_max, progress):
             search = _Search(runs, decision)
             decisions |= search.decisions
@@ -153,6 +159,7 @@ def flp(
             if found:
                 break
         initials.append(Initial(name, tuple(sorted(decisions, key=str)), complete))
+
     violations = (
         found.get(name) or Violation(name, "not found" if limits else "excluded")
         for name in VIOLATIONS
@@ -228,6 +235,7 @@ class _Search:
             first = int(np.flatnonzero(self._disagree)[0])
             stem = tuple(self._runs.graph.path(first)[1])
             yield DISAGREES, self._trace(Lasso(first, stem, ()), DISAGREES, header)
+
         whole = self._runs.all_running
         for violation, states in (
             (BLOCKS, self._waiting & ~whole),
@@ -310,6 +318,7 @@ def show(result: FlpResult) -> None:
             for one in result.initials
         ],
     )
+
     if result.limits:
         print()
         terminal.say(f"What was not found may still happen: {'; '.join(result.limits)}.")
@@ -317,6 +326,7 @@ def show(result: FlpResult) -> None:
     if why := _why_nothing(result):
         print()
         terminal.say(why)
+
     if given_up is not None and given_up.trace is not None:
         print(f"\n{given_up.name[0].upper()}{given_up.name[1:]}:\n")
         display.print_run(given_up.trace)

@@ -49,13 +49,13 @@ PARTS = (
 
 
 def claims() -> tuple[Claim, ...]:
-    """Every claim, in the order of the lecture's headings; under one heading, in that of PARTS."""
+    """Return all claims sorted by the lecture's headings, and then in the order of `PARTS`."""
     every = [claim for part in PARTS for claim in part.CLAIMS]
     return tuple(sorted(every, key=lambda claim: HEADINGS.index(claim.section)))
 
 
 def find_claim(name: str) -> Claim:
-    """The claim of that name. Raises UsageError, with the names there are, for any other."""
+    """Look up a claim by name. Raises UsageError, listing the known names, if there is none."""
     known = {claim.name: claim for claim in claims()}
     if name not in known:
         raise unknown("claim", name, known)

@@ -26,7 +26,7 @@ NODES = 5
 
 
 def _price(protocol: str, what: str, expected: str) -> Finding:
-    """Messages and delays of a multicast, first if it is not uniform and then if it is."""
+    """Measure the messages and delays of one multicast, without and with uniformity."""
     found = []
     for uniform in (False, True):
         rows = size_rows(find(protocol), {"nodes": NODES, "uniform": uniform})
@@ -52,6 +52,7 @@ def _forgotten_withdrawal() -> Finding:
     found = checked(what, SEQUENCER, "uniform agreement", "violated", world="cash")
     if found.trace is None:
         return found
+
     *payment, exclusion = ((record.node, record.event) for record in found.trace.records)
     execution = Execution(world_of(found.trace.header))
     steps = [execution.happen(*step) for step in (*payment, ("n1", Crash()), exclusion)]
@@ -60,6 +61,7 @@ def _forgotten_withdrawal() -> Finding:
         Note(len(payment), "n1 pays out $300 in cash"),
         Note(len(records), "n2 goes on, and has no record of the $300"),
     )
+
     return msgspec.structs.replace(
         found,
         detail="the message n1.1 stands for a withdrawal of $300",

@@ -47,7 +47,7 @@ RANDOM_FAULTS = "random crashes, partitions and message loss"
 
 
 def crash(node: str, event: str, nth: int = 1, **how: Any) -> Crash:
-    """Return a node that crashes the `nth` time that something happens there; `how` as in Crash."""
+    """Return a crash of `node` at its `nth` such event. `how` sets other fields of `Crash`."""
     return Crash(at=Moment(node=node, event=event, nth=nth), **how)
 
 
@@ -66,7 +66,7 @@ def as_the_formula_says(protocol: str) -> Finding:
 
 
 def _unasked(participants: int) -> Finding:
-    """Two-phase commit in which all participants prepare without a request."""
+    """Count the messages of two-phase commit if all participants prepare without a request."""
     settings = {"participants": participants, "spontaneous": True}
     cost = measure(failure_free_diagram(find(GRAY_LAMPORT), settings))
     return Finding(
@@ -94,7 +94,7 @@ STOPS = (
 
 
 def _degenerate() -> tuple[Finding, ...]:
-    """Paxos Commit that tolerates no fault, beside two-phase commit."""
+    """Compare the cost of Paxos Commit with a single acceptor to that of two-phase commit."""
 
     def cost(protocol: str, **settings: int) -> Cost:
         return measure(failure_free_diagram(find(protocol), settings))
@@ -119,7 +119,7 @@ def _degenerate() -> tuple[Finding, ...]:
 
 
 def _without_a_veto() -> Finding:
-    """Plain Paxos, in which two participants propose their votes."""
+    """Show that plain Paxos may decide to commit although one participant proposes to abort."""
     world = build_world("paxos", "small")
     for proposer, vote in zip(world.processes, ("commit", "abort"), strict=False):
         assert isinstance(proposer, Proposer)
@@ -138,10 +138,10 @@ def _without_a_veto() -> Finding:
 
 
 def _with_a_veto() -> tuple[Finding, ...]:
-    """The exercise, solved: votes decide which value a leader may propose, and Paxos does the rest.
+    """Show the solution to the lecture's exercise: votes restrict what a leader may propose.
 
-    Only a coordinator with all votes proposes commit. A later leader proposes what an acceptor
-    reports, as always in Paxos, and otherwise abort, which is never wrong.
+    Only a coordinator with all votes proposes commit. A later leader proposes the value that an
+    acceptor reports, as always in Paxos. If there is none, it proposes abort, which is always safe.
     """
     runs = (
         ("all vote to commit, and only then is commit proposed", "commits", ()),

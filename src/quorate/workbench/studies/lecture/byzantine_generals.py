@@ -14,7 +14,7 @@ from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked
 from quorate.workbench.studies.lecture.traitor_outcomes import withstands
-from quorate.workbench.studies.lockstep import Lockstep, Seat, staged
+from quorate.workbench.studies.lockstep import Lockstep, NodeCopy, as_traitor_run
 from quorate.workbench.studies.three_generals.census import census
 from quorate.workbench.studies.three_generals.hexagon import hexagon, refuted
 
@@ -24,12 +24,15 @@ LAMPORT = "Lamport, Shostak and Pease, The Byzantine Generals Problem, TOPLAS 4(
 SIZES = range(4, 11)
 
 Lies = Mapping[tuple[NodeId, NodeId], str]
-"""The lies: who says to whom an order that he was not told."""
+"""The false order that a traitor sends, for each pair of a sender and a receiver."""
 
 
-class Told(NamedTuple):
-    """A run in the lecture's notation, message by message; what every loyal lieutenant was told, by
-    path; what each obeys; and the run itself."""
+class OrderExchange(NamedTuple):
+    """The result of one exchange of orders among the generals.
+
+    `said` lists the messages in the lecture's notation. For each loyal lieutenant, `told` has the
+    orders that it received, by path, and `obeyed` has its decision.
+    """
 
     said: str
     told: dict[NodeId, Any]
@@ -37,7 +40,7 @@ class Told(NamedTuple):
     trace: Trace
 
 
-def tell(generals: int, traitor: NodeId, order: str, lies: Lies) -> Told:
+def exchange_orders(generals: int, traitor: NodeId, order: str, lies: Lies) -> OrderExchange:
     """Let the generals exchange orders. One of them is a traitor, and tells `lies`."""
     settings = {"generals": generals, "order": order, "traitors": ""}
     header = Header(protocol=GENERALS, settings=settings, executor="check")
@@ -46,20 +49,21 @@ def tell(generals: int, traitor: NodeId, order: str, lies: Lies) -> Told:
     model = Model(world, Network.FIFO, 0)
     said: list[str] = []
 
-    def twisted(seat: int, to: NodeId, message: Any) -> Says:
-        told = lies.get((names[seat], to), message.order) if names[seat] == traitor else None
+    def tampered(copy: int, to: NodeId, message: Any) -> Says:
+        told = lies.get((names[copy], to), message.order) if names[copy] == traitor else None
         spoken = Says(told or message.order, message.path)
-        said.append(f"{names[seat]}→{to} {spoken!r}")
+        said.append(f"{names[copy]}→{to} {spoken!r}")
         return spoken
 
-    seats = [Seat(model, number) for number in range(generals)]
-    run = Lockstep(seats, lambda _, to: names.index(to), twisted)
+    copies = [NodeCopy(model, number) for number in range(generals)]
+    run = Lockstep(copies, lambda _, to: names.index(to), tampered)
     loyal = {number: number for number, name in enumerate(names) if name != traitor}
-    trace = staged(world, run, loyal, frozenset({traitor}), header).trace
+    trace = as_traitor_run(world, run, loyal, frozenset({traitor}), header).trace
+
     lieutenants: dict[NodeId, Any] = {
-        names[seat]: run.actor(seat) for seat in loyal if names[seat] != names[0]
+        names[copy]: run.actor(copy) for copy in loyal if names[copy] != names[0]
     }
-    return Told(
+    return OrderExchange(
         ", ".join(said),
         {name: lieutenant.told for name, lieutenant in lieutenants.items()},
         {name: lieutenant.verdict() for name, lieutenant in lieutenants.items()},
@@ -67,15 +71,16 @@ def tell(generals: int, traitor: NodeId, order: str, lies: Lies) -> Told:
     )
 
 
-def _says(what: str, expected: str, told: Told) -> Finding:
+def _says(what: str, expected: str, told: OrderExchange) -> Finding:
     notation = '3:1:u means "p3 says that p1 says u"'
     return Finding(what=what, expected=expected, found=told.said, detail=notation, trace=told.trace)
 
 
 def _three() -> tuple[Finding, ...]:
-    subordinate = tell(3, "p3", "v", {("p3", "p2"): "u"})
-    commander = tell(3, "p1", "v", {("p1", "p2"): "w", ("p1", "p3"): "x"})
-    alike = tell(3, "p1", "v", {("p1", "p3"): "u"})
+    """Show that, among three generals, a lieutenant cannot tell who the traitor is."""
+    subordinate = exchange_orders(3, "p3", "v", {("p3", "p2"): "u"})
+    commander = exchange_orders(3, "p1", "v", {("p1", "p2"): "w", ("p1", "p3"): "x"})
+    alike = exchange_orders(3, "p1", "v", {("p1", "p3"): "u"})
     same = subordinate.told["p2"] == alike.told["p2"]
     return (
         _says(
@@ -98,6 +103,7 @@ def _three() -> tuple[Finding, ...]:
 
 
 def _impossible() -> tuple[Finding, ...]:
+    """Show that no protocol for three generals tolerates a traitor."""
     found = census()
     headers = [
         Header(protocol=GENERALS, world="three", settings={"order": order}, executor="check")
@@ -106,7 +112,8 @@ def _impossible() -> tuple[Finding, ...]:
     one, two = (build_world(h.protocol, h.world, h.settings) for h in headers)
     scene = refuted(hexagon((one, two), (headers[0], headers[1])))
     assert scene is not None
-    assert scene.staged is not None
+    assert scene.run is not None
+
     return (
         Finding(
             what="deterministic two-round protocols that withstand a traitor",
@@ -118,9 +125,9 @@ def _impossible() -> tuple[Finding, ...]:
         Finding(
             what="properties that oral messages violate among three generals",
             expected="agreement, obedience",
-            found=", ".join(scene.staged.violated),
+            found=", ".join(scene.run.violated),
             command=f"quorate impossible {GENERALS}",
-            trace=scene.staged.trace,
+            trace=scene.run.trace,
         ),
         *(
             checked(
@@ -137,9 +144,10 @@ def _impossible() -> tuple[Finding, ...]:
 
 
 def _four() -> tuple[Finding, ...]:
-    subordinate = tell(4, "p3", "v", {("p3", "p2"): "u", ("p3", "p4"): "w"})
+    """Show that four generals agree, whether the traitor is a lieutenant or the commander."""
+    subordinate = exchange_orders(4, "p3", "v", {("p3", "p2"): "u", ("p3", "p4"): "w"})
     lies = {("p1", "p2"): "u", ("p1", "p3"): "w", ("p1", "p4"): "v"}
-    commander = tell(4, "p1", "v", lies)
+    commander = exchange_orders(4, "p1", "v", lies)
     return (
         _says(
             "p3 is faulty",
@@ -170,7 +178,7 @@ def _four() -> tuple[Finding, ...]:
     )
 
 
-def _obey(what: str, told: Told, expected: str) -> Finding:
+def _obey(what: str, told: OrderExchange, expected: str) -> Finding:
     found = ", ".join(f"{name}: {order}" for name, order in told.obeyed.items())
     return Finding(
         what=f"orders that the loyal lieutenants obey, {what}", expected=expected, found=found
@@ -200,7 +208,7 @@ def _messages() -> tuple[Finding, ...]:
     return tuple(findings)
 
 
-def _enough() -> Finding:
+def _generals_needed() -> Finding:
     """Return how many generals it takes to withstand each number of traitors, whatever they say."""
     least = [next(n for n in range(2, 9) if withstands(n, faults)) for faults in (1, 2)]
     return Finding(
@@ -244,7 +252,7 @@ CLAIMS = (
         says="A solution exists if fewer than one third are faulty: n > 3f.",
         source=f"{LAMPORT}, theorem 1",
         protocols=(GENERALS,),
-        show=lambda: (_enough(),),
+        show=lambda: (_generals_needed(),),
     ),
     Claim(
         name="only-in-step",

@@ -42,17 +42,17 @@ CUT_OFF = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
 
 
 @functools.cache
-def _ran(kind: str, plan: Plan) -> StoreResult:
+def _result_of(kind: str, plan: Plan) -> StoreResult:
     store = next(store for store in STORES if store.kind == kind)
     return summed_up(store, [simulate_store(store, plan, seed) for seed in range(RUNS)])
 
 
 def _minority(kind: str, expected: str) -> Finding:
-    """The share of calls that are served on the smaller side of a partition."""
+    """Measure the share of calls that are served on the smaller side of a partition."""
     return Finding(
         what=f"{kind}: calls served on the minority side during a partition",
         expected=expected,
-        found=f"{_ran(kind, PLAN).served['minority'][DURING]:.0%}",
+        found=f"{_result_of(kind, PLAN).served['minority'][DURING]:.0%}",
         command=f"quorate lecture cap --runs {RUNS}",
         example=examples.with_faults(BAYOU, (MINORITY,), caption=MINORITY_CAPTION)
         if kind == "AP"
@@ -61,8 +61,8 @@ def _minority(kind: str, expected: str) -> Finding:
 
 
 def _consistent(kind: str, expected: str, what: str, plan: Plan = PLAN) -> Finding:
-    """Whether the store behaves like a single copy to its clients."""
-    row = _ran(kind, plan)
+    """Check whether the store behaves like a single copy to its clients."""
+    row = _result_of(kind, plan)
     return Finding(
         what=f"{kind}, {what}: linearizable",
         expected=expected,
@@ -73,8 +73,8 @@ def _consistent(kind: str, expected: str, what: str, plan: Plan = PLAN) -> Findi
 
 
 def _after_healing(kind: str, expected: str) -> Finding:
-    """What becomes of the writes that both sides of a partition have served."""
-    row = _ran(kind, PLAN)
+    """Report what becomes of the writes that both sides of a partition have acknowledged."""
+    row = _result_of(kind, PLAN)
     return Finding(
         what=f"{kind}, partitioned and healed: the writes of both sides",
         expected=expected,
@@ -85,8 +85,8 @@ def _after_healing(kind: str, expected: str) -> Finding:
     )
 
 
-def _left_alone(votes: int, expected: str) -> Finding:
-    """Two of three replicas stop, and nothing else happens."""
+def _write_with_one_replica(votes: int, expected: str) -> Finding:
+    """Stop two of three replicas, and report whether a write is still served."""
     world = build_world(CODA, settings={"tasks": "w", "votes": votes})
     stop = [Crash(at=Moment(node=name, event="start")) for name in ("s2", "s3")]
     responses = run_scripted(world, stop, until_ms=10_000).monitor.global_state().outputs(Returned)
@@ -222,8 +222,8 @@ CLAIMS = (
             simulated("any faults", CODA, 50, settings={"votes": 2}),
             _consistent("CA, voting", "holds", "partitioned and healed"),
             _minority("CA, voting", "0%"),
-            _left_alone(1, "is served"),
-            _left_alone(2, "is denied"),
+            _write_with_one_replica(1, "is served"),
+            _write_with_one_replica(2, "is denied"),
         ),
     ),
 )

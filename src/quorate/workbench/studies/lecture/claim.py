@@ -23,12 +23,12 @@ class Example(msgspec.Struct, frozen=True):
 
 
 class Finding(msgspec.Struct, frozen=True, kw_only=True):
-    """The outcome of one run, such as a verdict or a count, with the expected one.
+    """An observed result, such as a verdict or a count, together with the expected result.
 
-    `command` repeats the run; `detail` does not depend on the machine. `trace` is a run that can be
-    played, and `caption` says which one, unless it is the evidence itself. A finding that sums up
-    many runs has an `example` instead, which produces one of them on demand. `rows` are lines of
-    evidence, such as the state of each node.
+    `command` reproduces the result, and `detail` adds figures that do not depend on the machine.
+    `trace` is a run that can be played. If that run is only an illustration, `caption` says which
+    run it is. A finding that summarizes many runs has an `example` instead, which produces one of
+    them on demand. `rows` are lines of evidence, such as the state of each node.
     """
 
     what: str
@@ -43,7 +43,7 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def title(self) -> str:
-        """The title of its run in the playground."""
+        """The title of the finding's run in the playground."""
         return f"{self.what} ({self.caption})" if self.caption else self.what
 
     @property
@@ -53,10 +53,13 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Claim(msgspec.Struct, frozen=True, kw_only=True):
-    """A statement of the lecture under the heading `section`, in our words, with the paper that it
-    goes back to, the protocols that it is about, and the runs that show it. `example` is
-    the folder of the repository, if any, that shows it on real systems. A claim that is not about
-    any single run says in `no_run` why it has none to play."""
+    """A statement of the lecture, and the runs that demonstrate it.
+
+    `says` is the statement in our words, `section` is the heading of its slide, and `source` is the
+    paper that it comes from. `show` performs the runs. `example` names the folder of the
+    repository, if any, that demonstrates the claim on real systems. If the claim has no run to
+    play, `no_run` says why.
+    """
 
     name: str
     section: str
@@ -75,6 +78,7 @@ class Claim(msgspec.Struct, frozen=True, kw_only=True):
         found = list(self.show())
         if any(finding.trace for finding in found):
             return tuple(found)
+
         offers = {index: finding.example for index, finding in enumerate(found) if finding.example}
         violations = [index for index in offers if found[index].found == "violated"]
         for index in (violations or list(offers))[:EXAMPLES_MAX]:

@@ -16,7 +16,7 @@ from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim
 from quorate.workbench.studies.lecture.outline import chapter_of
 
 LINES_MAX = 48
-"""The most lines of a diagram. The command beside it draws the whole."""
+"""The maximum number of lines of a diagram. The command that is printed with it shows the rest."""
 
 
 def lecture_command(
@@ -43,10 +43,12 @@ def lecture_command(
         return cap(runs, live, plot, json)
     if live or runs or plot:
         raise UsageError("--live, --runs and --plot apply only to `quorate lecture cap`")
+
     about = tuple(candidate for candidate in claims() if claim in (None, *candidate.protocols))
     chosen = about or (find_claim(claim or ""),)
     with terminal.ticker() as tick:
         rows = list(_run(chosen, bool(about), tick, json))
+
     failed = [row["name"] for row in rows if row["verdict"] != "holds"]
     if json:
         terminal.print_json(rows)
@@ -83,6 +85,7 @@ def _list(json: bool) -> int:
             [{"name": c.name, "section": c.section, "says": c.says} for c in claims()]
         )
         return 0
+
     section = ""
     for claim in claims():
         if claim.section != section:
@@ -114,6 +117,7 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
     terminal.entry("Verdict", verdict_of(findings), 9)
     if claim.no_run:
         terminal.entry("No run", claim.no_run, 9)
+
     runs = count(1)
     for finding in findings:
         print()
@@ -124,6 +128,7 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
             print(f"    {row}")
         if finding.command:
             display.print_command(finding.command, "  $ ")
+
         if finding.trace is not None:
             display.print_command(f"quorate play --claim {claim.name}:{next(runs)}", "  $ ")
             if finding.caption:

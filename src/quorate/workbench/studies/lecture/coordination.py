@@ -29,8 +29,10 @@ EXAMPLES = (
 
 
 def blocked(quorum: QuorumSystem, down: float = DOWN) -> float:
-    """How often, in percent, no quorum is available, if each node is down with probability
-    `down`."""
+    """Return the probability, in percent, that no quorum is available.
+
+    Each node is down independently, with probability `down`.
+    """
     return 100 * sum(
         down ** (len(quorum.nodes) - size) * (1 - down) ** size
         for size in range(len(quorum.nodes) + 1)
@@ -57,7 +59,7 @@ def _examples() -> tuple[Finding, ...]:
     return tuple(findings)
 
 
-def _turns() -> Finding:
+def _messages_per_entry() -> Finding:
     sizes = range(2, 7)
     found = [measure(failure_free_diagram(find(MUTEX), {"nodes": n})).messages for n in sizes]
     return Finding(
@@ -135,7 +137,7 @@ CLAIMS = (
                 "violated",
                 mutant="enters_after_one_reply",
             ),
-            _turns(),
+            _messages_per_entry(),
         ),
     ),
     Claim(

@@ -21,9 +21,9 @@ from quorate.workbench.studies.lecture import commit_outcomes, examples
 from quorate.workbench.studies.lecture.claim import Finding
 
 CONTROL_STATES = 20_000
-"""How many more states of the real protocol are searched than it took to catch its mutant."""
+"""The real protocol is searched for this many more states than it took to catch its mutant."""
 POSSIBLE = "can happen"
-"""The finding for a `sometimes` property, of which "holds" would read as "in every run"."""
+"""The result for a satisfied `sometimes` property. "holds" would suggest "in every run"."""
 
 
 def checked(
@@ -40,7 +40,7 @@ def checked(
 ) -> Finding:
     """Check the property named `judged` in all schedules of a world.
 
-    The violation of a mutant counts only if the real protocol has none in its place.
+    A mutant's violation counts only if none is found for the real protocol in the same world.
     """
     header = Header(
         protocol=protocol,
@@ -52,6 +52,7 @@ def checked(
     built = build_world(protocol, header.world, header.settings, mutant)
     search = partial(check, crashes=crashes, network=network)
     result = search(_with_only(built, judged), header=header)
+
     verdict = next(verdict for verdict in result.verdicts if verdict.name == judged)
     found: str = verdict.verdict
     if found == "holds" and verdict.kind == Kind.SOMETIMES.value and expected == POSSIBLE:
@@ -61,6 +62,7 @@ def checked(
         detail = f"in as few as {len(verdict.trace.records)} steps"
     elif result.bounds:
         detail += f"; {', '.join(result.bounds)}"
+
     if found == "violated" and mutant and (control := _control(protocol, mutant, settings, built)):
         real = search(_with_only(control, judged), states_max=result.distinct + CONTROL_STATES)
         if any(
@@ -70,11 +72,13 @@ def checked(
         else:
             extent = "the first" if real.stop_reason else "any of its"
             detail += f"; by the real protocol, not in {extent} {real.distinct:,} states"
+
     words = ["quorate", "check", protocol]
     words += ["--mutant", mutant] if mutant else [] if world == "small" else ["--world", world]
     words += [word for key, value in settings.items() for word in ("--set", f"{key}={value}")]
     words += [] if crashes is None else ["--crashes", str(crashes)]
     words += [] if network is None else ["--network", network.value]
+
     return Finding(
         what=f"{what}: {judged}",
         expected=expected,
@@ -87,7 +91,10 @@ def checked(
 
 
 def _with_only(world: World, judged: str) -> World:
-    """Drop the other properties: they may break after as few steps, and engines report either."""
+    """Return a copy of the world with only the property named `judged`.
+
+    Another property may be violated after just as few steps, and would be reported instead.
+    """
     only = tuple(prop for prop in world.properties if prop.name == judged)
     return msgspec.structs.replace(world, properties=only)
 
@@ -110,13 +117,17 @@ def scripted(
     settings: Mapping[str, Any] = {},
     shown: bool = False,
 ) -> Finding:
-    """Run a commit protocol with faults at chosen moments: does it commit, abort or end
-    inconsistently, and who waits? `shown` keeps the trace."""
+    """Run a commit protocol with faults at chosen moments, and report how the run ends.
+
+    The finding says whether the transaction commits, aborts or ends inconsistently, and which
+    participants wait. With `shown`, the finding includes the trace.
+    """
     header = Header(protocol=protocol, settings=dict(settings), executor="sim")
     ran = run_scripted(build_world(protocol, settings=settings), faults, header=header)
     state = ran.monitor.global_state()
     # Later steps are only repeated questions of blocked participants.
     steps = [step for step in ran.trace.records if step.at_us <= ran.changed_ms * 1_000]
+
     return Finding(
         what=what,
         expected=expected,
@@ -139,10 +150,10 @@ def simulated(
     adversaries: Mapping[NodeId, str] = {},
     faults: Mapping[str, Any] = {},
 ) -> Finding:
-    """Run many seeds, each with random faults that end after a while: do all properties hold?
+    """Simulate many seeds with temporary random faults, and report whether all properties hold.
 
-    If `breaks` names a property, some seed must violate it. `adversaries` are nodes with the
-    strategies that they follow; `faults` are settings of all seeds.
+    If `breaks` names a property, some seed must violate that property instead. `adversaries` maps
+    nodes to their strategies, and `faults` has fault settings that apply to every seed.
     """
     task = Task(
         protocol=protocol,
@@ -152,6 +163,7 @@ def simulated(
         adversaries=tuple(adversaries.items()),
         fault_settings=dict(faults),
     )
+
     broken: dict[str, int] = {}  # the first seed that violates each property
     bounded = 0
     for first in range(0, seeds, CHUNK):
@@ -162,14 +174,17 @@ def simulated(
         bounded += result.bounded
         if breaks in broken:
             break
+
     if breaks:
         found = "violated" if breaks in broken else "holds"
     else:
         found = "violated" if broken else "unknown" if bounded else "holds"
+
     # The command of seed 0, changed to run all seeds.
     command = task.command(0).replace("--seed 0", f"--seeds {seeds}")
     if breaks and next(iter(broken), breaks) != breaks:
         command += " --keep-going"  # an earlier seed violates another property
+
     return Finding(
         what=f"{what}: {breaks}" if breaks else what,
         expected="violated" if breaks else "holds",

@@ -31,24 +31,24 @@ Lazy = Callable[[], Example]
 
 
 def recorded(trace: Trace, caption: str) -> Lazy:
-    """A run that has been recorded already."""
+    """Return an example that shows a run that has already been recorded."""
     return lambda: _shortened(trace, caption)
 
 
 def failure_free(protocol: str, **settings: object) -> Lazy:
-    """The run of a protocol in which nothing fails."""
+    """Return an example that runs a protocol without failures."""
     return lambda: _shortened(
         failure_free_run(find(protocol), settings)[1], "a run without failures"
     )
 
 
 def one_schedule(header: Header) -> Lazy:
-    """A run without faults of a world that the checker has explored."""
+    """Return an example that shows one fault-free schedule of a model-checked world."""
     return under(header, Faults(unsafe_ms=0), "one schedule, without faults")
 
 
 def under(header: Header, faults: Faults, caption: str) -> Lazy:
-    """Seed 0 of a world, with these faults and delays."""
+    """Return an example that simulates seed 0 of a world under the given faults."""
 
     def make() -> Example:
         named = msgspec.structs.replace(header, executor="sim")
@@ -61,7 +61,7 @@ def under(header: Header, faults: Faults, caption: str) -> Lazy:
 
 
 def seeded(task: Task, seed: int) -> Lazy:
-    """The run of one seed. If it violates a property, it is shrunk first, if possible."""
+    """Return an example that runs one seed. A failing run is shrunk first, if possible."""
 
     def make() -> Example:
         run, trace = task.traced(seed)
@@ -84,7 +84,7 @@ def with_faults(
     until_ms: int = UNTIL_MS,
     caption: str = "this run",
 ) -> Lazy:
-    """The run of a protocol with faults at chosen moments."""
+    """Return an example that runs a protocol with faults at chosen moments."""
 
     def make() -> Example:
         header = Header(protocol=protocol, settings=dict(settings), executor="sim")

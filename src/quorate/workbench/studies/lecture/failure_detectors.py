@@ -27,7 +27,7 @@ FLOODING = "flooding_consensus"
 
 
 def _classes() -> tuple[Finding, ...]:
-    """The classes of some detectors if delays are bounded, eventually bounded, or unbounded."""
+    """Classify some detectors under delays that are bounded, eventually bounded, or unbounded."""
     detectors = {detector.name: detector for detector in CLASSIFIED}
     models = {model.name: model for model in MODELS}
     expected = (
@@ -37,6 +37,7 @@ def _classes() -> tuple[Finding, ...]:
         ("SWIM, growing", "partially synchronous", "◇P"),
         ("heartbeat, growing", "asynchronous", NONE),
     )
+
     return tuple(
         Finding(
             what=f"{name}, {model}: class",
@@ -59,17 +60,22 @@ def _classes() -> tuple[Finding, ...]:
 
 
 def _retries() -> Finding:
-    """Pings if one message in ten is lost: the detector is wrong if all tries of a probe fail."""
+    """Compare the ping detector's mistake rate with its formula, if one message in ten is lost.
+
+    The detector makes a mistake whenever all attempts of one probe fail.
+    """
     loss = "loss 10 %"
     seeds = 2
     pinging = next(detector for detector in GRADED if detector.name == "ping, fixed")
     rows = {row.quantity: row.measured for row in grade(pinging, loss, seeds)}
     rate = rows["mistake rate λ_M"]
+
     fails = 1 - 0.9**2  # the ping is lost, or the response
     probe_ms = sum(REST_MS) / 2 + fails * PING_MS
     formula = fails**TRIES * 60_000 / probe_ms
     minutes = seeds * NODES * (NODES - 1) * WATCHED_MS / 60_000
     near = abs(rate - formula) < 4 * math.sqrt(formula / minutes)
+
     return Finding(
         what=f"mistakes per minute, compared with how often {TRIES} tries in a row fail",
         expected="near the formula",
@@ -80,7 +86,7 @@ def _retries() -> Finding:
 
 
 def _loads() -> tuple[Finding, ...]:
-    """Messages of one node in one round of each of two detectors."""
+    """Count the messages per node and round, for heartbeats and for SWIM."""
 
     def each(protocol: str, nodes: int) -> float:
         return measure(failure_free_diagram(find(protocol), {"nodes": nodes})).messages / nodes

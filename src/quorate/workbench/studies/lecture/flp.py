@@ -20,7 +20,7 @@ PARTED = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
 
 
 def _bivalent(waits: int, expected: str) -> Finding:
-    """Show from which of the votes 000, 001, 011 and 111 a naive vote can decide either way."""
+    """Report which of the initial votes 000, 001, 011 and 111 are bivalent under naive voting."""
     worlds = {
         votes: build_world(FLOODING, "patient", {"votes": votes, "waits": waits, "crashes": 0})
         for votes in ("000", "001", "011", "111")
@@ -81,6 +81,7 @@ def _looks_alike() -> Finding:
         ]
         for faults in (down, (cut,))
     )
+
     return Finding(
         what="what a node sees if the others have failed, and if it is cut off from them",
         expected="the same",

@@ -24,7 +24,7 @@ SOON_MS = 1_000
 
 
 def _calm(world: str, settings: dict[str, object], acts: tuple[Act, ...] = ()) -> SpaceTime:
-    """A run in which messages take 1 ms, and nothing but these acts goes wrong."""
+    """Simulate a run in which messages take 1 ms, and `acts` are the only faults."""
     built = build_world(VIEWS, world, settings)
     faults = Faults(unsafe_ms=3 * SOON_MS, delay_us=(1_000, 1_000))
     header = Header(protocol=VIEWS, world=world, settings=settings, executor="sim")
@@ -33,8 +33,8 @@ def _calm(world: str, settings: dict[str, object], acts: tuple[Act, ...] = ()) -
     return build_diagram(trace, built.processes)
 
 
-def _soon(members: int) -> Finding:
-    """How long the others take to go on without a member that stops."""
+def _time_to_next_view(members: int) -> Finding:
+    """Measure how long the group takes to install a view without a member that has stopped."""
     lost = Act(do=Action.STOP, at_ms=LOST_MS, nodes=("n1",))
     diagram = _calm("main", {"nodes": members}, (lost,))
     emitted = ((step.at_us, output) for step in diagram.steps for _, output in step.outputs)
@@ -50,8 +50,8 @@ def _soon(members: int) -> Finding:
     )
 
 
-def _linear() -> Finding:
-    """The cost of a view change in which a node joins: a message to each member and a reply."""
+def _view_change_cost() -> Finding:
+    """Show that the messages of a view change grow linearly with the number of members."""
     sizes = range(2, 9)
     calm: dict[str, object] = {"messages": 0, "crashes": 0, "crashing": 0}
     found = [
@@ -76,9 +76,9 @@ CLAIMS = (
         show=lambda: (
             checked("every schedule with a crash and a join", VIEWS, SAME, "holds"),
             simulated("random crashes, partitions and message loss", VIEWS, 60),
-            _soon(3),
-            _soon(7),
-            _linear(),
+            _time_to_next_view(3),
+            _time_to_next_view(7),
+            _view_change_cost(),
         ),
     ),
     Claim(

@@ -96,7 +96,7 @@ HEADINGS = tuple(heading for headings in CHAPTERS.values() for heading in headin
 
 
 def chapter_of(heading: str) -> str:
-    """The chapter that a heading is in."""
+    """Return the chapter that contains a heading."""
     return next(chapter for chapter, headings in CHAPTERS.items() if heading in headings)
 
 

@@ -37,7 +37,10 @@ def _safe() -> tuple[Finding, ...]:
 
 
 def _three_rivals() -> Finding:
-    """It takes a third ballot for a leader to hear of two different votes, and have to choose."""
+    """Check agreement among three competing proposers.
+
+    Only in a third ballot can a leader learn of two different votes, and have to choose.
+    """
     return checked(
         "every schedule of three rivals, each of which asks another majority",
         "paxos",
@@ -47,9 +50,9 @@ def _three_rivals() -> Finding:
     )
 
 
-def _lacking(mutant: str, what: str, kills: str = "agreement") -> Finding:
-    """Paxos without one of its checks, which must break a property."""
-    return checked(what, "paxos", kills, "violated", mutant=mutant)
+def _mutant_violates(mutant: str, what: str, breaks: str = "agreement") -> Finding:
+    """Check that a mutant of Paxos violates the property named `breaks`."""
+    return checked(what, "paxos", breaks, "violated", mutant=mutant)
 
 
 def _a_majority_voted(state: GlobalState) -> bool:
@@ -66,7 +69,10 @@ _UNHEARD = sometimes(
 
 
 def _unheard_run() -> Example:
-    """Return the shortest run to such a state, found as the counterexample to its negation."""
+    """Return the shortest run in which a value is chosen although no node knows it.
+
+    The checker finds the run as a counterexample to the claim that this never happens.
+    """
     header = Header(protocol="paxos", world="small", executor="check")
     never = always("never unheard", lambda state: not _UNHEARD.holds(state), reads_actors=True)
     world = msgspec.structs.replace(build_world("paxos", "small"), properties=(never,))
@@ -78,25 +84,25 @@ def _unheard_success() -> tuple[Finding, ...]:
     world = build_world("paxos", "small")
     watched = msgspec.structs.replace(world, properties=(_UNHEARD, *world.properties))
     result = check(watched)
-    fared = {verdict.name: verdict.verdict for verdict in result.verdicts}
+    verdicts = {verdict.name: verdict.verdict for verdict in result.verdicts}
     return (
         Finding(
             what="some schedule: a majority has voted for a value, and no node knows",
             expected="holds",
-            found=fared[_UNHEARD.name],
+            found=verdicts[_UNHEARD.name],
             detail=f"{result.distinct:,} states",
             example=_unheard_run,
         ),
         Finding(
             what="every schedule, including those: agreement",
             expected="holds",
-            found=fared["agreement"],
+            found=verdicts["agreement"],
             detail=f"{result.distinct:,} states",
         ),
     )
 
 
-def _pace() -> tuple[Finding, ...]:
+def _failure_free_cost() -> tuple[Finding, ...]:
     diagram = failure_free_diagram(find("paxos"))
     cost = measure(diagram)
     writes = Counter(step.role for step in diagram.steps if forces(step.effects))
@@ -122,12 +128,11 @@ def _pace() -> tuple[Finding, ...]:
 RIVALS = {"proposers": 3}
 UNTIL_MS = 2_000
 STEPS = 60
-"""How many steps of a run are tested. It decides long before the last, but goes on repeating the
-result."""
+"""How many steps of a run get a fault. Paxos decides earlier, but keeps repeating the result."""
 
 
-def _fared(what: str, faults: Sequence[Fault]) -> Finding:
-    """Run Paxos once with each of the faults: do all properties hold?"""
+def _run_with_each_fault(what: str, faults: Sequence[Fault]) -> Finding:
+    """Run Paxos once with each of the faults, and report whether all properties hold."""
     world = build_world("paxos")
     broken: set[str] = set()
     runs = 0
@@ -136,6 +141,7 @@ def _fared(what: str, faults: Sequence[Fault]) -> Finding:
         monitor.check_state()
         runs += 1
         broken |= monitor.broken | ({unmet} if (unmet := monitor.unmet_eventually()) else set())
+
     return Finding(
         what=f"{what}: agreement, validity, termination",
         expected="holds",
@@ -148,12 +154,15 @@ def _fared(what: str, faults: Sequence[Fault]) -> Finding:
 
 
 def _each_crash(node: str, what: str) -> tuple[Finding, ...]:
-    """A node goes down at each step that it takes in a failure-free run, after each number of sends
-    in the step, for good or for 50 ms."""
+    """Crash a node at every point of a failure-free run, and check Paxos each time.
+
+    The node crashes in each of its steps, after each number of sent messages. It stays down either
+    permanently or for 50 ms.
+    """
     steps = run_scripted(build_world("paxos"), (), UNTIL_MS).steps[:STEPS]
     cuts = [(at, sent) for at, sends in steps if at.node == node for sent in (*range(sends), None)]
     return tuple(
-        _fared(
+        _run_with_each_fault(
             f"{what} fails at any step, {how}",
             [Crash(at=at, sent=n, restart_ms=ms) for at, n in cuts],
         )
@@ -165,11 +174,11 @@ def _each_loss() -> Finding:
     """Lose each message of a failure-free run, one at a time."""
     messages = run_scripted(build_world("paxos"), (), UNTIL_MS).messages[:STEPS]
     lost = [msgspec.structs.replace(message, arrives_ms=()) for message in messages]
-    return _fared("any one message is lost", lost)
+    return _run_with_each_fault("any one message is lost", lost)
 
 
-def _settled() -> Finding:
-    """Which steps of Paxos, in any state, leave only one decision."""
+def _point_of_no_return() -> Finding:
+    """Find the kinds of step in Paxos after which only one decision is possible."""
     header = Header(protocol="paxos", world="late", executor="check")
     (point,) = points_of_no_return(build_world("paxos", "late"), header=header).points
     return Finding(
@@ -189,8 +198,8 @@ FAIR_MS = 120
 SLOW_MS = 5_120
 
 
-def _without(stopped: int, expected: str) -> Finding:
-    """Paxos with five acceptors, of which `stopped` stop at once and for good."""
+def _with_stopped_acceptors(stopped: int, expected: str) -> Finding:
+    """Report whether Paxos decides if `stopped` of its five acceptors are down from the start."""
     world = build_world("paxos", settings={"acceptors": ACCEPTORS})
     down = [Crash(at=Moment(node=f"a{number}", event="start")) for number in range(1, stopped + 1)]
     monitor = run_scripted(world, down, until_ms=10_000).monitor
@@ -202,8 +211,8 @@ def _without(stopped: int, expected: str) -> Finding:
     )
 
 
-def _paced(what: str, timeout_ms: int, expected: str) -> Finding:
-    """When three rivals decide, if one of them stops in the middle of its round."""
+def _time_to_decide(what: str, timeout_ms: int, expected: str) -> Finding:
+    """Measure how soon three competing proposers decide if one stops in the middle of its round."""
     (row,) = sweep(SEEDS, (timeout_ms,))
     half = "within a second" if row.median_ms < 1_000 else "after a second or more"
     return Finding(
@@ -261,7 +270,7 @@ CLAIMS = (
         says="A new leader chooses a ballot that nobody has used, not even itself before a crash.",
         source=SIMPLE,
         protocols=("paxos",),
-        show=lambda: (_lacking("reuses_ballot", "a ballot reused after a crash"),),
+        show=lambda: (_mutant_violates("reuses_ballot", "a ballot reused after a crash"),),
     ),
     Claim(
         name="agents-log-before-they-respond",
@@ -270,8 +279,8 @@ CLAIMS = (
         source=SIMPLE,
         protocols=("paxos",),
         show=lambda: (
-            _lacking("forgets_promise", "an agent loses its promise in a crash"),
-            _lacking("forgets_vote", "an agent loses its vote in a crash"),
+            _mutant_violates("forgets_promise", "an agent loses its promise in a crash"),
+            _mutant_violates("forgets_vote", "an agent loses its vote in a crash"),
         ),
     ),
     Claim(
@@ -281,8 +290,8 @@ CLAIMS = (
         source=SIMPLE,
         protocols=("paxos",),
         show=lambda: (
-            _lacking("promises_lower_ballot", "agents promise older ballots"),
-            _lacking("accepts_below_promise", "agents accept values in older ballots"),
+            _mutant_violates("promises_lower_ballot", "agents promise older ballots"),
+            _mutant_violates("accepts_below_promise", "agents accept values in older ballots"),
         ),
     ),
     Claim(
@@ -293,8 +302,10 @@ CLAIMS = (
         protocols=("paxos",),
         show=lambda: (
             _three_rivals(),
-            _lacking("ignores_votes", "a leader that ignores accepted values"),
-            _lacking("takes_first_vote", "a leader that adopts any of them, not the latest"),
+            _mutant_violates("ignores_votes", "a leader that ignores accepted values"),
+            _mutant_violates(
+                "takes_first_vote", "a leader that adopts any of them, not the latest"
+            ),
         ),
     ),
     Claim(
@@ -304,7 +315,7 @@ CLAIMS = (
         "even if nobody knows.",
         source=SIMPLE,
         protocols=("paxos",),
-        show=lambda: (_settled(),),
+        show=lambda: (_point_of_no_return(),),
     ),
     Claim(
         name="success-that-nobody-knows",
@@ -321,7 +332,7 @@ CLAIMS = (
         source=SIMPLE,
         protocols=("paxos",),
         show=lambda: (
-            _lacking("quorum_too_small", "quorums that need not intersect"),
+            _mutant_violates("quorum_too_small", "quorums that need not intersect"),
             checked(
                 "three promises and one acceptance",
                 "paxos",
@@ -391,7 +402,7 @@ CLAIMS = (
                 "holds",
                 world="uniform",
             ),
-            _lacking(
+            _mutant_violates(
                 "decides_before_majority_accepts",
                 "a leader that acts before a majority has accepted",
                 "dynamic uniformity",
@@ -415,7 +426,7 @@ CLAIMS = (
         says="Without conflict or failure, Paxos takes 2.5 round trips and two writes per agent.",
         source=SIMPLE,
         protocols=("paxos",),
-        show=_pace,
+        show=_failure_free_cost,
     ),
     Claim(
         name="a-minority-may-fail",
@@ -423,7 +434,7 @@ CLAIMS = (
         says="Paxos needs a majority of agents, so it tolerates the failure of a minority.",
         source="Lamport, Paxos Made Simple, 2001, section 2",
         protocols=("paxos",),
-        show=lambda: (_without(2, "yes"), _without(3, "no")),
+        show=lambda: (_with_stopped_acceptors(2, "yes"), _with_stopped_acceptors(3, "no")),
     ),
     Claim(
         name="anyone-may-lead",
@@ -451,9 +462,9 @@ CLAIMS = (
         source="Lampson, How to Build a Highly Available System Using Consensus, 1996",
         protocols=("paxos",),
         show=lambda: (
-            _paced("timeouts shorter than a round", EAGER_MS, "never"),
-            _paced("timeouts long enough for a round", FAIR_MS, "within a second"),
-            _paced("long timeouts", SLOW_MS, "after a second or more"),
+            _time_to_decide("timeouts shorter than a round", EAGER_MS, "never"),
+            _time_to_decide("timeouts long enough for a round", FAIR_MS, "within a second"),
+            _time_to_decide("long timeouts", SLOW_MS, "after a second or more"),
         ),
     ),
 )

@@ -35,7 +35,7 @@ STEPS = {"Request": 1, "PrePrepare": 3, "Prepare": 9, "Commit": 12, "Reply": 4}
 
 
 def _steps() -> Finding:
-    """The messages sent for one request to four replicas, step by step."""
+    """Count the messages in each phase of one request to four replicas."""
     diagram = failure_free_diagram(find(PBFT))
     counts = Counter(type(message.msg).__name__ for message in diagram.messages)
     _, trace = failure_free_run(find(PBFT))
@@ -65,7 +65,7 @@ def _messages() -> Finding:
 
 
 def _replaced() -> Finding:
-    """The primary goes down for good as soon as it has the request."""
+    """Stop the primary when a request arrives, and report the view that commits the request."""
     world = build_world(PBFT, settings={"clients": 1, "operations": 1})
     down = Crash(at=Moment(node="r1", event="Request"), before=True)
     state = run_scripted(world, (down,), until_ms=5_000).monitor.global_state()
@@ -80,7 +80,7 @@ def _replaced() -> Finding:
 
 
 def _served(what: str, delay: Fault, expected: int) -> Finding:
-    """How many of six requests are served within a minute, if messages are delayed."""
+    """Count how many of six requests are served within a minute if messages are delayed."""
     settings = {"clients": 1, "operations": 6}
     world = build_world(PBFT, settings=settings)
     state = run_scripted(world, (delay,), until_ms=60_000).monitor.global_state()
@@ -102,7 +102,10 @@ class _AtLeast(Byzantine, frozen=True, tag=True, kw_only=True):
 
 
 def _among_three(world: World, quorum: int) -> World:
-    """A world of four replicas without r4. PBFT itself rejects so small a group."""
+    """Remove r4 from a world of four replicas, and set the size of a quorum.
+
+    The world cannot be built directly, because PBFT rejects a group of three.
+    """
     names = ("r1", "r2", "r3")
     quorums = {"strong": _AtLeast(names, 0, votes=quorum), "weak": Threshold(names, 2)}
     members = [process for process in world.processes if process.me != "r4"]
@@ -119,7 +122,7 @@ def _among_three(world: World, quorum: int) -> World:
 
 
 def _waiting_for_two() -> Finding:
-    """Three replicas that sign their messages. The primary tells the others different things."""
+    """Show that a lying primary breaks agreement among three replicas with quorums of two."""
     world = _among_three(build_world(PBFT, "small"), quorum=2)
     agreement = tuple(prop for prop in world.properties if prop.name == AGREEMENT)
     result = check(msgspec.structs.replace(world, properties=agreement))
@@ -132,7 +135,7 @@ def _waiting_for_two() -> Finding:
 
 
 def _waiting_for_three(what: str, expected: int, *faults: Fault) -> Finding:
-    """Three replicas that sign their messages, and act only on the votes of all."""
+    """Count the requests that three replicas serve if a quorum needs all three."""
     four = build_world(PBFT, settings={"signed": True, "clients": 1, "operations": 1})
     state = run_scripted(
         _among_three(four, quorum=3), faults, until_ms=10_000
@@ -145,7 +148,7 @@ def _waiting_for_three(what: str, expected: int, *faults: Fault) -> Finding:
 
 
 def _signed() -> tuple[Finding, ...]:
-    """Signatures lift the bound in synchronous rounds only.
+    """Show that signatures remove the bound n > 3f only if rounds are synchronous.
 
     A signature proves who said something, but not that a silent node has nothing to say. So a
     quorum must do without f nodes, and two such quorums share a loyal node only if n > 3f.

@@ -36,8 +36,11 @@ RECIPROCAL = dict.fromkeys(REPLICAS, "reciprocal")
 
 
 def spared(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
-    """The kinds of message that a node can leave out, while all others follow the protocol, and
-    still have the same outputs at the same times. Found by trial, the most frequent kind first."""
+    """Return the kinds of message that a node can omit without changing its own outputs.
+
+    All other nodes follow the protocol, and the outputs must also keep their times. The kinds are
+    tried one at a time, starting with the most frequent.
+    """
     wanted = outcome(world, node, until_ms)
     mine = {
         role.me for process in world.processes if process.me == node for role in roles_of(process)
@@ -45,6 +48,7 @@ def spared(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
     sent = Counter(
         sent.message for sent in run_scripted(world, until_ms=until_ms).messages if sent.src in mine
     )
+
     saved: frozenset[str] = frozenset()
     for kind, _ in sent.most_common():
         more = saved | {kind}
@@ -54,14 +58,14 @@ def spared(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
 
 
 def saving(world: World, kinds: dict[NodeId, frozenset[str]]) -> World:
-    """The world with nodes that do not send these kinds of message."""
+    """Return a copy of the world in which each node in `kinds` omits those kinds of message."""
     return with_adversaries(
-        world, [(node, f"selfish:{'+'.join(sorted(of))}") for node, of in kinds.items()]
+        world, [(node, f"selfish:{'+'.join(sorted(omitted))}") for node, omitted in kinds.items()]
     )
 
 
 def outcome(world: World, node: NodeId, until_ms: int) -> list[tuple[int, NodeId, Output]]:
-    """The outputs of a node in a failure-free run, with their times."""
+    """Return the outputs of a node in a failure-free run, with their times."""
     ran = run_scripted(world, until_ms=until_ms)
     steps = build_diagram(ran.trace, world.processes).steps
     names = [process.me for process in world.processes]
@@ -79,7 +83,7 @@ def _replicas(incentive: bool) -> World:
 
 
 def _spared(what: str, world: World, node: NodeId, expected: str) -> Finding:
-    """The messages that a node can omit if it is the only one to do so."""
+    """Report which messages a node can omit if no other node omits any."""
     return Finding(
         what=f"messages that {what} can omit without changing its own outcome",
         expected=expected,
@@ -88,7 +92,7 @@ def _spared(what: str, world: World, node: NodeId, expected: str) -> Finding:
 
 
 def _served(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: int) -> Finding:
-    """How many requests are served if each of these nodes omits all that it can."""
+    """Count the requests that are served if each of `nodes` omits every message that it can."""
     kinds = (LEFT if incentive else ALL).replace(", ", "+")
     selfish = dict.fromkeys(nodes, f"selfish:{kinds}")
     task = Task(
@@ -97,6 +101,7 @@ def _served(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: int
         adversaries=tuple(((RECIPROCAL if incentive else {}) | selfish).items()),
         swarm=False,
     )
+
     ran = run_scripted(task.build(), until_ms=UNTIL_MS, header=task.header())
     state = ran.monitor.global_state()
     return Finding(

@@ -46,11 +46,13 @@ def replicated_states() -> tuple[Finding, ...]:
     sites = Store("CP", "multi_paxos", _roles).sites(WRITES, PACE_MS)
     simulation = Simulation(World(processes=sites, properties=()), 0, Faults())
     simulation.start()
+
     phases = (
         ("three clients write x at once, each at another state machine", split([0, 1, 2]), EQUAL),
         ("s3 is cut off, and two more commands arrive", split([0, 1], [2]), BEHIND),
         ("s3 is reachable again, and catches up from the log", split([0, 1, 2]), EQUAL),
     )
+
     findings = []
     for number, (what, cut, expected) in enumerate(phases):
         simulation.nemesis.set_cut(cut)

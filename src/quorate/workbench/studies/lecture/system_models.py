@@ -33,8 +33,8 @@ GRAPHS = {FULL: 1, "star": 2, "hypercube": 3, "ring": 4, "line": 7}
 RING = {"topology": "ring", "link_buffer": 1}
 
 
-def _again(protocol: str) -> Finding:
-    """Take each step of a run once more, from the state and the event alone."""
+def _replayed(protocol: str) -> Finding:
+    """Replay a run, and check that each step depends only on the state and the event."""
     task = Task(protocol=protocol)
     _, trace = task.traced(0)
     again = replay(task.build(), trace)
@@ -49,7 +49,7 @@ def _again(protocol: str) -> Finding:
 
 
 def _timed(protocol: str, settings: Mapping[str, object], **faults: object) -> tuple[World, Trace]:
-    """A run in which nothing fails and messages take 1 ms for each link that they cross."""
+    """Simulate a failure-free run in which a message takes 1 ms for each link that it crosses."""
     world = build_world(protocol, settings=settings)
     calm = Faults(unsafe_ms=0, delay_us=(1_000, 1_000)).with_settings(faults)
     header = Header(protocol=protocol, settings=dict(settings), executor="sim")
@@ -58,8 +58,8 @@ def _timed(protocol: str, settings: Mapping[str, object], **faults: object) -> t
     return world, trace
 
 
-def _written(protocol: str) -> Finding:
-    """How long a failure-free run takes if a message takes 1 ms and a forced write 10 ms."""
+def _time_with_forced_writes(protocol: str) -> Finding:
+    """Time a failure-free run in which a message takes 1 ms and a forced write 10 ms."""
     cost = expected(find(protocol), {})
     world, trace = _timed(protocol, find(protocol).failure_free, disk_us=DISK_MS * 1_000)
     steps = zip(trace.records, build_diagram(trace, world.processes).steps, strict=False)
@@ -74,8 +74,8 @@ def _written(protocol: str) -> Finding:
     )
 
 
-def _farthest(topology: str, links: int) -> Finding:
-    """The longest way of a message among eight nodes, measured by its time."""
+def _longest_route(topology: str, links: int) -> Finding:
+    """Measure how many links a message crosses at most, in a topology of eight nodes."""
     settings = {"nodes": 8, "sends": 1, "acts": 0}
     _, trace = _timed("logical_clocks", settings, topology=topology, unsafe_ms=5_000)
     took_us = [
@@ -93,7 +93,7 @@ def _farthest(topology: str, links: int) -> Finding:
 
 
 def _cut(what: str, until_ms: int, expected: str) -> Finding:
-    """Paxos with two of three acceptors cut off from all other nodes, at the same time."""
+    """Report whether Paxos decides if two of three acceptors are cut off until `until_ms`."""
     split = Partition(side=frozenset({"a1", "a2"}), until_ms=until_ms)
     monitor = run_scripted(build_world(PAXOS), (split,), until_ms=20_000).monitor
     return Finding(
@@ -111,7 +111,7 @@ CLAIMS = (
         says="Events move a node from state to state; a random choice is an event, too.",
         source=f"{LYNCH}, chapter 8",
         protocols=(PAXOS, "ben_or"),
-        show=lambda: (_again(PAXOS), _again("ben_or")),
+        show=lambda: (_replayed(PAXOS), _replayed("ben_or")),
     ),
     Claim(
         name="names-or-none",
@@ -205,7 +205,7 @@ CLAIMS = (
         protocols=(TWO, PAXOS),
         show=lambda: tuple(
             map(
-                _written,
+                _time_with_forced_writes,
                 (TWO, "presumed_commit", "three_phase_commit", "paxos_commit", PAXOS, PBFT),
             )
         ),
@@ -316,7 +316,7 @@ CLAIMS = (
         "chapter 3",
         protocols=("logical_clocks", LOG),
         show=lambda: (
-            *(_farthest(topology, links) for topology, links in GRAPHS.items()),
+            *(_longest_route(topology, links) for topology, links in GRAPHS.items()),
             simulated("a replicated log on a ring", LOG, 20, faults={"topology": "ring"}),
         ),
     ),

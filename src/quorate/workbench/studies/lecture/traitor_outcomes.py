@@ -1,11 +1,11 @@
-"""Every behaviour of any traitors among Byzantine generals, by composition.
+"""Computes every outcome that traitors can cause among the Byzantine generals.
 
-The order that a lieutenant obtains for a path (`Lieutenant.obtained`) follows from what it was told
-along the path, and from the orders that it obtains for the paths that are longer by one. Traitors
-may say different things along different paths. So the outcomes of a path are all combinations of
-the outcomes of the longer ones. Of the combinations that give each lieutenant the same number of
-votes, one is enough. With that, seven generals with two traitors, who have 2⁴⁰ ways to lie, take
-less than a second.
+The order that a lieutenant obtains for a path (`Lieutenant.obtained`) depends on what it was told
+along that path, and on the orders that it obtains for the paths that are one general longer.
+Traitors may say different things along different paths, so the outcomes of a path are all
+combinations of the outcomes of the longer paths. Combinations that give each lieutenant the same
+number of votes are equivalent, and only one is kept. As a result, checking seven generals takes
+less than a second, although two traitors among them have 2⁴⁰ ways to lie.
 """
 
 from __future__ import annotations
@@ -16,13 +16,13 @@ from quorate.kernel import NodeId
 from quorate.protocols.byzantine.byzantine_generals import ATTACK, RETREAT, Path, majority, names
 
 Orders = tuple[tuple[NodeId, str], ...]
-"""The order that each of some loyal lieutenants was told, or obeys, by name."""
+"""Pairs of a loyal lieutenant's name and the order that it was told or obeys."""
 
 
 def outcomes(
     generals: int, faults: int, traitors: frozenset[NodeId], order: str
 ) -> frozenset[Orders]:
-    """All orders that the loyal lieutenants may end up obeying, whatever the traitors say."""
+    """Return every combination of orders that traitors can make the loyal lieutenants obey."""
     commander, *rest = names(generals, faults)
     loyal = [name for name in rest if name not in traitors]
     first = _heard(commander in traitors, loyal, order)
@@ -30,7 +30,10 @@ def outcomes(
 
 
 def _heard(lies: bool, by: list[NodeId], order: str) -> list[Orders]:
-    """What the generals `by` may hear from one that lies, or that tells all of them the same."""
+    """Return every combination of orders that the generals `by` may hear from one sender.
+
+    A loyal sender tells everyone `order`. If `lies` is true, the sender may tell each one anything.
+    """
     if not lies:
         return [tuple((name, order) for name in by)]
     return [
@@ -41,10 +44,14 @@ def _heard(lies: bool, by: list[NodeId], order: str) -> list[Orders]:
 def _obtained(
     path: Path, rest: list[NodeId], traitors: frozenset[NodeId], faults: int, told: Orders
 ) -> frozenset[Orders]:
-    """All orders that the loyal lieutenants beyond a path may obtain for it, given what each was
-    told."""
+    """Return every combination of orders that the loyal lieutenants may obtain for a path.
+
+    `rest` are the generals that are not on the path, and `told` is what the loyal ones among them
+    were told along it.
+    """
     if len(path) > faults:
         return frozenset([told])
+
     own = dict(told)
     votes = {tuple(int(order == ATTACK) for order in own.values())}  # each one's votes to attack
     for other in rest:
@@ -58,6 +65,7 @@ def _obtained(
         )
         more = [tuple(int(dict(orders).get(name) == ATTACK) for name in own) for orders in said]
         votes = {tuple(x + y for x, y in zip(a, b, strict=True)) for a in votes for b in more}
+
     heard_of = len(rest)  # itself, and all others that are not on the path
     return frozenset(
         tuple(

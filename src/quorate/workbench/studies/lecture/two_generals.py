@@ -16,7 +16,7 @@ BALANCE = "cash issued = money deducted"
 
 
 def _last_letter_lost() -> Finding:
-    """The run in which the second letter to a, the last of all four, does not arrive."""
+    """Run the two generals, and lose the last of their four letters."""
     header = Header(protocol="two_generals", executor="sim")
     lost = Delivery(arrives_ms=(), to="a", nth=2)
     run = run_scripted(build_world(header.protocol), (lost,), header=header)

@@ -25,7 +25,7 @@ LEADER: dict[str, tuple[str, str]] = {
     "paxos_commit": ("Accepted", RECEIVER),
     "two_phase_commit": ("Vote", RECEIVER),
 }
-"""A message of each protocol that shows who leads or coordinates: its sender or its receiver."""
+"""For each protocol, a message that identifies the leader, and whether it sends or receives it."""
 
 TAKEOVER = {
     "chandra_toueg": "The others wait until they suspect it, and turn to the next coordinator.",
@@ -40,10 +40,11 @@ DUELS = 6
 
 
 class Builtin(msgspec.Struct, frozen=True):
-    """A scenario that is made for a protocol and its world.
+    """A built-in scenario, which `make` adapts to a protocol and its world.
 
-    `protocols` are those that it is for, or all if empty. One that `loses` messages is not for
-    protocols that assume synchrony or reliable links.
+    The scenario applies to `protocols`, or to all protocols if that tuple is empty. If `loses` is
+    true, the scenario loses messages, and does not apply to worlds that assume synchrony or
+    reliable links.
     """
 
     name: str
@@ -120,6 +121,7 @@ def _duel(scenario: Scenario, protocol: str, world: World) -> Scenario:
             ),
             Act(do=Action.RESUME, nodes=(free,)),
         ]
+
     last = "p2" if DUELS % 2 else "p1"
     acts += [
         Act(
@@ -213,7 +215,7 @@ def _split_brain(scenario: Scenario, protocol: str, world: World) -> Scenario:
 
 
 def find_scenario(name: str, protocol: str, world: World) -> Scenario:
-    """The scenario of that name for a protocol. Raises UsageError for names that do not fit it."""
+    """Build the named scenario for a protocol. Raises UsageError if no such scenario applies."""
     fit = {scenario.name: scenario for scenario in scenarios_of(protocol, world)}
     if name not in fit:
         why = " for this protocol" if any(scenario.name == name for scenario in BUILTINS) else ""
@@ -222,7 +224,7 @@ def find_scenario(name: str, protocol: str, world: World) -> Scenario:
 
 
 def scenarios_of(protocol: str, world: World) -> tuple[Builtin, ...]:
-    """The scenarios that fit a protocol and its world."""
+    """Return the built-in scenarios that apply to a protocol and its world."""
     fit = (
         scenario
         for scenario in BUILTINS

@@ -49,24 +49,30 @@ def play(task: Task, name: str, seed: int | None, path: Path | None, json: bool)
     world = task.build()
     file = Path(name)
     scenario = read_scenario(file) if file.suffix else find_scenario(name, task.protocol, world)
+
     run = _played(task, world, scenario, seed)
     assert run.trace is not None  # a scenario is traced
     shown = (run.violated or "").partition(" (")[0] == scenario.violates
     contrast = _contrast(task, world, scenario, run) if scenario.instead and shown else None
+
     if path is not None:
         display.write_trace(run.trace, path)
     if json:
         terminal.print_json(_data(scenario, run, shown, contrast))
     else:
         _tell(scenario, run, shown, contrast, run.trace)
+
     if not shown:
         return 2 if run.violated is None else 1
     return 0 if contrast is None or contrast.violated is None else 1
 
 
 def _played(task: Task, world: World, scenario: Scenario, seed: int | None) -> SimulationResult:
-    """One run. If the scenario is meant to violate something, it is that of the first seed that
-    does."""
+    """Run a scenario with the given seed, or with seed 0 by default.
+
+    If no seed is given and the scenario is meant to violate a property, return the first run that
+    violates one, or else the last run that was tried.
+    """
     if seed is not None or not scenario.violates:
         return _run(task, world, scenario, seed or 0, {})
     for candidate in range(SEEDS):
@@ -105,9 +111,11 @@ def _tell(
     print()
     for at_us, text in _story(trace):
         print(terminal.wrapped(f"{at_us / 1_000_000:8.3f} s  {text}", " " * 12))
+
     print()
     _draw(trace)
     print()
+
     if run.violated:
         terminal.say(f"Seed {run.seed} violates: {run.violated}.")
     else:
@@ -116,6 +124,7 @@ def _tell(
         terminal.say(f"It reached: {', '.join(run.reached)}.")
     if not shown and scenario.violates:
         terminal.say(f"None of {SEEDS} seeds violates: {scenario.violates}.")
+
     if contrast is not None:
         terms = ", ".join(f"{name}={value}" for name, value in scenario.instead.items())
         verdict = f"violates {contrast.violated}" if contrast.violated else "holds"
@@ -139,7 +148,7 @@ def _draw(trace: Trace) -> None:
 
 
 def _story(trace: Trace) -> list[tuple[int, str]]:
-    """The acts, and some of the outputs between them, in the order of time."""
+    """Return the scenario's notes and some of the outputs between them, in time order."""
     told = [(note.at_us, note.note) for note in trace.notes]
     diagram = build_diagram(trace, world_of(trace.header).processes)
     emitted = [
@@ -147,6 +156,7 @@ def _story(trace: Trace) -> list[tuple[int, str]]:
         for step in diagram.steps
         for role, output in step.outputs
     ]
+
     story: list[tuple[int, str]] = []
     edges = [0, *(at_us for at_us, _ in told), trace.records[-1].at_us + 1]
     for index in range(len(edges) - 1):

@@ -23,8 +23,11 @@ class ShortProtocol(msgspec.Struct, frozen=True):
 
 
 class Census(msgspec.Struct, frozen=True):
-    """How many protocols there are, how many withstand any one traitor, and how many fail only to
-    agree, only to obey a loyal commander, or both."""
+    """The number of two-round protocols, in total and by the way in which they fail.
+
+    `survive` counts those that tolerate any one traitor. `disagree` counts those that violate only
+    agreement, `disobey` those that violate only obedience, and `both` the rest.
+    """
 
     protocols: int
     survive: int
@@ -34,7 +37,7 @@ class Census(msgspec.Struct, frozen=True):
 
 
 def protocols() -> Iterator[ShortProtocol]:
-    """All protocols of two rounds."""
+    """Yield every deterministic two-round protocol."""
     relays = tuple(product(BITS, repeat=2))
     rules = tuple(product(BITS, repeat=4))
     for left, right, one, two in product(relays, relays, rules, rules):
@@ -42,14 +45,14 @@ def protocols() -> Iterator[ShortProtocol]:
 
 
 def agrees(protocol: ShortProtocol) -> bool:
-    """IC1 with a traitor as commander: whatever he tells each lieutenant, they do the same."""
+    """Return whether the lieutenants agree, whatever a traitorous commander tells them (IC1)."""
     (left, right) = protocol.relays
     (one, two) = protocol.rules
     return all(one[2 * a + right[b]] == two[2 * b + left[a]] for a, b in product(BITS, BITS))
 
 
 def obeys(protocol: ShortProtocol) -> bool:
-    """IC2 with a traitor as lieutenant: whatever he says, the other one obeys the commander."""
+    """Return whether each lieutenant obeys a loyal commander, whatever the other says (IC2)."""
     return all(
         rule[2 * order + lie] == order
         for rule in protocol.rules

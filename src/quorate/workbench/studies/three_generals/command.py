@@ -11,7 +11,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Header, brief
 from quorate.protocols import build_world, settings_of, worlds_of
 from quorate.workbench import display, listing
-from quorate.workbench.studies.lockstep import Staged
+from quorate.workbench.studies.lockstep import TraitorRun
 from quorate.workbench.studies.three_generals.census import Census, census
 from quorate.workbench.studies.three_generals.hexagon import Scene, hexagon, refuted
 
@@ -56,12 +56,14 @@ def impossible_command(
         else:
             show_census(found)
         return 0 if found.survive == 0 else 1
+
     headers = _headers(protocol, world, display.parse_settings(settings), inputs)
     one, two = (build_world(header.protocol, header.world, header.settings) for header in headers)
     scenes = hexagon((one, two), headers)
     broken = refuted(scenes)
-    if broken is not None and broken.staged is not None and trace is not None:
-        display.write_trace(broken.staged.trace, trace)
+
+    if broken is not None and broken.run is not None and trace is not None:
+        display.write_trace(broken.run.trace, trace)
     if json:
         terminal.print_json(_as_data(scenes, headers))
     else:
@@ -79,6 +81,7 @@ def _headers(
             "--inputs NAME=A,B is required, to name the input setting and two values for it; "
             f"world {name} has {', '.join(settings_of(worlds[name])) or 'no settings'}"
         )
+
     setting, equals, values = (inputs or INPUTS).partition("=")
     pair = values.split(",")
     if not (setting and equals and len(pair) == 2):
@@ -121,12 +124,14 @@ def show_scenes(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> No
         ],
     )
     print()
+
     broken = refuted(scenes)
-    if broken is None or broken.staged is None:
+    if broken is None or broken.run is None:
         return terminal.say("No scene violates a property.")
-    lies = broken.staged.lies[broken.traitor]
-    trace = broken.staged.trace
-    terminal.say(f"{broken.traitor} is the traitor, and breaks {_broken(broken.staged)}. He says:")
+
+    lies = broken.run.lies[broken.traitor]
+    trace = broken.run.trace
+    terminal.say(f"{broken.traitor} is the traitor, and breaks {_broken(broken.run)}. He says:")
     for to, message in lies:
         print(f"  → {to} {brief(message)}")
     print()
@@ -136,20 +141,20 @@ def show_scenes(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> No
 
 
 def _input(scene: Scene, headers: tuple[Header, Header]) -> str:
-    """The setting in which the two inputs differ."""
+    """Format the input of a scene, which is the setting in which the two worlds differ."""
     other = headers[1 - scene.input].settings
     mine = headers[scene.input].settings
     return ", ".join(f"{key}={value}" for key, value in mine.items() if other[key] != value)
 
 
 def _outcome(scene: Scene) -> str:
-    if scene.staged is None:
+    if scene.run is None:
         return f"cannot happen: {scene.obstacle.removeprefix('byzantine: ')}"
-    return f"breaks {_broken(scene.staged)}" if scene.staged.violated else "holds"
+    return f"breaks {_broken(scene.run)}" if scene.run.violated else "holds"
 
 
-def _broken(staged: Staged) -> str:
-    return ", ".join(staged.violated)
+def _broken(run: TraitorRun) -> str:
+    return ", ".join(run.violated)
 
 
 def _as_data(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> dict[str, Any]:
@@ -157,8 +162,8 @@ def _as_data(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> dict[
     return {
         "refuted": broken is not None,
         "traitor": broken.traitor if broken else None,
-        "violated": broken.staged.violated if broken and broken.staged else (),
-        "says": broken.staged.trace.header.lies if broken and broken.staged else {},
+        "violated": broken.run.violated if broken and broken.run else (),
+        "says": broken.run.trace.header.lies if broken and broken.run else {},
         "scenes": [
             {
                 "traitor": scene.traitor,

@@ -9,22 +9,23 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import Header, Network, NodeId, World
 from quorate.workbench.modelcheck.world_model import Model
-from quorate.workbench.studies.lockstep import Lockstep, Seat, Staged, staged
+from quorate.workbench.studies.lockstep import Lockstep, NodeCopy, TraitorRun, as_traitor_run
 
 SIZE = 3
 
 
 class Scene(msgspec.Struct, frozen=True):
-    """Two neighbours in the ring as loyal nodes of a group of three, whose third is the traitor.
+    """Two neighbours in the ring, seen as the loyal nodes of a group of three with one traitor.
 
-    `input` is the number of the input they begin with. `staged` is None, and `obstacle` the reason,
-    if the protocol keeps the traitor from saying what he has to, for instance by signatures.
+    `input` is the index of the input with which they begin. If the traitor cannot send the
+    necessary messages, for example because they are signed, `run` is None and `obstacle` says
+    why.
     """
 
     traitor: NodeId
     loyal: tuple[NodeId, NodeId]
     input: int
-    staged: Staged | None
+    run: TraitorRun | None
     obstacle: str = ""
 
 
@@ -40,15 +41,16 @@ def hexagon(worlds: tuple[World, World], headers: tuple[Header, Header]) -> tupl
     models = [Model(msgspec.structs.replace(w, byzantine={}), Network.FIFO, 0) for w in worlds]
     if worlds[0].hosts() != worlds[1].hosts():
         raise UsageError("the worlds for the two inputs must have the same node names")
-    hosts = worlds[0].hosts()
-    seats = [Seat(model, process) for model in models for process in range(SIZE)]
 
-    def route(seat: int, to: NodeId) -> int | None:
+    hosts = worlds[0].hosts()
+    copies = [NodeCopy(model, process) for model in models for process in range(SIZE)]
+
+    def route(copy: int, to: NodeId) -> int | None:
         process = hosts[to]
-        near = (seat, (seat - 1) % len(seats), (seat + 1) % len(seats))
+        near = (copy, (copy - 1) % len(copies), (copy + 1) % len(copies))
         return next(neighbour for neighbour in near if neighbour % SIZE == process)
 
-    return tuple(_scenes(worlds, headers, Lockstep(seats, route)))
+    return tuple(_scenes(worlds, headers, Lockstep(copies, route)))
 
 
 def _scenes(
@@ -60,13 +62,15 @@ def _scenes(
         which = _world_of(worlds, left, right)
         if which is None:
             continue
+
         world = worlds[which]
         (third,) = set(range(SIZE)) - set(nodes.values())
         traitors = frozenset(name for name, process in world.hosts().items() if process == third)
         loyal = (world.processes[left % SIZE].me, world.processes[right % SIZE].me)
         name = world.processes[third].me
+
         try:
-            found = staged(world, run, nodes, traitors, headers[which])
+            found = as_traitor_run(world, run, nodes, traitors, headers[which])
         except UsageError as obstacle:
             yield Scene(name, loyal, which, None, str(obstacle))
         else:
@@ -74,16 +78,16 @@ def _scenes(
 
 
 def _world_of(worlds: tuple[World, World], left: int, right: int) -> int | None:
-    """The number of the world in which both of two neighbours begin as they do in the ring."""
+    """Return the index of a world in which both neighbours start as in the ring, or None."""
     for which, world in enumerate(worlds):
         if all(
-            worlds[seat // SIZE].processes[seat % SIZE] == world.processes[seat % SIZE]
-            for seat in (left, right)
+            worlds[copy // SIZE].processes[copy % SIZE] == world.processes[copy % SIZE]
+            for copy in (left, right)
         ):
             return which
     return None
 
 
 def refuted(scenes: tuple[Scene, ...]) -> Scene | None:
-    """The first scene that violates a property."""
-    return next((scene for scene in scenes if scene.staged and scene.staged.violated), None)
+    """Return the first scene that violates a property, or None."""
+    return next((scene for scene in scenes if scene.run and scene.run.violated), None)
