@@ -140,18 +140,21 @@ def check(
     network = network or world.network
     crashes = world.crashes if crashes is None else crashes
     _validate(world, engine, network, crashes, symmetry, reduce)
+
     header = header or HEADER
     began = time.perf_counter()
     forget()  # the warnings are about this world only
     model = (SymmetricModel if symmetry else Model)(world, network, crashes)
     obstacle = _liveness_obstacle(model, reduce)
     limits = Limits(states_max, depth_max, memory_max_bytes)
+
     with gc_disabled(), watch_shared_state(world):
         if reduce:
             search, stats = _reduced_search(engine, model, keep_going, limits, progress)
         else:
             search = _full_search(engine, model, keep_going, 0 if obstacle else graph_max)
             stats = _run(search, limits, progress)
+
     return Result(
         **msgspec.structs.asdict(stats),
         seconds=time.perf_counter() - began,
@@ -204,7 +207,7 @@ def _engine(name: str) -> type[Search]:
 
 
 def _full_search(engine: str, model: Model, keep_going: bool, keep_max: int) -> Search:
-    """A search of all states, or of one state for each orbit."""
+    """Create a search of all states or, with symmetry, of one state from each orbit."""
     process_states = ProcessStates(model, by_event=keep_max > 0)
     if isinstance(model, SymmetricModel):
         orbits = Orbits(process_states, model.symmetry)
@@ -221,7 +224,7 @@ def _bound(model: Model) -> StateBound | None:
 
 
 def _cut(search: Search) -> int:
-    """How many states a search did not explore, because they are beyond the bound."""
+    """Return how many states a search did not explore, because they are beyond the bound."""
     return 0 if search.bound is None else len(search.bound.cut)
 
 
@@ -243,6 +246,7 @@ def _reduced_search(
         process_states = ReducedProcessStates(model, reduction)
         search = _engine(engine)(process_states, Evaluator(model), keep_going, bound=_bound(model))
         stats = _run(search, short, progress)
+
         # The limit of one round is no reason to give up, even if a field has grown until then: it
         # may reach its bound in the next round.
         is_unfinished = stats.stop_reason == short.states_reason
@@ -251,6 +255,7 @@ def _reduced_search(
             return search, stats
         if reduction.is_settled() and not is_unfinished:
             return search, stats
+
         states_max *= 4
         del search, process_states
         if stats.distinct > FIRST_REDUCED_STATES:  # the next search needs the memory
@@ -258,7 +263,7 @@ def _reduced_search(
 
 
 def _liveness_obstacle(model: Model, reduced: bool) -> str | None:
-    """Why Eventually properties cannot be checked; None if they can."""
+    """Return the reason why Eventually properties cannot be checked, or None if they can."""
     if isinstance(model, SymmetricModel):
         # Fairness is per node, but a representative does not say which node is which. A cycle of
         # representatives on which "some node" always moves can stand for a run that starves one
@@ -284,7 +289,10 @@ def _liveness_verdicts(
     header: Header,
     progress: Progress | None,
 ) -> list[Verdict]:
-    """Verdicts on Eventually properties, which depend on whole runs; unknown if not judged."""
+    """Return the verdicts on the Eventually properties, which depend on whole runs.
+
+    If the runs cannot be judged, the verdicts are "unknown" and give the reason.
+    """
     model = search.process_states.model
     eventual = [prop for prop in model.world.properties if prop.kind is Kind.EVENTUALLY]
     if eventual and not obstacle:
@@ -311,7 +319,7 @@ def _liveness_verdicts(
 
 
 def _bounds(world: World) -> tuple[str, ...]:
-    """The bounds of the world and its clocks."""
+    """Return the bounds of the world and its clocks."""
     if world.clocks is None:
         return world.bounds
     return (*world.bounds, f"time ends after {world.clocks.ticks * world.clocks.tick_ms:,} ms")
@@ -324,7 +332,7 @@ def _verdicts(
     header: Header,
     progress: Progress | None,
 ) -> tuple[Verdict, ...]:
-    """All verdicts, in the order of their properties; handlers that raised come first."""
+    """Return all verdicts in the order of their properties, after those on failed handlers."""
     order = {
         prop.name: number
         for number, prop in enumerate(search.process_states.model.world.properties)
@@ -335,13 +343,14 @@ def _verdicts(
 
 
 def _state_verdicts(search: Search, stop_reason: str | None, header: Header) -> list[Verdict]:
-    """Verdicts on properties of single states, and on handlers that raised errors."""
+    """Return the verdicts on properties of single states, and on handlers that raised errors."""
     evaluator = search.evaluator
     model = search.process_states.model
     traces: dict[str, Trace] = {}
     for name, state in evaluator.violations.items():
         records = records_of_path(model, search.path(state))
         traces[name] = Trace(msgspec.structs.replace(header, violated=name), records)
+
     properties = [prop for prop in model.world.properties if prop.kind is not Kind.EVENTUALLY]
     failures = sorted(traces.keys() - {prop.name for prop in properties})
     found = [

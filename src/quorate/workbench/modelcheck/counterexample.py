@@ -24,7 +24,7 @@ from quorate.workbench.traces.step_descriptions import arrival_of, describe, han
 
 
 def records_of_path(model: Model, path: Path) -> tuple[Record, ...]:
-    """Repeat every event of a path from the initial states, as a replay will."""
+    """Execute the events of a path from the initial states, and return a record of each step."""
     here = [LocalState(initial) for initial in model.initials]
     records: list[Record] = []
     for process, trace_event in _in_full(model, path):
@@ -40,7 +40,7 @@ def records_of_path(model: Model, path: Path) -> tuple[Record, ...]:
 
 
 def with_losses(model: Model, records: tuple[Record, ...], loop: int | None) -> tuple[Record, ...]:
-    """Record the losses of an infinite run, which repeats from the step `loop` on, or else ends.
+    """Mark the lost messages in a run that repeats from step `loop`, or ends if that is None.
 
     A message counts as lost if it is not sent again in the loop, and if its arrival would still
     have an effect. A fair run over reliable links would have had to deliver such a message.
@@ -52,6 +52,7 @@ def with_losses(model: Model, records: tuple[Record, ...], loop: int | None) -> 
         process = processes[record.node]
         here[process], _, sent = model.apply(process, here[process], record.event)
         sends.append(sent)
+
     repeated = set() if loop is None else {envelope for sent in sends[loop:] for envelope in sent}
     marked = list(records)
     for index, sent in enumerate(sends):
@@ -85,6 +86,7 @@ def _in_full(model: Model, path: Path) -> Iterator[tuple[int, TraceEvent]]:
 
 
 def _said(model: Model, src: NodeId, to: NodeId, msg: Message) -> Iterator[tuple[int, Event]]:
+    """Yield the step in which a Byzantine node sends this message, if the message is a lie."""
     universe = model.world.byzantine.get(src, ())
     if (to, msg) in universe:
         traitor = model.world.hosts()[src]

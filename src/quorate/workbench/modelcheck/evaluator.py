@@ -22,10 +22,10 @@ A = TypeVar("A")
 def state_verdict(
     name: str, kind: Kind, evaluator: Any, stop_reason: str | None, is_cut: bool = False
 ) -> tuple[Status, str]:
-    """The verdict on a property of single states, with the reason.
+    """Return the verdict on a property of single states, and the reason for the verdict.
 
-    `stop_reason`: what ended the search early, if anything. `is_cut`: whether states beyond the
-    bound of `within` were left unexplored.
+    `stop_reason` is what ended the search early, if anything. `is_cut` says whether states beyond
+    the bound of `within` were left unexplored.
     """
     if name in evaluator.violations:
         return Status.VIOLATED, ""
@@ -68,7 +68,7 @@ class _TrackingState:
 
 
 class _Predicate:
-    """A property of outputs, with its results for all outputs that it can distinguish."""
+    """A property that reads only outputs, with a cache of its results."""
 
     def __init__(self, prop: Property, model: Model) -> None:
         self.prop = prop
@@ -83,7 +83,10 @@ class _Predicate:
         self._results: dict[tuple[int, ...], bool] = {}
 
     def holds(self, outputs: Locals, locals: Locals) -> bool:
-        """Whether the property holds for these outputs, given by number, in these local states."""
+        """Return whether the property holds for the outputs in the local states `locals`.
+
+        `outputs` holds the model's number for the outputs of each process.
+        """
         key = self._key(outputs, locals)
         known = self._results.get(key)
         if known is None:
@@ -132,7 +135,7 @@ class _Predicate:
 
 
 class _PropertyGroup:
-    """Properties that are judged in the same states, and what they have been shown so far."""
+    """Properties that are checked in the same states, and the states checked so far."""
 
     def __init__(self, model: Model, properties: Iterable[Property], *kinds: Kind) -> None:
         properties = [prop for prop in properties if prop.kind in kinds]
@@ -144,11 +147,11 @@ class _PropertyGroup:
 
 
 class Evaluator:
-    """Evaluates a world's properties on the states that a search shows it.
+    """Evaluates a world's properties on the states that a search finds.
 
-    Its findings are kept by property name, with the search's identifier of the state. A property is
-    settled once it is violated or, for Sometimes, once it holds. `properties`: by default, those of
-    the world.
+    `violations` and `witnesses` map the name of a property to the search's identifier of the state
+    that decided it. A property is no longer evaluated once it is violated or, for a Sometimes
+    property, once it holds. By default, all properties of the world are evaluated.
     """
 
     def __init__(self, model: Model, properties: tuple[Property, ...] | None = None) -> None:
@@ -170,7 +173,10 @@ class Evaluator:
         return bool(self._resting.outputs)
 
     def check_state(self, state: Any, locals: Locals, observers: int = 0) -> None:
-        """Check Always and Sometimes in a state. `observers`: their number in the model."""
+        """Check the Always and Sometimes properties in a state.
+
+        `observers` is the model's number for the joint state of the observers.
+        """
         self._evaluate(self._everywhere, state, locals, observers)
 
     def check_at_rest(self, state: Any, locals: Locals, observers: int = 0) -> None:
@@ -234,7 +240,7 @@ def _require_any_order(model: Model, prop: Property, state: GlobalState, holds: 
 
 
 def global_state_of(model: Model, locals: Locals, observers: int) -> GlobalState:
-    """The global state for a property that reads actors."""
+    """Return the global state for a property that reads actors."""
     here = [model.locals[process][local] for process, local in enumerate(locals)]
     actors = LiveActors(
         (role.me, role) for local in here if local.up for role in roles_of(local.actor)

@@ -28,36 +28,40 @@ class Inbox(Protocol):
     def __init__(self, model: Model) -> None: ...
 
     def deliverable(self, inbox: Any) -> Iterator[int]:
-        """Envelopes that can be delivered."""
+        """Yield the envelopes that can be delivered next."""
         ...
 
     def take(self, inbox: Any, envelope: int) -> Any:
-        """The inbox after a delivery."""
+        """Return the inbox after `envelope` has been delivered."""
         ...
 
     def bits(self, inbox: Any) -> int:
-        """The envelopes in it, as a set of bits."""
+        """Return the envelopes in the inbox as a bit set."""
         ...
 
     def drop(self, inbox: Any, bits: int) -> Any:
-        """The inbox without envelopes that would never be delivered."""
+        """Return the inbox without the envelopes in the bit set `bits`."""
         ...
 
     def put(self, inbox: Any, sent: tuple[int, ...]) -> Any:
-        """The inbox after these were sent to it, in order."""
+        """Return the inbox after the envelopes `sent` have been added in order."""
         ...
 
     def in_flight(self, inbox: Any) -> Iterator[int]:
-        """All envelopes in it, copy by copy; those of one link are in order."""
+        """Yield every copy of every envelope in the inbox, in order within each FIFO link."""
         ...
 
     def canonical_order(self, sent: tuple[int, ...]) -> tuple[int, ...]:
-        """A canonical order of sending, the same for all equivalent orders."""
+        """Sort the envelopes of one step, so that equivalent orders of sending become equal."""
         ...
 
 
 class SetInbox:
-    """One bit for each envelope, never cleared, which covers loss, duplication and reordering."""
+    """An inbox that is a bit set of all envelopes that were ever sent.
+
+    A delivery clears no bit, so a message may arrive at any time and any number of times. This
+    models loss, duplication and reordering.
+    """
 
     empty = 0
 
@@ -65,33 +69,33 @@ class SetInbox:
         pass
 
     def deliverable(self, inbox: int) -> Iterator[int]:
-        """Envelopes that can be delivered."""
+        """Yield all envelopes in the inbox, since any of them can arrive next."""
         return bits_of(inbox)
 
     def take(self, inbox: int, envelope: int) -> int:
-        """The inbox, unchanged: a message that was delivered may arrive again."""
+        """Return the inbox unchanged, because a delivered message may arrive again."""
         return inbox
 
     def bits(self, inbox: int) -> int:
-        """The envelopes in it, as a set of bits."""
+        """Return the inbox itself, which is already a bit set."""
         return inbox
 
     def drop(self, inbox: int, bits: int) -> int:
-        """Without these bits."""
+        """Return the inbox without the envelopes in the bit set `bits`."""
         return inbox & ~bits
 
     def put(self, inbox: int, sent: tuple[int, ...]) -> int:
-        """Bits are only ever set."""
+        """Return the inbox with the bit of each envelope in `sent` set."""
         for envelope in sent:
             inbox |= 1 << envelope
         return inbox
 
     def in_flight(self, inbox: int) -> Iterator[int]:
-        """All envelopes that were ever sent to it."""
+        """Yield each envelope in the inbox, whether or not it has been delivered."""
         return self.deliverable(inbox)
 
     def canonical_order(self, sent: tuple[int, ...]) -> tuple[int, ...]:
-        """Neither the order nor the number of copies matters."""
+        """Sort the envelopes and remove duplicates, since neither order nor copies matter."""
         return tuple(sorted(set(sent)))
 
 
@@ -100,7 +104,7 @@ Copies = tuple[tuple[int, int], ...]
 
 
 class MultisetInbox:
-    """How many copies there are of each envelope."""
+    """An inbox that counts the copies of each envelope, and delivers them in any order."""
 
     empty: Copies = ()
 
@@ -108,27 +112,27 @@ class MultisetInbox:
         self._model = model
 
     def deliverable(self, inbox: Copies) -> Iterator[int]:
-        """Envelopes that can be delivered."""
+        """Yield each distinct envelope. Raises CapacityExceeded if one has too many copies."""
         for envelope, copies in inbox:
             self._check_copies(copies, envelope)
             yield envelope
 
     def take(self, inbox: Copies, envelope: int) -> Copies:
-        """Remove one copy."""
+        """Return the inbox with one copy of `envelope` removed."""
         counts = dict(inbox)
         counts[envelope] -= 1
         return tuple((which, copies) for which, copies in counts.items() if copies)
 
     def bits(self, inbox: Copies) -> int:
-        """The envelopes in it, as a set of bits."""
+        """Return the envelopes in the inbox as a bit set."""
         return _bits(self.in_flight(inbox))
 
     def drop(self, inbox: Copies, bits: int) -> Copies:
-        """Remove all copies of these."""
+        """Return the inbox without any copy of the envelopes in the bit set `bits`."""
         return tuple((envelope, copies) for envelope, copies in inbox if not bits >> envelope & 1)
 
     def put(self, inbox: Copies, sent: tuple[int, ...]) -> Copies:
-        """Add one copy of each."""
+        """Return the inbox with one more copy of each envelope in `sent`."""
         counts = dict(inbox)
         for envelope in sent:
             counts[envelope] = counts.get(envelope, 0) + 1
@@ -136,11 +140,11 @@ class MultisetInbox:
         return tuple(sorted(counts.items()))
 
     def in_flight(self, inbox: Copies) -> Iterator[int]:
-        """All envelopes in it, each copy."""
+        """Yield each envelope in the inbox once for each of its copies."""
         return (envelope for envelope, copies in inbox for _ in range(copies))
 
     def canonical_order(self, sent: tuple[int, ...]) -> tuple[int, ...]:
-        """Order does not matter."""
+        """Sort the envelopes, since the order of sending does not matter."""
         return tuple(sorted(sent))
 
     def _check_copies(self, copies: int, envelope: int) -> None:
@@ -154,7 +158,7 @@ Queues = tuple[tuple[tuple[NodeId, NodeId], tuple[int, ...]], ...]
 
 
 class FifoInbox:
-    """A queue for each link, from one role to another."""
+    """An inbox that has a queue for each link from one role to another."""
 
     empty: Queues = ()
 
@@ -162,22 +166,22 @@ class FifoInbox:
         self._model = model
 
     def deliverable(self, inbox: Queues) -> Iterator[int]:
-        """Envelopes that can be delivered: the oldest of each link."""
+        """Yield the oldest envelope of each link."""
         for _, queue in inbox:
             yield queue[0]
 
     def take(self, inbox: Queues, envelope: int) -> Queues:
-        """Remove the first envelope of its queue."""
+        """Return the inbox without `envelope`, which must be the oldest on its link."""
         link = self._model.envelopes[envelope][:2]
         queues = ((other, queue[1:] if other == link else queue) for other, queue in inbox)
         return tuple((other, queue) for other, queue in queues if queue)
 
     def bits(self, inbox: Queues) -> int:
-        """The envelopes in it, as a set of bits."""
+        """Return the envelopes in the inbox as a bit set."""
         return _bits(self.in_flight(inbox))
 
     def drop(self, inbox: Queues, bits: int) -> Queues:
-        """Remove these from their queues; messages that are never delivered block no others."""
+        """Return the inbox without the envelopes in `bits`, so that they block no others."""
         queues = ((link, tuple(e for e in queue if not bits >> e & 1)) for link, queue in inbox)
         return tuple((link, queue) for link, queue in queues if queue)
 
@@ -190,16 +194,16 @@ class FifoInbox:
         return tuple(sorted(queues.items()))
 
     def in_flight(self, inbox: Queues) -> Iterator[int]:
-        """All envelopes in it, queue by queue."""
+        """Yield all envelopes in the inbox, queue by queue."""
         return (envelope for _, queue in inbox for envelope in queue)
 
     def canonical_order(self, sent: tuple[int, ...]) -> tuple[int, ...]:
-        """Order matters within each link."""
+        """Sort the envelopes by link, and keep their order within each link."""
         return tuple(sorted(sent, key=lambda envelope: self._model.envelopes[envelope][:2]))
 
 
 def bits_of(number: int) -> Iterator[int]:
-    """The positions of the bits that are set."""
+    """Yield the positions of the bits that are set."""
     while number:
         lowest = number & -number
         yield lowest.bit_length() - 1

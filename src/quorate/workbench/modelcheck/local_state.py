@@ -46,15 +46,19 @@ class LocalState(NamedTuple):
     unforced: tuple[Any, ...] = ()
     up: bool = True
     failure: str = ""
-    rounds: int = 0  # timers that have expired, in lock-step
-    clock: Clock | None = None  # of a node with a Timed role
+    rounds: int = 0  # the number of lock-step rounds that the process has ended
+    clock: Clock | None = None  # only set if the process has a Timed role
 
     def armed(self) -> list[tuple[NodeId, Timer]]:
-        """The armed timers, each with its role, in the order of their names."""
+        """Return the armed timers, each with its role, in the order of their names."""
         return sorted(self.timers, key=lambda t: (t[0], t[1] if type(t[1]) is tuple else (t[1],)))
 
     def takes(self, event: Event) -> bool:
-        """Whether an event may happen now: the node is up and has no choice to make first."""
+        """Return whether the process can handle an event now.
+
+        The process must be up. While it has a choice to make, it handles only choices and its
+        messages to itself.
+        """
         if not self.offers:
             return self.up
         what = core(event)
@@ -62,17 +66,21 @@ class LocalState(NamedTuple):
         return type(what) is Choice or (type(what) is Receive and what.src in names)
 
     def dated(self, event: Event) -> Event:
-        """An event as it reaches this process: with the time on its clock, if it has one."""
+        """Add the time on this process's clock to an event, if the process has a clock."""
         return event if self.clock is None else At(self.clock.at_ms, event)
 
 
 class Move(NamedTuple):
-    """One possible move of a process, with numbers for its parts.
+    """One possible move of a process, whose parts are given by their numbers in the model.
 
-    `local`: the next local state. `sent`: envelopes. `emitted`: the outputs for observers; 0 is
-    none. `crashes` counts towards the budget. `trace_events`: the events for a trace. An `idle`
-    move only emits outputs, so it counts only if an observer changes. A `tick` ends a lock-step
-    round.
+    Attributes:
+        local: The next local state.
+        sent: The envelopes that the move sends.
+        emitted: The outputs that observers see, or 0 if there are none.
+        crashes: How many crashes the move contains.
+        trace_events: The events to record in a trace.
+        idle: Whether the move only emits outputs, so that it matters only if an observer changes.
+        tick: Whether the move ends a lock-step round.
     """
 
     local: int
@@ -95,7 +103,7 @@ class RawMove(NamedTuple):
 
 
 def ends_round(trace_event: TraceEvent) -> bool:
-    """Whether a timer expires, even if the node crashes while it handles that."""
+    """Return whether an event is a timeout, or a crash during the handling of a timeout."""
     during = trace_event.during if isinstance(trace_event, Crash) else trace_event
     return type(core(during)) is Timeout
 
@@ -114,7 +122,10 @@ def _require_hashable(step: tuple[Actor, tuple[Effect, ...]]) -> tuple[Actor, tu
 
 
 def checked_step(actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...], str]:
-    """The actor after an event, its effects, and the text of the error if it failed."""
+    """Run a handler, and return the new actor, its effects, and the text of its error or "".
+
+    Raises ProtocolBug if the handler is not deterministic, or mutates a value.
+    """
     # The search handles each event once and trusts the result in every global state. A handler
     # that is not a pure function would make that unsound, so it is run twice.
     was = hash(actor)
@@ -125,6 +136,7 @@ def checked_step(actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...],
         raise
     except Exception as error:
         return actor, (), f"{type(error).__name__}: {error}"
+
     if first != again:
         raise ProtocolBug(
             f"handlers must be deterministic, but {actor.me} handled {event!r} in two different "

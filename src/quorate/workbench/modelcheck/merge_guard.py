@@ -65,14 +65,15 @@ class MergeGuard:
 
     def __init__(self) -> None:
         self._first: dict[Any, Any] = {}
-        # By order and identity: a value, which this keeps alive, and its copy with probing sets.
+        # Maps an order and the id of a value to that value and its copy with probing sets. Holding
+        # the value keeps Python from reusing the id.
         self._probed: dict[tuple[int, int], tuple[Any, Any]] = {}
 
     def check_step(self, actor: Actor, event: Event, step: Step, sends_in_order: bool) -> None:
-        """Verify the result of a handler.
+        """Verify that a handler's result does not depend on differences between equal values.
 
-        `sends_in_order`: whether the order of sends to different receivers matters. It does if the
-        node may crash between two of them.
+        `sends_in_order` says whether the order of sends to different receivers matters. It does if
+        the node may crash between two of them.
         """
         self.check_contents(step[0])
         for effect in map(unwrapped, step[1]):
@@ -80,6 +81,7 @@ class MergeGuard:
                 self.check_contents(effect.msg)
             elif type(effect) is Emit:
                 self.check_contents(effect.output)
+
         observable = partial(_observable, sends_in_order)
         for result in self._in_each_order(lambda a, e: observable(a.step(e)), actor, event):
             if result != observable(step):
@@ -90,7 +92,7 @@ class MergeGuard:
                 )
 
     def check_result(self, name: str, result: T, function: Callable[..., T], *values: Any) -> None:
-        """Verify the result that the property or observer `name` gave for some values."""
+        """Verify that a property or observer gives the same result for other orders of its sets."""
         if any(other != result for other in self._in_each_order(function, *values)):
             raise UsageError(
                 f"{name!r} must not depend on the order of a frozenset, but it does: iterate over "
@@ -98,7 +100,7 @@ class MergeGuard:
             )
 
     def check_contents(self, value: Any) -> None:
-        """Verify that a state, message or output is in all parts like any earlier equal one."""
+        """Verify that a state, message or output does not differ from an earlier, equal one."""
         # The search numbers values by `==`, and from then on uses only the first value that got a
         # number. If Vote(1, "forged") equals Vote(1, "valid"), because votes are compared by their
         # ballot, then no handler and no property would ever see the forged vote.

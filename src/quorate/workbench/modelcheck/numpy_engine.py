@@ -21,7 +21,7 @@ Evaluate = Callable[[StateRef, Locals, int], None]
 class NumpySearch(Search):
     """A search that keeps its states packed in a `RowSet`, and expands them chunk by chunk."""
 
-    chunk = 1 << 15  # few enough for the processor's cache
+    chunk = 1 << 15  # small enough to fit in the CPU cache
 
     def __len__(self) -> int:
         return len(self._states)
@@ -60,7 +60,10 @@ class NumpySearch(Search):
             self._states.lay_out(self._successors.lay_out())
 
     def _explored(self, start: int, end: int) -> Numbers | None:
-        """The places of the states in a chunk that are within the bound; None if all are."""
+        """Return the indices of the states of a chunk that are within the bound.
+
+        Returns None if the search has no bound.
+        """
         if self.bound is None:
             return None
         rows = self._states.words[:, start:end]
@@ -83,6 +86,7 @@ class NumpySearch(Search):
             if self.kept is not None:
                 self.kept.append((np.zeros(end - start, np.int32), [], []))
             return True
+
         try:
             new, source, taken = self._successors.of(rows)
             new = self._canonical(new)
@@ -90,13 +94,16 @@ class NumpySearch(Search):
                 resting, places = self._successors.resting(rows)
         except ColumnOverflow:
             return False
+
         if explored is not None:
             source = explored.take(source)
         if self.evaluator.checks_rest:
             places = places if explored is None else explored.take(places)
             self._resting.check(resting, start + places)
+
         self._transitions += self._successors.count(taken)
         targets = self._add(new, start + source)
+
         if self.kept is not None:
             targets, source, taken = self._with_unexplored(targets, source, taken)
             # A chunk has fewer than 2**16 states, and numpy sorts 16-bit keys by radix, faster.
@@ -110,11 +117,11 @@ class NumpySearch(Search):
     def _with_unexplored(
         self, targets: Numbers, source: Numbers, taken: Numbers
     ) -> tuple[Numbers, ...]:
-        """All transitions of the states just expanded, including any that lead UNEXPLORED."""
+        """Add the transitions that lead to UNEXPLORED. Only specifications have any."""
         return targets, source, taken
 
     def _canonical(self, rows: Words) -> Words:
-        """The representatives of the rows' orbits. Raises ColumnOverflow."""
+        """Return the representative of each row's orbit. Raises ColumnOverflow."""
         if self._canonicalizer is None or not rows.shape[1]:
             return rows
         fields = self._successors.fields
@@ -149,7 +156,7 @@ class NumpySearch(Search):
 
 
 class _DistinctStates:
-    """Shows states to the evaluator, but only one of each set that it cannot distinguish."""
+    """Passes states to the evaluator, but skips those that look like an earlier one to it."""
 
     def __init__(
         self,
@@ -166,7 +173,7 @@ class _DistinctStates:
         self._kinds = RowSet(RowLayout([1] * (process_states.processes + observed)))
 
     def check(self, rows: Words, numbers: Numbers) -> None:
-        """Show some states to the evaluator, each named by a number and its row."""
+        """Evaluate the properties on some states, given as packed rows and their numbers."""
         if not numbers.size:
             return
         _, places = self._kinds.add_columns(self._successors.kinds(rows, self._reads_actors))

@@ -30,22 +30,21 @@ class _Process:
     """The transitions of one process, by process state."""
 
     def __init__(self) -> None:
-        self.known = 0  # how many process states have a place in the arrays
+        self.known = 0  # how many process states have an entry in the arrays
         self.local = np.zeros(1, np.int64)
         self.outputs = np.zeros(1, np.int64)
         self.count = np.full(1, _UNKNOWN, np.int64)
         self.first = np.zeros(1, np.int64)
         self.end = np.zeros(1, np.int64)  # the process state at rest, _NONE or _SEVERAL
-        self.ends: dict[int, list[int]] = {}  # where there are several
-        self.asks: dict[
-            int, list[Actions]
-        ] = {}  # by process state at rest: the actions of regular transitions
+        self.ends: dict[int, list[int]] = {}  # all process states at rest, if `end` is _SEVERAL
+        # For each process state at rest, the actions of its regular transitions.
+        self.asks: dict[int, list[Actions]] = {}
 
 
 class Successors:
-    """The transitions and actions of a world that have been needed so far, and the fields of rows.
+    """Computes the successors of packed rows, from tables that are filled on demand.
 
-    `checks_rest`: whether `resting` will be called.
+    `checks_rest` must be true if `resting` will be called.
     """
 
     def __init__(self, process_states: ProcessStates, checks_rest: bool) -> None:
@@ -53,13 +52,14 @@ class Successors:
         self.fields = RowLayout(process_states.sizes())
         self._checks_rest = checks_rest
         self._by_process = [_Process() for _ in range(process_states.processes)]
-        # By number of a transition:
+        # These arrays are indexed by the number of a transition.
         self._process = np.zeros(1, np.int64)
         self._change = np.zeros(1, np.int64)
         self._step = np.zeros(1, np.uint64)
         self._acts = np.zeros(1, np.int64)
         self._duplicates: list[int] = []
-        # By number of the actions of a transition, for each column:
+        # Each distinct tuple of actions has a number. For each column, `_action` maps that number
+        # to the tuple's action on the column.
         self._action = [np.full(1, _NEVER, np.int64) for _ in process_states.columns]
         self._acts_ids: dict[Actions, int] = {(): 0}
         self._after_by = [np.full((1, 1), _UNKNOWN, np.int32) for _ in process_states.columns]
@@ -72,14 +72,15 @@ class Successors:
         return self.fields
 
     def count(self, taken: Numbers) -> int:
-        """How many of these transitions count: only one of those that lead to the same state."""
+        """Count the transitions in `taken`, except for those that are marked as duplicates."""
         duplicates = np.isin(taken, self._duplicates).sum() if self._duplicates else 0
         return taken.size - int(duplicates)
 
     def kinds(self, rows: Words, by_state: bool) -> list[Numbers]:
-        """The number of each process's outputs in the model.
+        """Return the parts of some rows that properties can see, as columns.
 
-        With `by_state`: everything that a property can see, that is, local states and observers.
+        By default, each column holds the model's number for the outputs of one process. With
+        `by_state`, the columns hold the local states and the state of the observers.
         """
         kinds = []
         for process in range(self.process_states.processes):
@@ -91,7 +92,7 @@ class Successors:
         return kinds
 
     def of(self, rows: Words) -> tuple[Words, Numbers, Numbers]:
-        """Every successor of every row, with the place of its source row and its transition.
+        """Return all successors of some rows, each with its source's index and its transition.
 
         Raises ColumnOverflow if a new value does not fit its column.
         """
@@ -105,6 +106,7 @@ class Successors:
         new = np.empty((self.fields.width, ends[-1]), np.uint64)
         source = np.empty(ends[-1], np.int64)
         taken = np.empty(ends[-1], np.int64)
+
         everyone = np.arange(rows.shape[1])
         for process, table in enumerate(self._by_process):
             count = counts[process]
@@ -117,6 +119,7 @@ class Successors:
             for word, old in zip(new, rows, strict=True):
                 word[part] = old.take(mine)
             new[self.fields.word[process], part] += self._step.take(which)
+
         kept = self._act(rows, new, source, self._acts.take(taken))
         if kept is not None:
             new = new.compress(kept, axis=1)
@@ -125,9 +128,9 @@ class Successors:
         return new, source, taken
 
     def resting(self, rows: Words) -> tuple[Words, Numbers]:
-        """The states at rest among these rows or after invisible steps from them.
+        """Return the states at rest that these rows are, or reach by invisible transitions.
 
-        Each comes with the place of its source row. Call `of` first.
+        The second result holds the index of each state's source row. Call `of` first.
         """
         columns = [
             self.fields.get(rows, column) for column in range(len(self.process_states.columns))
@@ -138,6 +141,7 @@ class Successors:
         columns = [column.take(places) for column in columns]
         for process in range(self.process_states.processes):
             columns, places = self._spread(process, rows, columns, places)
+
         rest = np.ones(places.size, bool)
         for process, known in enumerate(self._by_process):
             for process_state in np.unique(columns[process]).tolist():
@@ -167,7 +171,7 @@ class Successors:
         return columns, np.repeat(places, repeats)
 
     def _changes(self, acts: Actions, columns: list[Numbers]) -> npt.NDArray[np.bool_]:
-        """Whether actions are possible and change anything."""
+        """Return for each row whether the actions are possible there, and change the row."""
         changes = np.zeros(columns[0].size, bool)
         may = np.ones(columns[0].size, bool)
         for column, action in acts:
@@ -179,7 +183,10 @@ class Successors:
     def _act(
         self, rows: Words, new: Words, source: Numbers, acts: Numbers
     ) -> npt.NDArray[np.bool_] | None:
-        """Apply actions to `new`. Returns which transitions are possible, unless all are."""
+        """Apply the actions of each transition to its successor in `new`.
+
+        Returns a mask of the transitions that are possible, or None if all of them are.
+        """
         acting = np.flatnonzero(acts)
         acts = acts.take(acting)
         kept = None
@@ -202,7 +209,7 @@ class Successors:
     # Filling the tables.
 
     def _met(self, process: int) -> _Process:
-        """The transitions of a process, with a place for every process state."""
+        """Return the tables of a process, after adding an entry for each new process state."""
         mine = self._by_process[process]
         values = self.process_states.columns[process].values
         for process_state in range(mine.known, len(values)):
@@ -216,7 +223,7 @@ class Successors:
         return mine
 
     def _filled(self, rows: Words, process: int) -> Numbers:
-        """The states of a process in some rows, with all of their transitions in the tables."""
+        """Return the state of a process in each row, after computing any missing transitions."""
         mine = self._met(process)
         process_states = self.fields.get(rows, process)
         unknown = mine.count.take(process_states) == _UNKNOWN
@@ -240,6 +247,7 @@ class Successors:
                 self._duplicates.append(number)
         mine.first = _put(mine.first, process_state, numbers.start)
         mine.count = _put(mine.count, process_state, len(numbers))
+
         if self._checks_rest:
             ends = mine.ends[process_state] = self.process_states.ends(process, process_state)
             end = _NONE if not ends else _SEVERAL if ends[1:] else ends[0]
@@ -258,7 +266,7 @@ class Successors:
         return number
 
     def _after(self, column: int, action: Numbers, before: Numbers) -> Numbers:
-        """The values of a column after actions."""
+        """Return the values of a column after each `action[i]` is applied to `before[i]`."""
         known = self._after_by[column]
         holder = self.process_states.columns[column]
         sizes = len(holder.actions), len(holder.values)
@@ -268,6 +276,7 @@ class Successors:
             wider = np.full(shape, _UNKNOWN, np.int32)
             wider[: known.shape[0], : known.shape[1]] = known
             known = self._after_by[column] = wider
+
         flat = known.reshape(-1)
         places = action * known.shape[1] + before
         after = flat.take(places)
@@ -285,7 +294,7 @@ class Successors:
 
 
 def _put(array: Any, place: int, value: Any) -> Any:
-    """Put a value into an array. Returns a larger array if there is no room."""
+    """Store a value at an index, and return the array, or a larger copy if it was too short."""
     if place >= array.size:
         array = np.concatenate([array, np.zeros(max(place + 1, array.size), array.dtype)])
     array[place] = value

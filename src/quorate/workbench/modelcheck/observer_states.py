@@ -11,7 +11,10 @@ Emitted = tuple[tuple[NodeId, Output], ...]
 
 
 class Observers:
-    """Numbers for the observers' joint states (0: initial) and for sets of outputs (0: none)."""
+    """Assigns numbers to the joint states of the observers, and to sequences of outputs.
+
+    State 0 is the initial state, and sequence 0 is empty.
+    """
 
     def __init__(self, first: tuple[Observer, ...], guard: MergeGuard | None) -> None:
         self._guard = guard
@@ -22,7 +25,7 @@ class Observers:
         self._after: dict[tuple[int, int], int] = {}
 
     def number(self, emitted: Emitted) -> int:
-        """The number of some outputs; 0 if there are no observers."""
+        """Return the number assigned to a sequence of outputs, or 0 if there are no observers."""
         if not self.states[0]:
             return 0
         known = self._emitted_ids.setdefault(emitted, len(self.emitted))
@@ -31,7 +34,7 @@ class Observers:
         return known
 
     def after(self, state: int, emitted: int) -> int:
-        """The number of the observers' state after they saw the outputs of a move."""
+        """Return the state of the observers after they have seen some outputs, all by number."""
         if not emitted:
             return state
         after = self._after.get((state, emitted))
@@ -49,7 +52,7 @@ class Observers:
         return after
 
     def intern(self, observers: tuple[Observer, ...]) -> int:
-        """The number of a state of the observers."""
+        """Return the number of a joint state of the observers, and assign one if it is new."""
         number = self._state_ids.setdefault(observers, len(self.states))
         if number == len(self.states):
             self.states.append(observers)

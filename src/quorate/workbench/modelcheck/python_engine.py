@@ -26,7 +26,7 @@ class PythonSearch(Search):
         return [self._states[number] for number in numbers]
 
     def columns(self, numbers: Any) -> list[Any]:
-        import numpy as np  # which this engine can do without
+        import numpy as np  # imported here, because the search itself runs without numpy
 
         rows = np.array(self.rows(numbers.tolist()), np.int64)
         return list(rows.reshape(-1, len(self.process_states.columns)).T)

@@ -34,28 +34,28 @@ from quorate.workbench.modelcheck.state_vector import (
 from quorate.workbench.modelcheck.world_model import Model
 
 INVISIBLE_MAX = 1_000
-"""The most process states that a search follows through invisible transitions, which may be
-endless."""
+"""The most process states to follow through invisible transitions, which may never end."""
 
 
 class Reduction:
-    """Knows which local transitions are invisible and, as far as seen, which messages are dead.
+    """Decides which transitions are invisible, and guesses which messages are dead.
 
-    `reads_actors`: whether some property judged in every state reads local states, not just
-    outputs.
+    `reads_actors` says whether anything that is evaluated in every state reads local states, and
+    not just outputs.
     """
 
     def __init__(self, model: Model, reads_actors: bool) -> None:
         self._model = model
         self._reads_actors = reads_actors
-        # By process and local state, the next ones: as of the last search, and seen in this one.
+        # For each process, the successors of each local state. `_next` holds those known when this
+        # search began, and `_seen` also holds those found since.
         self._next: list[dict[int, set[int]]] = [{} for _ in model.initials]
         self._seen: list[dict[int, set[int]]] = [{} for _ in model.initials]
         self._dead: dict[tuple[int, int], bool] = {}
         self._bits: list[dict[int, tuple[int, int]]] = [{} for _ in model.initials]
 
     def is_invisible(self, process: int, local: int, after: int) -> bool:
-        """Whether a change of local state is invisible to properties."""
+        """Return whether a change of local state is invisible to properties."""
         # The search skips the states in which only such a change has happened. That loses no
         # violation only if each property has the same value before and after the change. A property
         # that reads actors may see any field, as "at most one leader" sees a node that leads
@@ -70,7 +70,10 @@ class Reduction:
         self._seen[process].setdefault(local, set()).add(after)
 
     def dead(self, process: int, local: int, envelopes: int) -> int:
-        """The dead ones among some envelopes, as bits. The result is constant during a search."""
+        """Return which envelopes of a bit set are dead in a local state, as a bit set.
+
+        The result does not change during one search.
+        """
         asked, dead = self._bits[process].get(local, (0, 0))
         new = envelopes & ~asked
         if new:
@@ -80,9 +83,10 @@ class Reduction:
         return dead & envelopes
 
     def is_settled(self) -> bool:
-        """Whether everything that the last search dropped is dead by what it saw.
+        """Return whether all dropped messages are still dead, given what the search has found.
 
-        Call this after each search. If the result is False, the next search knows better.
+        Call this after each search. If the result is False, the search must be repeated, and will
+        then use the new knowledge.
         """
         # Dropping a message can hide the very local state in which that message matters, so the
         # guess has to be confirmed. Take the first step of any run that delivers a dropped message
@@ -130,8 +134,10 @@ class Reduction:
 
 
 class ReducedProcessStates(ProcessStates):
-    """Process states without dead messages; transitions include the invisible ones that they
-    need."""
+    """Process states for a reduced search.
+
+    Inboxes hold no dead messages, and each transition includes the invisible ones that it needs.
+    """
 
     def __init__(self, model: Model, reduction: Reduction) -> None:
         super().__init__(model)
@@ -142,7 +148,7 @@ class ReducedProcessStates(ProcessStates):
         return Invisible(self, process, before).path(after)
 
     def ends(self, process: int, process_state: int) -> list[int]:
-        """The process states at rest that invisible transitions lead to."""
+        """Return the process states at rest that invisible transitions lead to."""
         process_states = Invisible(self, process, process_state).process_states
         return [
             end
@@ -151,7 +157,7 @@ class ReducedProcessStates(ProcessStates):
         ]
 
     def alike(self, process: int, process_state: int, transition: Transition) -> list[Transition]:
-        """The transitions from a process state that have the same events."""
+        """Return the transitions from a process state with the same events as `transition`."""
         known = self._alike.get((process, process_state))
         if known is None:
             known = self._alike[process, process_state] = {}
@@ -192,8 +198,10 @@ class ReducedProcessStates(ProcessStates):
 
 
 class Invisible:
-    """The `process_states` that a process reaches by invisible transitions from `start`, nearest
-    first."""
+    """The states that a process reaches from `start` by invisible transitions alone.
+
+    `process_states` lists them, nearest first.
+    """
 
     def __init__(self, all_process_states: ReducedProcessStates, process: int, start: int) -> None:
         self._all = all_process_states
@@ -204,6 +212,7 @@ class Invisible:
         levels = {start: 0}
         self.process_states = [start]
         self._expanded = 0
+
         for here in self.process_states:
             if len(self.process_states) > INVISIBLE_MAX:
                 break
@@ -220,7 +229,7 @@ class Invisible:
                     self._last[to].append((here, transition))
 
     def path(self, process_state: int) -> tuple[TraceEvent, ...]:
-        """The events on a shortest path to a process state."""
+        """Return the events on a shortest path to a process state."""
         path: list[tuple[TraceEvent, ...]] = []
         while self._last[process_state]:
             process_state, transition = self._last[process_state][0]
@@ -228,7 +237,7 @@ class Invisible:
         return tuple(chain.from_iterable(reversed(path)))
 
     def followed(self) -> Iterator[Transition]:
-        """Each visible transition, with the invisible ones that it needs before it."""
+        """Yield each visible transition, joined with the invisible ones that must precede it."""
         for here in self.process_states[: self._expanded]:
             path = self.path(here)
             last = self._last[here]
@@ -238,6 +247,7 @@ class Invisible:
                 ):
                     continue
                 yield transition._replace(trace_events=path + transition.trace_events)
+
         # Beyond INVISIBLE_MAX, the process states that were not expanded become ordinary states.
         # Leaving them out would hide what a node does after a long series of invisible steps, such
         # as counting to a limit.
@@ -245,7 +255,7 @@ class Invisible:
             yield Transition(here, (), True, False, False, self.path(here))
 
     def _can_wait(self, before: int, invisible: Transition, then: Transition) -> bool:
-        """Whether an invisible transition could also be taken after the one that follows it."""
+        """Return whether an invisible transition could just as well be taken after `then`."""
         # Leaving out the order "invisible, then visible" loses nothing if the opposite order has
         # the same effects on others and ends in the same process state. The search takes the
         # visible transition alone, and can still take the invisible one before a later transition

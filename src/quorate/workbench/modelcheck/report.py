@@ -34,7 +34,10 @@ def printed_by(report: Callable[[], None]) -> str:
 
 
 def print_headline(verdict: Verdict, trace: Trace, reduced: bool) -> None:
-    """Print the line above a counterexample. `reduced`: there may be a shorter one."""
+    """Print the line above a counterexample.
+
+    `reduced` says that the search was reduced, so that a shorter counterexample may exist.
+    """
     headline = f"{verdict.name} is violated{_detail(verdict, trace, reduced)}:"
     print(f"\n{terminal.wrapped(headline)}\n")
 
@@ -57,6 +60,7 @@ def print_verdicts(verdicts: Sequence[_AnyVerdict]) -> None:
     """
     if not verdicts:
         return
+
     is_violated = any(v.verdict is Status.VIOLATED for v in verdicts)
     undecided = [v for v in verdicts if is_violated and v.verdict is Status.UNKNOWN]
     print()
@@ -64,6 +68,7 @@ def print_verdicts(verdicts: Sequence[_AnyVerdict]) -> None:
         ("property", "kind", "verdict", ""),
         [(v.name, v.kind, v.verdict, v.reason) for v in verdicts if v not in undecided],
     )
+
     if undecided:
         names = ", ".join(v.name for v in undecided)
         reasons = dict.fromkeys(v.reason for v in undecided)
@@ -79,6 +84,7 @@ def print_caveats(scope: Sequence[str], growing: Sequence[str], warnings: Sequen
         print()
     for sentence in scope:
         terminal.say(sentence)
+
     if growing:
         names = " and ".join(growing)
         messages_pile_up = any(name.startswith("the messages on") for name in growing)

@@ -1,5 +1,4 @@
-"""Breadth-first search over rows of process states, level by level: the part that both engines
-share.
+"""The breadth-first search over rows of process states, which both engines share.
 
 python_engine.py expands rows one by one, numpy_engine.py many at a time.
 
@@ -36,22 +35,27 @@ from quorate.workbench.modelcheck.unbounded_growth import (
 from quorate.workbench.modelcheck.verdict import FIRST_VIOLATION
 
 EFFORT_MIN = 10_000
-"""The effort (see `Search.effort`), with 10 for each level, at which a search first tests whether
-something grows endlessly."""
+"""The effort at which a search first tests whether something grows endlessly.
+
+The effort is `Search.effort`, plus 10 for each level.
+"""
 LEVELS_MIN = 10
-"""The fewest levels on which growth means anything."""
+"""The fewest levels that a search must have before growth from level to level is reported."""
 
 Progress = Callable[[int, int, int, int], None]
 """Called now and then with the distinct states, transitions, depth, and size of that level."""
 
 KeptTransitions = tuple[Any, Any, Any]
-"""The transitions from some states, as three arrays or lists: how many each state has; the states
-that they lead to, or UNEXPLORED; and their numbers in `ProcessStates.taken`."""
+"""The transitions from some states, as three arrays or lists.
+
+The first holds how many transitions each state has. The second holds the target of each transition,
+or UNEXPLORED. The third holds the number of each transition in `ProcessStates.taken`.
+"""
 UNEXPLORED = -1
 
 
 class Limits(msgspec.Struct, frozen=True):
-    """The limits at which a search ends early; 0: no limit."""
+    """The limits at which a search ends early. For depth and memory, 0 means no limit."""
 
     states_max: int
     depth_max: int = 0
@@ -59,24 +63,24 @@ class Limits(msgspec.Struct, frozen=True):
 
     @property
     def states_reason(self) -> str:
-        """The name of the limit on states."""
+        """The `stop_reason` of a search that has reached `states_max`."""
         return f"{self.states_max} states"
 
     @property
     def memory_reason(self) -> str:
-        """The name of the limit on memory."""
+        """The `stop_reason` of a search that has reached `memory_max_bytes`."""
         return f"{self.memory_max_bytes / 1e6:,.0f} MB of memory"
 
     def memory_is_full(self) -> bool:
-        """Whether this Python process has reached its limit."""
+        """Return whether this Python process has reached the limit on memory."""
         return bool(self.memory_max_bytes) and resident_bytes() >= self.memory_max_bytes
 
 
 class SearchStats(msgspec.Struct, frozen=True):
     """The size of a searched state space.
 
-    `stop_reason`: what ended the search early, if anything. `growing_fields`: what kept growing
-    until then.
+    `stop_reason` says what ended the search early, if anything. `growing` names the fields that
+    kept growing until then.
     """
 
     distinct: int
@@ -87,16 +91,17 @@ class SearchStats(msgspec.Struct, frozen=True):
 
     @property
     def ending(self) -> str | None:
-        """The `stop_reason` with what kept growing, for the reason of an unknown verdict."""
+        """The `stop_reason` and the fields that kept growing, to explain an unknown verdict."""
         if not self.growing:
             return self.stop_reason
         return f"{self.stop_reason}; still growing: {', '.join(self.growing)}"
 
 
 class StateRef(NamedTuple):
-    """Identifies a state: the number of one that was reached, and the state's own row.
+    """Identifies a state by the number of a stored state, and by its own row.
 
-    The row of a state at rest may differ from that of the numbered one by invisible transitions.
+    The two usually describe the same state. A state at rest, however, may lie some invisible
+    transitions beyond the stored state.
     """
 
     number: int
@@ -104,11 +109,11 @@ class StateRef(NamedTuple):
 
 
 class Search(ABC):
-    """One search of a state space; `evaluator` sees every state.
+    """One search of a state space, which passes every state to `evaluator`.
 
-    `keep_going`: a violation does not end the search. `orbits`: search one state of each orbit.
-    `keep_max`: keep all transitions, in `kept`, up to this many states. `bound`: which states to
-    explore, if not all.
+    With `keep_going`, a violation does not end the search. With `orbits`, only one state of each
+    orbit is explored, and with `bound`, only the states within that bound. All transitions are
+    stored in `kept`, for checking liveness, until there are more than `keep_max` states.
     """
 
     chunk: int
@@ -133,11 +138,11 @@ class Search(ABC):
         self.initials: dict[Row, Path] = {}
         self._transitions = 0
         self._next_growth_check = EFFORT_MIN
-        self._levels: list[int] = []  # the first state of each
+        self._levels: list[int] = []  # the number of the first state of each level
 
     @abstractmethod
     def __len__(self) -> int:
-        """How many states there are so far."""
+        """Return the number of states found so far."""
 
     @abstractmethod
     def _start(self) -> None:
@@ -149,15 +154,15 @@ class Search(ABC):
 
     @abstractmethod
     def parent(self, number: int) -> int:
-        """The state from which a state was first reached; for an initial state, itself."""
+        """Return the state from which a state was first reached, or itself if it is initial."""
 
     @abstractmethod
     def rows(self, numbers: list[int]) -> list[Row]:
-        """The rows of some states."""
+        """Return the rows of the states with these numbers."""
 
     @abstractmethod
     def columns(self, numbers: Any) -> list[Any]:
-        """The columns of some states, whose numbers are given as an array."""
+        """Return the columns of some states, whose numbers are given as an array."""
 
     def run(self, limits: Limits, progress: Progress | None = None) -> SearchStats:
         """Search until nothing new is found, a violation is found, or a limit is reached."""
@@ -171,6 +176,7 @@ class Search(ABC):
             if self._orbits is not None:
                 self._orbits.require_closed(self.initials)
             self._start()
+
             while first < len(self) and stop_reason is None:
                 end = len(self)
                 self._levels.append(first)
@@ -188,6 +194,7 @@ class Search(ABC):
             if self._levels:  # before the first level, an engine cannot count its states
                 interrupt.args = (self._progress_so_far(depth),)
             raise
+
         grows: tuple[str, ...] = ()
         if stop_reason not in (None, FIRST_VIOLATION):
             grows = (*self.growing_fields(), *(() if limits.depth_max else self.growing_by_level()))
@@ -201,7 +208,10 @@ class Search(ABC):
         return f"after {len(self):,} distinct states, at depth {depth}; {outcome}"
 
     def path(self, state: StateRef | tuple[StateRef, Element]) -> Path:
-        """A shortest path from an initial state to `state`, or to its image under a permutation."""
+        """Return a shortest path from an initial state to `state`.
+
+        If `state` is paired with a permutation, the path leads to its image under that permutation.
+        """
         reached, element = (state, None) if isinstance(state, StateRef) else state
         rows = self.rows(self.ancestry(reached.number))
         if element is not None and self._orbits is not None:
@@ -213,7 +223,7 @@ class Search(ABC):
         return path
 
     def ancestry(self, number: int) -> list[int]:
-        """The states on a shortest path from an initial state to this one."""
+        """Return the states on a shortest path from an initial state to this one."""
         numbers = [number]
         while (parent := self.parent(numbers[-1])) != numbers[-1]:
             numbers.append(parent)
@@ -230,10 +240,12 @@ class Search(ABC):
     def _level(
         self, first: int, end: int, depth: int, limits: Limits, progress: Progress | None
     ) -> str | None:
+        """Expand one level, and return the reason to end the search, or None to continue."""
         for start in range(first, end, self.chunk):
             self._expand(start, min(start + self.chunk, end))
             if len(self) > self.keep_max:
                 self.kept = None
+
             if self._stopped():
                 return FIRST_VIOLATION
             if len(self) >= limits.states_max:
@@ -251,10 +263,11 @@ class Search(ABC):
         return None
 
     def _is_unbounded(self, depth: int) -> bool:
-        """Whether something grows endlessly; this is tested now and then.
+        """Guess whether the state space is infinite, because some field keeps growing.
 
-        Endless growth shows with depth. Within a few levels, it may also come from the invisible
-        transitions of a reduced search. Growth is only a guess, so a bound overrules it.
+        Within the first few levels, growth proves nothing, since it may also come from the
+        invisible transitions of a reduced search. The result is always False if the user has set a
+        bound.
         """
         if self.has_bound():
             return False
@@ -269,19 +282,19 @@ class Search(ABC):
         return self.bound is not None
 
     def effort(self) -> int:
-        """The work done so far: handler runs plus process states."""
+        """Return the work done so far, as the number of handler calls plus process states."""
         return self.process_states.model.steps + sum(self.process_states.sizes())
 
     def growing_fields(self) -> tuple[str, ...]:
-        """The names of what keeps growing, if anything does."""
+        """Return the names of the fields that keep growing, if there are any."""
         return growing_fields(self.process_states)
 
     def growing_by_level(self) -> tuple[str, ...]:
-        """The names of what is greater on each level than on the one before.
+        """Return the names of the fields that are greater on each level than on the one before.
 
-        `growing_fields` misses these if most states are on the last levels. If there are too few
-        levels to tell, these are the fields that timers alone make grow, unless there is a bound,
-        which cannot be applied to one node alone.
+        `growing_fields` misses these if most states are on the last levels. If there is no such
+        field, the result names the fields that timers alone make grow. That second test follows one
+        node alone, so it is skipped if there is a bound, which applies only to global states.
         """
         rising = rising_across(map(self._locals, self.latest()), sizes_of_locals)
         names = tuple(dict.fromkeys(rising))
@@ -293,13 +306,13 @@ class Search(ABC):
             return ()
 
     def latest(self) -> Iterator[list[int]]:
-        """Some states of each of the latest levels; nothing if there are too few levels."""
+        """Yield a sample of the states of each recent level, unless there are too few levels."""
         levels = [*pairwise(self._levels)][-PARTS:]
         for first, end in levels if len(levels) >= LEVELS_MIN else ():
             yield [*range(end - 1, first - 1, -max(1, (end - first) // SAMPLED))]
 
     def _locals(self, numbers: list[int]) -> list[Any]:
-        """The local states in some states."""
+        """Return the local state of every process, for each of the states with these numbers."""
         rows = self.rows(numbers)
         locals = self.process_states.model.locals
         return [

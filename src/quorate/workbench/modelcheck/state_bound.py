@@ -9,7 +9,7 @@ from quorate.workbench.modelcheck.world_model import Model
 
 
 class StateBound:
-    """Decides which states a search explores. `cut`: the numbers of those that it did not."""
+    """Decides which states a search explores. `cut` lists the states that were left out."""
 
     def __init__(self, model: Model) -> None:
         self._model = model
@@ -17,7 +17,7 @@ class StateBound:
         self.cut: list[int] = []
 
     def contains(self, locals: Locals, observers: int) -> bool:
-        """Whether a state is within the bound.
+        """Return whether a state is within the bound.
 
         With symmetry, a state represents its orbit, which is explored if any member is within the
         bound. A bound on one node alone therefore hides no state that a full search would see.

@@ -27,9 +27,10 @@ _MIX = tuple(np.uint64(c) for c in (0x9E3779B97F4A7C15, 0xBF58476D1CE4E5B9))
 
 
 class RowLayout:
-    """The position of each column in the words of a row.
+    """The position of each column in the words of a packed row.
 
-    `sizes`: how many values each column has so far. The `free` bits are shared among the columns.
+    `sizes` holds the number of values that each column has so far. The `free` bits that remain are
+    shared among the columns, so that they have room to grow.
     """
 
     def __init__(self, sizes: list[int]) -> None:
@@ -45,6 +46,7 @@ class RowLayout:
                 used.append(0)
             words[number].append(column)
             used[number] += needs[column]
+
         self.width = len(words)
         self.free = self.width * WORD_BITS - sum(needs)
         self.word = [0] * len(needs)
@@ -60,32 +62,34 @@ class RowLayout:
                 self.shift[column] = at
                 self.bits[column] = bits
                 at += bits
-        # The same as arrays; the last entry is for later columns, which are 0.
+
+        # These arrays hold the layout again for numpy. Their last entry makes any column that is
+        # added later read as 0.
         self.words = np.array([*self.word, 0], np.int64)
         self.shifts = np.array([*self.shift, 0], np.uint64)
         self.masks = np.array([*((1 << bits) - 1 for bits in self.bits), 0], np.uint64)
 
     def fits(self, sizes: list[int]) -> bool:
-        """Whether each column has enough bits for so many values."""
+        """Return whether each column has enough bits for its number of values in `sizes`."""
         return all(size <= 1 << bits for size, bits in zip(sizes, self.bits, strict=True))
 
     def get(self, words: Words, column: int) -> Numbers:
-        """A column of rows."""
+        """Extract one column from packed rows."""
         values = words[self.word[column]] >> np.uint64(self.shift[column])
         values &= np.uint64((1 << self.bits[column]) - 1)
         numbers: Numbers = values.view(np.int64)
         return numbers
 
     def step(self, difference: Numbers, column: int) -> npt.NDArray[np.uint64]:
-        """The number to add to a row's word, so that a column changes by `difference`."""
+        """Return the number to add to a row's word, so that a column changes by `difference`."""
         return difference.view(np.uint64) << np.uint64(self.shift[column])
 
     def rows(self, words: Words) -> list[tuple[int, ...]]:
-        """Rows as tuples."""
+        """Unpack rows into tuples of numbers."""
         return list(map(tuple, self.table(words).T.tolist()))
 
     def table(self, words: Words) -> Numbers:
-        """All columns of rows."""
+        """Unpack rows into an array that is indexed by column and then by row."""
         values = words.take(self.words[:-1], axis=0)
         values >>= self.shifts[:-1, None]
         values &= self.masks[:-1, None]
@@ -93,7 +97,7 @@ class RowLayout:
         return numbers
 
     def pack(self, columns: list[Numbers]) -> Words:
-        """Rows from their columns."""
+        """Pack rows that are given as one array for each column."""
         words = np.zeros((self.width, columns[0].size), np.uint64)
         for column, values in enumerate(columns):
             words[self.word[column]] += self.step(values, column)
@@ -113,7 +117,11 @@ class RowSet:
         return self._size
 
     def add(self, rows: Words) -> tuple[Numbers, Numbers]:
-        """The number of each row, and the places in `rows` of the new ones, in order of number."""
+        """Add rows to the set, and assign numbers to those that are new.
+
+        Returns the number of each row, and the indices in `rows` of the new rows, ordered by
+        number.
+        """
         found = np.empty(rows.shape[1], np.int64)
         added = [np.empty(0, np.int64)]
         places = np.arange(rows.shape[1])
@@ -132,13 +140,14 @@ class RowSet:
                 self._table[slots.take(won)] = at.take(won)
                 at[free] = self._table.take(slots.take(free))
                 added.append(places.take(won))
+
             # The hash only chooses the slot, and rows are compared in full. With fingerprints
             # alone, a collision would make a new state count as explored, and everything that only
             # this state leads to would be missed.
             same = self.words[0].take(at) == rows[0]
             for word, mine in zip(self.words[1:], rows[1:], strict=True):
                 same &= word.take(at) == mine
-            found[places] = at  # wrong for those that differ, which are looked up again
+            found[places] = at  # rows that differ are corrected in a later iteration
             rest = np.flatnonzero(~same)
             places = places.take(rest)
             rows = rows.take(rest, axis=1)
@@ -154,7 +163,7 @@ class RowSet:
         return self.add(self.fields.pack(columns))
 
     def lay_out(self, fields: RowLayout) -> None:
-        """Rewrite all rows with new fields, because a column needs more bits."""
+        """Repack all rows in a new layout, because a column needs more bits."""
         words = np.empty((fields.width, self.words.shape[1]), np.uint64)
         for start in range(0, self._size, BLOCK):
             part = slice(start, min(start + BLOCK, self._size))
@@ -190,7 +199,7 @@ class RowSet:
                 slots = (slots[rest] + 1) & (self._table.size - 1)
 
     def _claim(self, slots: Numbers) -> Numbers:
-        """The places of the rows that get their slot: the last of those that want the same one."""
+        """Let rows compete for their slots, and return the indices of the winners."""
         # All rows write at once, and numpy keeps the last write to each slot; reading the slots
         # back shows which rows won.
         mine = np.arange(slots.size, dtype=np.int32)
@@ -210,5 +219,5 @@ class RowSet:
 
 
 def _bits_for(size: int) -> int:
-    """The number of bits of a table with room for twice as many rows."""
+    """Return the number of hash bits for a table with room for twice `size` rows."""
     return max(BITS_MIN, int(2 * size / LOAD_MAX).bit_length())

@@ -25,10 +25,13 @@ Path = list[tuple[int, tuple[TraceEvent, ...]]]
 ProcessState = tuple[int, Any]
 """A local state, by the model's number, and an inbox."""
 Actions = tuple[tuple[int, int], ...]
-"""Columns, each with an action on it."""
+"""The effects of a transition on other columns, as pairs of a column and an action's number."""
 Arrival = tuple[tuple[int, ...], int]
-"""Envelopes that reach an inbox, in order; and the number of lock-step rounds that have ended, if
-one ends with them, otherwise -1."""
+"""An action on a process state: the envelopes that reach its inbox, in order, and a round.
+
+If the sender ends a lock-step round with this step, the second item is the number of rounds that
+the sender had ended before. Otherwise it is -1.
+"""
 
 TIME_PASSES: Arrival = (), -2
 
@@ -71,7 +74,7 @@ class Column:
         self.actions: list[Any] = []
 
     def number(self, value: Any) -> int:
-        """The number of a value."""
+        """Return the number of a value, and assign one if the value is new."""
         known = self._value_ids.get(value)
         if known is None:
             known = self._value_ids[value] = len(self.values)
@@ -79,7 +82,7 @@ class Column:
         return known
 
     def action(self, action: Any) -> int:
-        """The number of an action."""
+        """Return the number of an action, and assign one if the action is new."""
         known = self._action_ids.get(action)
         if known is None:
             known = self._action_ids[action] = len(self.actions)
@@ -87,12 +90,12 @@ class Column:
         return known
 
     def act(self, action: int, number: int) -> int:
-        """The value after an action, both by number; -1 where the action is impossible."""
+        """Apply an action to a value, and return the new value's number, or -1 if impossible."""
         value = self._act(self.values[number], self.actions[action])
         return -1 if value is None else self.number(value)
 
     def after(self, action: int, number: int) -> int:
-        """The number of the value that an action leads to: `act`, cached."""
+        """Apply an action to a value as `act` does, and cache the result."""
         known = self._after.get((action, number))
         if known is None:
             known = self._after[action, number] = self.act(action, number)
@@ -100,11 +103,11 @@ class Column:
 
 
 class ProcessStates:
-    """The columns of a world, and the transitions from each process state. Independent of any
-    search.
+    """The columns of a world's rows, and the transitions from each process state.
 
-    `taken`: the transitions that searches have used, by number, each with its process. `by_event`:
-    keep one transition for each event, even if another event has the same result.
+    This does not depend on any particular search. `taken` lists the transitions that searches have
+    used, each with its process; the index is the transition's number. With `by_event`, each event
+    keeps its own transition even if another event has the same result, as fairness requires.
     """
 
     def __init__(self, model: Model, by_event: bool = False) -> None:
@@ -126,19 +129,21 @@ class ProcessStates:
         return len(self.columns) - 1
 
     def sizes(self) -> list[int]:
-        """How many values each column has so far."""
+        """Return how many values each column has so far."""
         return [len(column.values) for column in self.columns]
 
     def initial_states(self) -> Iterator[tuple[Row, Path]]:
-        """The initial states: every process has started, in each way that it can."""
+        """Yield each initial state with its path, one for each way that all processes can start."""
         for moves in product(*map(self.model.initial_moves, range(self.processes))):
             crashes = sum(move.crashes for move in moves)
             if crashes > self.model.crashes:
                 continue
+
             inboxes = [self.inbox.empty for _ in moves]
             for envelope in (envelope for move in moves for envelope in move.sent):
                 target = self.model.target[envelope]
                 inboxes[target] = self.inbox.put(inboxes[target], (envelope,))
+
             begun = enumerate(zip(moves, inboxes, strict=True))
             values: list[Any] = [
                 self._process_state(p, move.local, inbox) for p, (move, inbox) in begun
@@ -151,7 +156,7 @@ class ProcessStates:
             yield row, [(process, move.trace_events) for process, move in enumerate(moves)]
 
     def local_transitions(self, process: int, process_state: int) -> tuple[Transition, ...]:
-        """Every transition of a process, always in the same order."""
+        """Return every transition from a process state, always in the same order."""
         # What a process can do depends only on its process state, which is its local state and its
         # inbox, so one list serves all global states with that process state. Whatever depends on
         # other columns, such as the crashes that are left or the end of a round, is an action that
@@ -164,7 +169,7 @@ class ProcessStates:
         return known
 
     def transitions(self, process: int, process_state: int) -> range:
-        """The transitions of a process that a search takes, by number."""
+        """Return the numbers of the transitions that a search takes from a process state."""
         numbers = self._numbers.get((process, process_state))
         if numbers is None:
             first = len(self.taken)
@@ -175,7 +180,7 @@ class ProcessStates:
         return numbers
 
     def successors(self, row: Row) -> Iterator[tuple[int, Row]]:
-        """The numbers of the transitions from a state, each with the state that it leads to."""
+        """Yield the number of each transition from a state, with the state that it leads to."""
         for process in range(self.processes):
             for number in self.transitions(process, row[process]):
                 after = self.after(row, *self.taken[number])
@@ -183,15 +188,14 @@ class ProcessStates:
                     yield number, after
 
     def invisible_path(self, process: int, before: int, after: int) -> tuple[TraceEvent, ...]:
-        """The events on a shortest path of invisible transitions between two states of a
-        process."""
+        """Return the events of a shortest invisible path between two states of a process."""
         raise AssertionError("an unreduced search has no invisible transitions")
 
     def _to_take(self, process: int, process_state: int) -> Iterable[Transition]:
         return self.local_transitions(process, process_state)
 
     def after(self, row: Row, process: int, transition: Transition) -> Row | None:
-        """The state after a transition; None where it is impossible."""
+        """Return the state after a transition, or None if the transition is impossible in `row`."""
         to, actions = transition[:2]
         if not actions:
             return (*row[:process], to, *row[process + 1 :])
@@ -204,12 +208,12 @@ class ProcessStates:
         return tuple(new)
 
     def ends(self, process: int, process_state: int) -> list[int]:
-        """The process states in which a process may be at rest: this one, or none."""
+        """Return `[process_state]` if the process may be at rest in that state, or else `[]`."""
         regular = (t for t in self.local_transitions(process, process_state) if t.is_regular)
         return [process_state] if all(transition.stutters for transition in regular) else []
 
     def rests(self, row: Row) -> bool:
-        """Whether no regular transition changes anything."""
+        """Return whether a state is at rest, which means that no regular transition changes it."""
         return all(
             self.after(row, process, transition) in (row, None)
             for process in range(self.processes)
@@ -218,30 +222,32 @@ class ProcessStates:
         )
 
     def local(self, process: int, process_state: int) -> int:
-        """The local state in a process state, by the model's number."""
+        """Return the model's number for the local state within a process state."""
         local: int = self.columns[process].values[process_state][0]
         return local
 
     def locals(self, row: Row) -> Locals:
-        """The local states of a row."""
+        """Return the number of each process's local state in a row."""
         return tuple([self.local(process, row[process]) for process in range(self.processes)])
 
     def observers(self, row: Row) -> int:
-        """The state of the observers, by the model's number."""
+        """Return the model's number for the state of the observers in a row."""
         at = self.observers_at
         return 0 if at is None else int(self.columns[at].values[row[at]])
 
     def _transitions(self, process: int, process_state: int) -> Iterator[Transition]:
-        """Deliveries, timers, choices, lies and crashes, always in this order."""
+        """Yield the ticks, deliveries, timers, choices, lies and crashes, always in this order."""
         model = self.model
-        if process in model.timed[:1]:  # one transition for all
+        if process in model.timed[:1]:  # the first process with a clock ticks for all of them
             yield from self._later(process, process_state)
+
         local, inbox = self.columns[process].values[process_state]
         transition = partial(self._transition, process, process_state)
         for envelope in self.inbox.deliverable(inbox):
             move = model.delivery_move(envelope, local)
             if move is not None:
                 yield transition(self.inbox.take(inbox, envelope), move)
+
         counted = model.internal_moves(process, local)
         events = model.moves_by_event(process, local) if self._by_event else ((None, counted),)
         for move in (move for _, moves in events for move in moves):
@@ -249,6 +255,7 @@ class ProcessStates:
                 yield transition(inbox, move)._replace(is_duplicate=move not in counted)
         for move in model.byzantine_moves(process, local):
             yield transition(inbox, move)._replace(is_regular=False)
+
         if not (model.crashes and model.crashable[process]):
             return
         for move in model.crash_moves(process, local):
@@ -266,6 +273,7 @@ class ProcessStates:
             sent[target] = (*sent.get(target, ()), envelope)
         sent = {target: self.inbox.canonical_order(envelopes) for target, envelopes in sent.items()}
         own = self.inbox.put(inbox, sent.pop(process, ()))
+
         rounds = self.model.locals[process][local].rounds if move.tick else -1
         others = set(range(self.processes)) - {process} if move.tick else set(sent)
         actions = [
@@ -277,6 +285,7 @@ class ProcessStates:
         if move.emitted and self.observers_at is not None:
             shown = self.columns[self.observers_at].action((move.emitted, move.idle))
             actions.append((self.observers_at, shown))
+
         to = self.columns[process].number(self._process_state(process, move.local, own))
         # On a reliable link, every send adds a copy, even of a message that is never handled.
         stutters = to == process_state and not (self.model.reliable and move.sent)
@@ -285,7 +294,7 @@ class ProcessStates:
         )
 
     def _later(self, process: int, process_state: int) -> Iterator[Transition]:
-        """Time passes for all nodes with clocks."""
+        """Yield the transition in which all clocks advance by a tick, unless time has ended."""
         to = self._arrive(process, self.columns[process].values[process_state], TIME_PASSES)
         if to is not None:
             others = (other for other in self.model.timed if other != process)
@@ -298,12 +307,13 @@ class ProcessStates:
     def _arrive(
         self, process: int, process_state: ProcessState, arrival: Arrival
     ) -> ProcessState | None:
+        """Apply an arrival to a process state, or return None if it cannot happen there."""
         (local, inbox) = process_state
         (sent, rounds) = arrival
         if arrival == TIME_PASSES:
             later = self.model.after_tick(process, local)
             return None if later is None else self._process_state(process, later, inbox)
-        if rounds >= 0:  # has the round ended here?
+        if rounds >= 0:  # the sender may end its round only if this process is ready for that
             waiting = inbox and self.model.locals[process][local].up
             if waiting or self.model.is_behind(process, local, rounds):
                 return None

@@ -124,7 +124,7 @@ def sizes_of_fields(value: Any) -> Iterator[Measure]:
 
 
 def _sizes(value: Any) -> tuple[int, ...]:
-    """Measures of the size of a value.
+    """Return several measures of the size of a value.
 
     They are its length, its nesting depth, the greatest length within it, the greatest absolute
     number, and the greatest number in a name, such as 12 in "x12".
@@ -134,6 +134,7 @@ def _sizes(value: Any) -> tuple[int, ...]:
     longest = 0
     number = 0
     named = 0
+
     level: list[Any] = [value]
     while level:
         inner: list[Any] = []

@@ -8,7 +8,7 @@ No-ops    A delivery, timer or crash that changes nothing and sends nothing is n
 Crashes   A crash and the restart after it are one move, because a node that is down for a while is
           like a slow one. Messages in flight survive the crash of their receiver. Each number of
           unforced writes that a crash may lose is a separate case.
-Stops     If a world has an AtRest property, a node may also crash for good. Other properties cannot
+Stops     If a world has an AtRest property, a node may also never restart. Other properties cannot
           distinguish a stopped node from one that is never scheduled again.
 Cuts      A node may crash within a step, when its writes are on disk but its sends and outputs have
           not left. On reliable links, and where nodes may stop, those before one of its sends may
@@ -20,7 +20,7 @@ Lies      Any message that a Byzantine process may send can arrive at any time, 
           does nothing else, and messages to it are lost.
 Rounds    In lock-step, all nodes have a timer for each round. A node's timer expires only if no
           message is in flight and no other node with a timer is a round behind.
-Failures  A node whose handler raises an error stops for good, which counts as a violation.
+Failures  A node whose handler raises an error stops permanently, which counts as a violation.
 """
 
 from __future__ import annotations
@@ -89,6 +89,7 @@ class Model:
             world.may_crash(initial) and index not in self.traitors
             for index, initial in enumerate(self.initials)
         ]
+
         self.lockstep = network is Network.ROUNDS
         self.queues = network is Network.FIFO or self.lockstep
         self.reliable = network is not Network.SET
@@ -102,17 +103,21 @@ class Model:
                 f"checking the Timed actor {timed} requires World.clocks: set it, or use the "
                 "simulator"
             )
+
         self.steps = 0
         self.locals: list[list[LocalState]] = [[] for _ in self.initials]
-        # By process and local state: the number of its outputs.
+        # For each process and local state, a number that identifies the outputs so far.
         self.outputs: list[list[int]] = [[] for _ in self.initials]
         self.envelopes: list[Envelope] = []
         self.target: list[int] = []  # by envelope: the index of the process that receives it
-        # The guard runs handlers again. For the catalogue, a test does that once and for all.
+
+        # The guard runs each handler several more times, so only users' code gets it. The test
+        # suite applies it to the catalogue.
         has_user_observers = any(is_user_module(type(one).__module__) for one in world.observers)
         self.guard = MergeGuard() if has_user_roles(world) or has_user_observers else None
         self._round_trips = round_trips(world)
         self.observers = Observers(world.observers, self.guard)
+
         self.hosts = {role: index for role, index in hosts.items() if index not in self.traitors}
         # By process: the messages that it may get from Byzantine ones.
         self.lies: list[list[Event]] = [[] for _ in self.initials]
@@ -121,6 +126,7 @@ class Model:
                 if to in self.hosts:
                     index = self.hosts[to]
                     self.lies[index].append(address(self.initials[index], to, Receive(src, msg)))
+
         self._local_ids: list[dict[LocalState, int]] = [{} for _ in self.initials]
         self._output_ids: list[dict[Any, int]] = [{} for _ in self.initials]
         self._envelope_ids: dict[Envelope, int] = {}
@@ -135,10 +141,11 @@ class Model:
     # The moves that are possible in a local state. Each is computed once, and cached by number.
 
     def initial_moves(self, process: int) -> tuple[Move, ...]:
-        """The ways in which a process can begin."""
+        """Return the moves with which a process can start."""
         initial = LocalState(self.initials[process])
         if process in self.traitors:
             return (Move(self.intern(process, initial._replace(up=False)), (), 0, 0, (Start(),)),)
+
         initials = [initial]
         if process in self.timed and self.world.clocks is not None:
             initials = [
@@ -152,7 +159,7 @@ class Model:
         return self._numbered(process, None, raw_moves)
 
     def after_tick(self, process: int, local: int) -> int | None:
-        """The local state of a process with a clock after a tick; None once time has ended."""
+        """Return the local state after one tick of the clock, or None once time has ended."""
         key = (process, local)
         if key not in self._after_tick:
             before = self.locals[process][local]
@@ -169,7 +176,10 @@ class Model:
     def moves_by_event(
         self, process: int, local: int
     ) -> tuple[tuple[Event, tuple[Move, ...]], ...]:
-        """What a process may do by itself, for each event: timers, by name, then choices."""
+        """Return each timeout and choice that can happen in a local state, with its moves.
+
+        Timeouts come first, sorted by name.
+        """
         known = self._moves_by_event.get((process, local))
         if known is None:
             before = self.locals[process][local]
@@ -180,7 +190,7 @@ class Model:
         return known
 
     def internal_moves(self, process: int, local: int) -> tuple[Move, ...]:
-        """The same moves, without duplicates from different events."""
+        """Return the distinct moves that timeouts and choices can cause in a local state."""
         known = self._internal_moves.get((process, local))
         if known is None:
             found: dict[Any, Move] = {}
@@ -191,7 +201,7 @@ class Model:
         return known
 
     def byzantine_moves(self, process: int, local: int) -> tuple[Move, ...]:
-        """The moves of a process that messages from Byzantine ones can cause."""
+        """Return the moves that messages from Byzantine processes can cause in a local state."""
         known = self._byzantine_moves.get((process, local))
         if known is None:
             before = self.locals[process][local]
@@ -203,7 +213,7 @@ class Model:
         return known
 
     def delivery_move(self, envelope: int, local: int) -> Move | None:
-        """The move of the receiver when an envelope is delivered; None if nothing changes."""
+        """Return the receiver's move when an envelope is delivered, or None if nothing changes."""
         key = (envelope, local)
         if key not in self._delivery_moves:
             process = self.target[envelope]
@@ -217,7 +227,7 @@ class Model:
         return self._delivery_moves[key]
 
     def crash_moves(self, process: int, local: int) -> tuple[Move, ...]:
-        """The moves for crashes between steps, and within steps that need no message."""
+        """Return the moves for crashes between steps, and within steps that need no message."""
         known = self._crash_moves.get((process, local))
         if known is None:
             before = self.locals[process][local]
@@ -228,7 +238,7 @@ class Model:
         return known
 
     def delivery_crash_moves(self, envelope: int, local: int) -> tuple[Move, ...]:
-        """The moves for crashes that take an envelope off its link."""
+        """Return the moves for crashes that take an envelope off its link."""
         key = (envelope, local)
         known = self._delivery_crash_moves.get(key)
         if known is None:
@@ -244,13 +254,14 @@ class Model:
     def apply(
         self, process: int, before: LocalState, trace_event: TraceEvent
     ) -> tuple[LocalState, tuple[Effect, ...], list[Envelope]]:
-        """A process after an event, with the effects that left it and the messages it sent."""
+        """Apply an event, and return the new local state, the effects and the messages sent."""
         if isinstance(trace_event, Crash):
             return self._apply_crash(process, before, trace_event)
         after, effects, failure = self._step(process, before.actor, trace_event)
         if failure:
             dead = LocalState(after, outputs=before.outputs, up=False, failure=failure)
             return dead._replace(clock=before.clock), (), []
+
         node = self._node(process, before)
         inner = core(trace_event)
         node.use(role_of(trace_event, before.actor.me), inner)
@@ -258,6 +269,7 @@ class Model:
         if self.crashes and self.crashable[process]:  # otherwise it makes no difference
             node.write(before.actor, effects)
         outputs, sent = self._perform(node, before.outputs, effects)
+
         local = LocalState(
             after,
             frozenset(node.timers),
@@ -314,6 +326,7 @@ class Model:
         except BaseException as error:  # such as the interruption of a handler that hangs
             error.add_note(f"while {actor!r} handles {brief(core(event))}")
             raise
+
         if self.guard is not None and not failure:
             may_crash = bool(self.crashes) and self.crashable[process]
             sends_in_order = may_crash and (self.reliable or self.stops)
@@ -325,7 +338,7 @@ class Model:
     # Enumerating the moves, before they are numbered.
 
     def delivery_event(self, envelope: int) -> Event:
-        """The event that delivers an envelope."""
+        """Return the event that delivers an envelope."""
         src, to, msg = self.envelopes[envelope]
         return address(self.initials[self.target[envelope]], to, Receive(src, msg))
 
@@ -344,23 +357,23 @@ class Model:
         return RawMove((event,), after, sent, self.outputs_of(process, effects), 0)
 
     def outputs_of(self, process: int, effects: tuple[Effect, ...]) -> Emitted:
-        """The outputs among effects, each with the role that emitted it."""
+        """Return the outputs among effects, each with the role that emitted it."""
         attributed = by_role(self.initials[process].me, effects)
         return tuple((role, effect.output) for role, effect in attributed if type(effect) is Emit)
 
     def _start_moves(
         self, process: int, before: LocalState, start: Start, budget: int
     ) -> Iterator[RawMove]:
-        """A node starts, and may crash in its first step."""
+        """Yield the move in which a node starts, and those in which it crashes while starting."""
         yield self._step_move(process, before, start)
         if budget and self.crashable[process]:
-            # Its first step can be cut short like any other.
+            # A crash can interrupt the first step like any other.
             yield from self._crashes_within_step(process, before, start, budget)
 
     def _crashes_within_step(
         self, process: int, before: LocalState, event: Event, budget: int
     ) -> Iterator[RawMove]:
-        """A node crashes within a step, with results that a crash between steps does not have."""
+        """Yield the crashes within a step whose results no crash between steps can have."""
         event = before.dated(event)
         after, effects, _ = self.apply(process, before, event)
         # If the network may lose messages, a send that a crash prevents is like one that is never
@@ -371,6 +384,8 @@ class Model:
             sends = sum(type(unwrapped(effect)) is Send for effect in effects)
             for sent, lost in product(range(sends), range(len(after.unforced) + 1)):
                 yield from self.moves_after_crash(process, before, Crash(event, sent, lost), budget)
+
+        # The node may also crash after its forced write, but before its outputs have left.
         new_outputs = self.outputs_of(process, effects)
         number = self.observers.number
         if new_outputs and forces(effects):
@@ -385,7 +400,7 @@ class Model:
     def moves_after_crash(
         self, process: int, before: LocalState, crash: Crash, budget: int
     ) -> Iterator[RawMove]:
-        """A node crashes, and restarts; or it stops for good, if nodes may do so."""
+        """Yield the moves in which a node crashes and restarts or, if allowed, stays down."""
         down, effects, sent = self.apply(process, before, crash)
         new_outputs = self.outputs_of(process, effects)
         for trace_events, local, more, emitted, crashes in self._start_moves(
@@ -394,15 +409,17 @@ class Model:
             yield RawMove(
                 (crash, *trace_events), local, sent + more, new_outputs + emitted, crashes + 1
             )
+
         if self.stops:
-            # Its state no longer matters, so all stops with the same outputs share one state.
+            # The state of a stopped node no longer matters, so all stops with the same outputs
+            # share one state.
             stopped = LocalState(
                 self.initials[process], outputs=down.outputs, up=False, clock=down.clock
             )
             yield RawMove((crash,), stopped, sent, new_outputs, 1)
 
     def is_behind(self, process: int, local: int, rounds: int) -> bool:
-        """Whether a process has completed fewer rounds, in lock-step, and has one to complete."""
+        """Return whether a process has ended fewer than `rounds` rounds, and still has a timer."""
         here = self.locals[process][local]
         return bool(here.timers) and here.rounds < rounds
 
@@ -428,7 +445,7 @@ class Model:
     def _numbered(
         self, process: int, local: int | None, raw_moves: Iterable[RawMove]
     ) -> tuple[Move, ...]:
-        """Numbered moves, without duplicates and without those that leave `local` unchanged."""
+        """Convert raw moves to numbered ones, and drop duplicates and moves without effect."""
         found: dict[Any, Move] = {}
         for trace_events, after, sent, new_outputs, crashes in raw_moves:
             ids = tuple(map(self.envelope, sent))
@@ -446,7 +463,7 @@ class Model:
         return tuple(found.values())
 
     def intern(self, process: int, state: LocalState) -> int:
-        """The number of a local state."""
+        """Return the number of a local state, and assign one if the state is new."""
         ids = self._local_ids[process]
         number = ids.get(state)
         if number is None:
@@ -459,7 +476,7 @@ class Model:
         return number
 
     def envelope(self, envelope: Envelope) -> int:
-        """The number of an envelope."""
+        """Return the number of an envelope, and assign one if the envelope is new."""
         number = self._envelope_ids.get(envelope)
         if number is None:
             number = self._envelope_ids[envelope] = len(self.envelopes)

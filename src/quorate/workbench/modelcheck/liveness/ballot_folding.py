@@ -1,10 +1,14 @@
-"""Infinite runs with growing ballots: folds states that differ only by the height of their rounds.
+"""Finds infinite runs in which ballots grow forever, by merging states with shifted rounds.
 
-Soundness does not depend on the folding. Any result is a run of the world itself. It returns to an
-earlier state, except that a number is added to every round. `confirm` repeats the last lap with
-that number added, and with a much higher one; each transition must have the same result. So the lap
-can be repeated forever, and each repetition serves the same deliveries, timers and choices. If
-nothing is found, that proves nothing, because only states with few messages in flight are searched.
+To *fold* a state is to subtract the same number from all of its rounds, so that the lowest round is
+1. A run whose ballots grow forever then becomes a cycle in a finite graph.
+
+Soundness does not depend on the folding, because every run that is found is a run of the world
+itself. The run returns to an earlier state, except that a number is added to every round. `confirm`
+repeats the last lap with slightly higher and with much higher rounds, and requires each transition
+to have the same result. So the lap can be repeated forever, and each repetition serves the same
+deliveries, timers and choices. If no run is found, that proves nothing, because only states with
+few messages in flight are searched.
 """
 
 from __future__ import annotations
@@ -41,28 +45,31 @@ class BallotFolding:
         self._ranges: dict[Any, tuple[int, int]] = {}
 
     def fold(self, row: Row) -> Row | None:
-        """The state in which the lowest round is 1; None beyond the limits."""
+        """Shift a state's rounds so that the lowest is 1. Returns None beyond the limits."""
         known = self._folded.get(row)
         if known is None:
             known = self._folded[row] = self._fold(row)
         return known[0]
 
     def _fold(self, row: Row) -> tuple[Row | None, int]:
-        """The folded row, and the number that was added to every round."""
+        """Return the folded row, and the number that was added to every round."""
         model = self._model
         process_states = self._process_states
         values = [process_states.columns[p].values[row[p]] for p in range(process_states.processes)]
         flights = [list(process_states.inbox.in_flight(inbox)) for _, inbox in values]
         if sum(map(len, flights)) > self._flight_max:
             return None, 0
+
         locals = [model.locals[p][local] for p, (local, _) in enumerate(values)]
         envelopes = (model.envelopes[envelope] for envelope in chain(*flights))
         low, high = self._range([*locals, *envelopes])
         if high - low > SPREAD_MAX:
             return None, 0
+
         by = 1 - low if low else 0
         if not by:
             return row, 0
+
         new = list(row)
         for process, (local, flight) in enumerate(zip(locals, flights, strict=True)):
             sent = tuple(
@@ -74,17 +81,17 @@ class BallotFolding:
         return tuple(new), by
 
     def moved(self, value: Any, by: int) -> Any:
-        """`value` with a number added to every round."""
+        """Return `value` with a number added to every round."""
         return with_rounds(value, self._fields, partial(_add, by)) if by else value
 
     def added(self, graph: StateGraph, number: int) -> int:
-        """The number that was added to every round after a transition."""
+        """Return the amount that folding added to every round after the transition `number`."""
         row = graph.row(graph.source(number))
         after = self._process_states.after(row, *graph.transition(number))
         return 0 if after is None else self._folded[after][1]
 
     def labels(self, graph: StateGraph, labels: frozenset[int], number: int) -> frozenset[int]:
-        """The labels that some classes of events have after a transition."""
+        """Translate the labels of event classes to the folded state after a transition."""
         by = self.added(graph, number)
         if not by:
             return labels
@@ -130,7 +137,7 @@ def _add(by: int, round: int) -> int:
 
 
 def ballots_grow(model: Model) -> bool:
-    """Whether the ballots of a world can grow forever, and its states can be folded."""
+    """Return whether the ballots of a world can grow forever, and its states can be folded."""
     world = model.world
     other = world.bounds or world.observers or world.byzantine
     return bool(world.rounds) and model.network is Network.MULTISET and not other

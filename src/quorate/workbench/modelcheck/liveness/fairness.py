@@ -1,4 +1,4 @@
-"""Judges Eventually: whether there is a fair run in which a property never comes to hold for good.
+"""Checks Eventually properties, by searching for a fair run in which one keeps being false.
 
 Fairness is weak, and applies to each class of events (the delivery of an envelope, a timer, a
 choice): an event that stays enabled from some point on does happen. If messages may be lost, only
@@ -36,13 +36,16 @@ from quorate.workbench.modelcheck.verdict import BOUNDED, Status, Verdict
 from quorate.workbench.modelcheck.world_model import Model
 
 FOLDED = ((15_000, (2, 4, 6)), (120_000, (4, 6, 8)))
-"""For growing ballots: the most states to explore, with several limits on messages in flight."""
+"""The sizes of the folded searches: a limit on states, and the limits on messages in flight."""
 
 
 def check_liveness(
     runs: Iterable[FairRuns], properties: Sequence[Property], header: Header
 ) -> list[Verdict]:
-    """Verdicts on Eventually properties; for each, the first that is not "unknown"."""
+    """Return a verdict on each Eventually property.
+
+    The graphs in `runs` are tried in order, until one gives a verdict other than "unknown".
+    """
     verdicts: dict[str, Verdict] = {}
     for some in runs:
         for prop in properties:
@@ -59,7 +62,7 @@ def runs_of(search: Search) -> list[FairRuns]:
 
 
 def explore(model: Model, limits: Limits, progress: Progress | None = None) -> FairRuns:
-    """Return the runs of a model."""
+    """Search the states of a model within `limits`, and return its fair runs."""
     process_states = ProcessStates(model, by_event=True)
     search = NumpySearch(
         process_states, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize
@@ -73,7 +76,7 @@ def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[Fair
     for states_max, flights in FOLDED:
         for flight_max in flights:
             model = Model(of.world, of.network, of.crashes)
-            model.queues = True  # take off messages that change nothing, or they would pile up
+            model.queues = True  # consume messages that change nothing, or they would pile up
             process_states = ProcessStates(model, by_event=True)
             search = PythonSearch(
                 process_states, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize
@@ -85,10 +88,10 @@ def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[Fair
 
 
 class FairRuns:
-    """The runs in a graph of states, and verdicts on them. `all_running` marks the states in which
-    no node is down.
+    """The fair runs in a graph of states, from which liveness verdicts are derived.
 
-    `ballots`: given if the graph is folded; some states are then left out on purpose.
+    `all_running` marks the states in which no node is down. `ballots` is given if the graph is
+    folded, in which case some states have been left out on purpose.
     """
 
     def __init__(self, graph: StateGraph, ballots: BallotFolding | None = None) -> None:
@@ -99,7 +102,7 @@ class FairRuns:
 
     @property
     def fairness(self) -> str:
-        """The assumption about links that may lose messages."""
+        """The fairness assumption to show with a verdict, or "" if no message can be lost."""
         return "if what is sent again and again arrives" if self.graph.losable.any() else ""
 
     def judge(self, prop: Property, header: Header) -> Verdict:
@@ -110,15 +113,18 @@ class FairRuns:
         except ActorsRead:
             holds = self.graph.where(prop.holds_in, True, fair)
         fails = fair[~holds]
+
         # A state beyond the bound has no transitions in the graph, so a run seems to end there.
         is_cut = np.isin(fails, self.graph.cut)
         lasso, is_bounded = self.run_in(fails[~is_cut])
         if lasso is not None:
             trace = self.trace(lasso, msgspec.structs.replace(header, violated=prop.name))
             return Verdict(prop.name, prop.kind.value, Status.VIOLATED, self.fairness, trace)
+
         if is_cut.any():
             reason = "it fails only where `within` ends a run"
             return Verdict(prop.name, prop.kind.value, Status.UNKNOWN, reason, bounded=True)
+
         unknown = self._why_unknown(is_bounded)
         bounds = "; ".join(self.graph.model.world.bounds)
         reason = unknown or (f"within the bounds: {bounds}" if bounds else self.fairness)
@@ -185,6 +191,7 @@ class FairRuns:
         if self.ballots is not None:
             before = self._locals([*start, *stem])
             self.ballots.confirm(before, [(p, event) for p, events in lap for event in events])
+
         records = records_of_path(model, [*start, *stem, *lap])
         loop = len(records_of_path(model, [*start, *stem])) if lap else None
         if self.graph.losable.any() and self.ballots is None:
@@ -192,9 +199,10 @@ class FairRuns:
         return Trace(msgspec.structs.replace(header, loop=loop), records)
 
     def _events(self, transitions: Sequence[int], by: int) -> tuple[Path, int]:
-        """Return the events of transitions in the world itself, that is, without folding.
+        """Return the events of some transitions with their real round numbers.
 
-        `by`: the number added to every round so far; its new value is returned too.
+        `by` is the amount that folding has added to every round before these transitions. The
+        second result is that amount after them.
         """
         path: Path = []
         for number in transitions:

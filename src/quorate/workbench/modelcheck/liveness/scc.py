@@ -54,7 +54,7 @@ class Components:
         self._enabled: dict[int, frozenset[int]] = {}
 
     def _is_required(self, here: Int32s, label: Int32s) -> Mask:
-        """Whether fairness requires these events in a run that stays in these components.
+        """Return whether fairness requires each event `label[i]` in the component `here[i]`.
 
         A delivery that may be lost is required only if the message is sent over and over.
         """
@@ -65,6 +65,7 @@ class Components:
         return required
 
     def _mark_unfair(self) -> None:
+        """Clear `fair` for each component in which some class of events is starved."""
         graph = self.graph
         classes = len(self.graph.classes) or 1
         size = np.bincount(self.of, minlength=self.count)
@@ -72,6 +73,7 @@ class Components:
         required_here = self._is_required(self.of.take(states), labels)
         able = [states[required_here] * classes + labels[required_here]]
         served = [np.empty(0, np.int64)]
+
         for start in range(0, len(graph), BLOCK):
             first = graph.first[start : start + BLOCK + 1]
             part = slice(first[0], first[-1])
@@ -81,16 +83,19 @@ class Components:
             label = graph.label[part]
             required = self._is_required(here, label)
             stays = required & (target >= 0) & (self.of.take(target) == here)
+
             # Most components are single states that some event must leave; handle these first.
             alone = size.take(self.of[start : start + BLOCK]) == 1
             leaves = required & ~stays & alone.take(place) & graph.is_single.take(label)
             self.fair[here[leaves]] = False
             settled = np.zeros(alone.size, bool)
             settled[place[leaves]] = True
+
             required &= ~settled.take(place)
             stays &= required
             able.append(sorted_distinct((start + place[required]) * classes + label[required]))
             served.append(sorted_distinct(here[stays].astype(np.int64) * classes + label[stays]))
+
         enabled = np.concatenate(able)
         pair, states = np.unique(
             self.of[enabled // classes].astype(np.int64) * classes + enabled % classes,
@@ -104,12 +109,16 @@ class Components:
         self.fair[always[~np.isin(always, np.concatenate(served))] // classes] = False
 
     def lasso(self, start: int) -> Lasso | None:
-        """A fair run that returns to `start` forever; None if none was found."""
+        """Return a fair run that visits `start` again and again, or None if none is found."""
         cycle = self.lap(start)
         return None if cycle is None else Lasso(start, tuple(self.graph.path(start)[1]), cycle)
 
     def lap(self, start: int) -> tuple[int, ...] | None:
-        """Transitions from a state back to it that serve every class that is always enabled."""
+        """Return the transitions of a fair cycle through `start`, or None if none is found.
+
+        Each class of events that is enabled in `start` is an *obligation*. The cycle meets an
+        obligation by taking such an event, or by passing a state in which the class is disabled.
+        """
         at = start
         obligations = self._enabled_in(start)
         lap: list[int] = []
@@ -125,7 +134,10 @@ class Components:
     def _path_to_obligation(
         self, at: int, obligations: frozenset[int]
     ) -> tuple[list[int], int, frozenset[int]] | None:
-        """The shortest path that meets an obligation, its end, and the remaining obligations."""
+        """Find a shortest path from the state `at` that meets one of the obligations.
+
+        Returns the path's transitions, its last state and the remaining obligations, or None.
+        """
         parents: dict[Any, tuple[Any, int]] = {}
         queue = deque([(at, obligations)])
         seen = {(at, obligations)}
@@ -142,6 +154,7 @@ class Components:
         return None
 
     def _back(self, at: int, start: int) -> list[int] | None:
+        """Return a shortest path from `at` to `start` within their component, or None."""
         parents: dict[Any, tuple[Any, int]] = {}
         queue = deque([at])
         seen = {at}
@@ -157,21 +170,21 @@ class Components:
         return None
 
     def _within(self, at: int) -> list[tuple[int, int, int]]:
-        """The transitions of a state that stay in its component."""
+        """Return the transitions of a state that stay in its component."""
         of = self.of
         return [edge for edge in self.graph.leaving(at) if edge[1] >= 0 and of[edge[1]] == of[at]]
 
     def _left(
         self, number: int, target: int, label: int, obligations: frozenset[int]
     ) -> frozenset[int]:
-        """The obligations that remain after a transition."""
+        """Return the obligations that remain after a transition."""
         left = obligations - {label}
         if self._ballots is not None:
             left = self._ballots.labels(self.graph, left, number)
         return left & self._enabled_in(target)
 
     def _enabled_in(self, at: int) -> frozenset[int]:
-        """The classes that can happen in a state."""
+        """Return the labels of the events that are enabled in a state and subject to fairness."""
         known = self._enabled.get(at)
         if known is None:
             states, waiting = self.graph.waiting
@@ -186,7 +199,7 @@ class Components:
 
 
 def _components(graph: StateGraph) -> tuple[Int32s, int]:
-    """The component of each state, and the number of components."""
+    """Return the component of each state, and the number of components."""
     inside = graph.target >= 0
     first = graph.first
     target = graph.target[inside]
@@ -201,7 +214,7 @@ def _components(graph: StateGraph) -> tuple[Int32s, int]:
 
 
 def sorted_distinct(numbers: Numbers) -> Numbers:
-    """The distinct numbers, in order; np.unique hashes them, which is slow for millions."""
+    """Return the distinct numbers in order. For millions, sorting is faster than np.unique."""
     inorder = np.sort(numbers)
     first = np.ones(len(inorder), dtype=bool)
     first[1:] = inorder[1:] != inorder[:-1]

@@ -27,12 +27,14 @@ Int32s = npt.NDArray[np.int32]
 
 
 class StateGraph:
-    """A graph in arrays; states are numbered level by level.
+    """The graph of all states, stored in arrays. States are numbered level by level.
 
-    The transitions of state i are those from `first[i]` up to, but not including, `first[i + 1]`.
-    `target`: the state that each leads to, or UNEXPLORED if that was not explored. `label`: its
-    class. `stop_reason`: what ended the search early, if anything. `cut`: the states beyond the
-    bound of `within`, whose transitions are unknown.
+    Attributes:
+        first: The transitions of state i have the numbers in `range(first[i], first[i + 1])`.
+        target: For each transition, the state that it leads to, or UNEXPLORED.
+        label: For each transition, the class of its event.
+        stop_reason: What ended the search early, if anything.
+        cut: The states beyond the bound of `within`, whose transitions are unknown.
     """
 
     def __init__(self, search: Search, stop_reason: str | None) -> None:
@@ -43,6 +45,7 @@ class StateGraph:
         self._lossy = not (self.model.reliable or self.model.world.delivers)
         self._search = search
         self.cut: Numbers = np.array(search.bound.cut if search.bound else [], np.int64)
+
         counts, targets, taken = (
             np.concatenate(
                 [np.empty(0, np.int32), *(np.asarray(kept[n], np.int32) for kept in search.kept)]
@@ -54,23 +57,27 @@ class StateGraph:
         targets[targets >= len(counts)] = UNEXPLORED  # found, but not expanded
         self.target: Int32s = targets
         self._taken: Int32s = taken
+
         self._classes: dict[tuple[Hashable, ...], int] = {}
         labels = [self._class_of(*taken) for taken in self.process_states.taken]
         self.label: Int32s = np.array(labels, np.int32).take(taken)
-        # By number in `taken`: the classes of deliveries of messages sent, if these may be lost.
+        # For each transition in `taken`, the labels of the deliveries of the messages that it
+        # sends. These are empty unless messages may be lost.
         self._resends = [self._arrivals(transition) for _, transition in self.process_states.taken]
-        # By label: whether it is the delivery of a message that may be lost; False for NOT_FAIR.
+        # For each label, whether it delivers a message that may be lost. The extra last entry is
+        # for NOT_FAIR.
         lossy = self._lossy
         losable = [
             lossy and isinstance(core(event_class[-1]), Receive) for event_class in self._classes
         ]
         self.losable = np.array([*losable, False], bool)
-        # By label: whether a state has at most one transition of it, unlike choices; False for
-        # NOT_FAIR.
+        # For each label, whether a state has at most one transition with it. That is false for a
+        # choice, which has a transition for each option, and for NOT_FAIR.
         self.is_single = np.array(
             [*(len(event_class) == 2 for event_class in self._classes), False]
         )
-        # Events that only wait for a choice of their node: states, in order, and labels.
+        # The events that wait only for their node to make a choice, as an array of states in
+        # ascending order and an array of labels.
         self.waiting = self._waiting()
 
     def __len__(self) -> int:
@@ -133,7 +140,7 @@ class StateGraph:
         return self._search.rows([at])[0]
 
     def global_state(self, at: int, reads_actors: bool = True) -> GlobalState:
-        """Return the state with a number, for a property."""
+        """Return the state with the number `at`, in the form that properties see."""
         row = self.row(at)
         state = global_state_of(
             self.model, self.process_states.locals(row), self.process_states.observers(row)
@@ -146,9 +153,9 @@ class StateGraph:
         reads_actors: bool = True,
         among: Numbers | None = None,
     ) -> Mask:
-        """Return whether a predicate holds in each state, or in each of some.
+        """Return whether a predicate holds in each of the states `among`, by default in all.
 
-        It is called once for all states that look the same to it.
+        The predicate is called only once for all states that it cannot tell apart.
         """
         among = np.arange(len(self)) if among is None else among
         processes = range(self.process_states.processes)
@@ -156,6 +163,7 @@ class StateGraph:
         known = RowSet(
             RowLayout([1] * (len(tables) + (self.process_states.observers_at is not None)))
         )
+
         results: list[bool] = []
         seen = [np.empty(0, np.int64)]
         for start in range(0, among.size, BLOCK):
@@ -224,8 +232,8 @@ class StateGraph:
     def sent_within(self, of: Int32s) -> Numbers:
         """Return the messages that are sent over and over by runs that stay in one component.
 
-        `of`: the component of each state. The result is sorted; its numbers have the form
-        component · classes + label of the delivery.
+        `component_of` holds the component of each state. The result is sorted, and each of its
+        numbers is `component * len(classes) + label`, where `label` is that of the delivery.
         """
         sends = np.array([bool(labels) for labels in self._resends], bool)
         found: set[int] = set()

@@ -1,15 +1,17 @@
-"""Decides whether a memo table pays, by counting: a search does the same on every machine.
+"""Decides whether a memo table saves more work than it costs.
 
-The unit is one plain call of an action or a predicate. A table earns one for each state that it
-serves, and spends many to learn a result, because it notes all that the function reads. It
-pays if many states look the same to the function. That is not so if the function loops over a set
-of messages, for example, which differs in almost every state.
+Costs are counted, not timed, so that a search behaves the same on every machine. The unit is one
+plain call of an action or a predicate. A table earns one unit for each state that it serves. It
+spends many units to learn a result, because it must record everything that the function reads.
+
+A table therefore pays off only if many states look the same to its function. That is not the case
+if, for example, the function loops over a set of messages that differs in almost every state.
 """
 
 from __future__ import annotations
 
 LEARNING_COST = 8
-"""The cost of learning a result, besides the columns that were read."""
+"""The fixed cost of learning a result. Each column that was read adds COLUMN_COST."""
 COLUMN_COST = 0.5
 OWN_ALLOWANCE = 200
 """What each table may spend at first, when no state has been seen twice."""
@@ -17,20 +19,23 @@ SHARED_ALLOWANCE = 6_000
 SHARE_OF_SAVED = 1 / 2
 """What the reserve gains for each call that a table saves."""
 SHARE_OF_PLAIN = 1 / 16
-"""What it gains for each plain call, so that tables get another try as the search goes on."""
+"""What the reserve gains for each plain call, so that suspended tables get another chance."""
 RETRY_FACTOR = 4
-"""A table is retried when its function has been needed for so many times more states."""
+"""A suspended table is retried once the number of states served has grown by this factor."""
 
 
 class Reserve:
-    """What all tables of a search may draw on. It bounds the cost of tables that never pay."""
+    """A balance that all tables of a search share. It limits the cost of unprofitable tables."""
 
     def __init__(self) -> None:
         self.balance: float = SHARED_ALLOWANCE
 
 
 class Budget:
-    """The account of one table. `served`: the states that were served, in either way."""
+    """The account of one memo table.
+
+    `served` counts the states for which a result was given, from the table or by a plain call.
+    """
 
     def __init__(self, reserve: Reserve) -> None:
         self._reserve = reserve
@@ -44,7 +49,7 @@ class Budget:
         return self.served < self._retry_at
 
     def record(self, states: int) -> None:
-        """Note that so many states were served."""
+        """Credit the account and the reserve for serving this many states."""
         if self.is_suspended:
             self._reserve.balance += SHARE_OF_PLAIN * states
         else:
@@ -53,7 +58,10 @@ class Budget:
         self.served += states
 
     def spend(self, columns: int) -> bool:
-        """Pay for a result that read so many columns. Returns False if that overdraws."""
+        """Pay for learning a result for which the function read this many columns.
+
+        Returns False if both this account and the reserve are exhausted.
+        """
         self._balance -= LEARNING_COST + COLUMN_COST * columns
         if self._balance >= 0:
             return True

@@ -82,6 +82,7 @@ def check_spec(
     if not isinstance(spec, Spec):
         raise UsageError(f"spec must be an instance of a specification, got {spec!r}")
     require_all_declared(type(spec))
+
     limits = Limits(states_max, depth_max, memory_max_bytes)
     whole: frozenset[str] = frozenset()
     while True:
@@ -113,6 +114,7 @@ def _check(
     search = SpecSearch(
         cast("Any", spec_states), cast("Any", evaluator), keep_going, keep_max=keep_max
     )
+
     with gc_disabled():
         stats = search.run(limits, progress)
         spec_states.actions.require_constant_arguments()
@@ -120,6 +122,7 @@ def _check(
             search.require_deterministic()
         judge = Judge(search, properties, stats.ending)
         verdicts = judge.verdicts()
+
     return SpecResult(
         distinct=stats.distinct,
         generated=stats.transitions,

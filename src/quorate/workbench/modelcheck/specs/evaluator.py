@@ -15,11 +15,14 @@ from quorate.workbench.modelcheck.state_table import Numbers
 from quorate.workbench.spec import LIVENESS_KINDS, Property, PropertyKind, Spec
 
 NO_STATE = -1
-"""In a StateRef: the run begins with `row`, an initial state that is beyond the bound."""
+"""The `StateRef.number` of an initial state that is beyond the bound, and is thus not stored."""
 
 Locate = Callable[[int], StateRef]
-"""Finds the end of a run to the row at a place: a numbered state, and the row that follows it, if
-the run takes one more step."""
+"""Maps the index of a row to a reference from which a run to that row can be rebuilt.
+
+The reference holds the number of a stored state. If the run takes one more step from there, it also
+holds the row after that step.
+"""
 
 
 class SpecEvaluator:
@@ -102,10 +105,14 @@ class PropertyGroup:
 
 
 class Deadlocks:
-    """The states in which no action is enabled. As in TLC, a step that changes nothing counts.
+    """Collects the states in which no action is enabled.
 
-    `count`: how many there are. `first`: the first that the specification does not expect.
-    `expected_because`: why it expects the others.
+    As in TLC, an action that changes nothing still counts as enabled.
+
+    Attributes:
+        count: The number of such states.
+        first: The first such state that the specification does not expect, if any.
+        expected_because: The reason why the specification expects the others.
     """
 
     def __init__(self, variables: Variables, properties: list[Property]) -> None:

@@ -15,9 +15,10 @@ from quorate.workbench.spec import Action, Property, Spec, declarations_in, decl
 
 
 def require_all_declared(spec: type[Spec]) -> None:
-    """Raise UsageError for an action or property that the user wrote, but that would be left out.
+    """Raise UsageError for an action or property that the checker would silently leave out.
 
-    It may be outside every class of its file, or be one of several that a loop made alike.
+    That happens if it is declared outside every class of its file, or if a loop has made several
+    properties that all see the last value of the loop variable.
     """
     for parent in spec.__mro__[: spec.__mro__.index(Spec)]:
         names = getattr(sys.modules.get(parent.__module__), "__dict__", {})
@@ -41,6 +42,7 @@ def require_all_declared(spec: type[Spec]) -> None:
                         f"{name} must be declared in a specification, or it is ignored: move it "
                         f"into {spec.__name__}"
                     )
+
     seen: dict[tuple[object, ...], str] = {}
     for prop in declared(spec, Property):
         if prop.name.endswith("]"):
@@ -54,12 +56,12 @@ def require_all_declared(spec: type[Spec]) -> None:
 
 
 def _globals(name: str, value: object) -> Iterable[tuple[str, object]]:
-    """The declarations in a global variable. Python's own, such as __builtins__, have none."""
+    """Return the declarations in a global variable, ignoring names such as __builtins__."""
     return () if name.startswith("__") else declarations_in(name, value)
 
 
 def _fingerprint(prop: Property) -> Iterator[object]:
-    """The code of a property, and the identity of everything that is bound to it."""
+    """Yield the code of a property, and the identity of everything that is bound to it."""
     yield prop.kind
     yield id(prop.abstract)
     yield from map(id, prop.domains.values())
@@ -75,10 +77,10 @@ def _fingerprint(prop: Property) -> Iterator[object]:
 def find_warnings(
     spec: type[Spec], taken: Collection[str], vacuous: Iterable[str]
 ) -> Iterator[str]:
-    """Warnings about a specification, after all of its states were seen.
+    """Yield warnings about a specification after a complete search.
 
-    `taken`: the names of the steps that happened, with their arguments. `vacuous`: the names of
-    properties that read no variable.
+    `taken` holds the names of the steps that happened, with their arguments. `vacuous` holds the
+    names of the properties that read no variable.
     """
     actions = {action.name: action.function for action in declared(spec, Action)}
     for name in sorted(actions.keys() - {step.partition("(")[0] for step in taken}):
@@ -89,6 +91,7 @@ def find_warnings(
         ):
             why = "it never returns a state"
         yield f"{name} is never taken: {why}"
+
     for name in (*spec.fair, *spec.strongly_fair):
         if name in actions:
             yield f"`fair` applies only to steps from `next`: give {name} @action(fair=True)"
@@ -97,6 +100,7 @@ def find_warnings(
             yield f"{name!r} is declared fair, but no step has that name" + "".join(
                 f"; did you mean {suggestion}?" for suggestion in near
             )
+
     for name in vacuous:
         yield f"{name!r} reads no variable, so it checks nothing"
     if not declared(spec, Property):
@@ -106,7 +110,7 @@ def find_warnings(
 
 
 def _unused(spec: type[Spec]) -> list[str]:
-    """The methods that the files of the specification and its parents never mention."""
+    """Return the methods that the files of the specification and its parents never mention."""
     own: dict[str, None] = {}
     mentioned: set[str] = set()
     for kind in spec.__mro__[: spec.__mro__.index(Spec)]:
@@ -122,7 +126,7 @@ def _unused(spec: type[Spec]) -> list[str]:
 
 
 def _mentions(file: str) -> set[str]:
-    """All names in a file, including those in texts."""
+    """Return all identifiers and all string constants in a Python file."""
     found: set[str] = set()
     for node in ast.walk(ast.parse(Path(file).read_bytes())):
         if isinstance(node, ast.Attribute):

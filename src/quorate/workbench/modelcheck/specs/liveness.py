@@ -30,11 +30,11 @@ NOT_FAIR = -1
 
 
 class BadRuns(NamedTuple):
-    """A set of runs that violate a property; None stands for all states or steps.
+    """A set of runs that violate a property.
 
-    Such a run reaches one of `begins`. From there on it stays in the states `stays`, takes only
-    `steps`, and returns to `visits` again and again. `reason`: what is wrong with it, if the kind
-    of the property does not say so.
+    Such a run reaches one of the states `begins`. From there on, it stays in the states `stays`,
+    takes only `steps`, and returns to `visits` again and again. A mask of None stands for all
+    states or steps. `reason` says what is wrong with the run, if the kind of property does not.
     """
 
     begins: Mask | None = None
@@ -45,14 +45,17 @@ class BadRuns(NamedTuple):
 
 
 class Lasso(NamedTuple):
-    """An infinite run: its states, and the index from which they repeat; None if the last stays."""
+    """An infinite run, whose `states` repeat from the index `loop` on.
+
+    If `loop` is None, the run stays in its last state forever.
+    """
 
     states: list[int]
     loop: int | None
 
 
 class SpecGraph:
-    """All states of a specification, and the steps between them, as arrays by step."""
+    """The graph of all states of a specification, in arrays with one entry for each step."""
 
     def __init__(self, search: SpecSearch) -> None:
         assert search.kept is not None
@@ -63,6 +66,7 @@ class SpecGraph:
         self._search = search
         self._size = len(search)
         source = np.repeat(np.arange(self._size, dtype=np.int32), counts)
+
         labels = search.spec_states.actions.labels
         conditions = list(dict.fromkeys(label.condition for label in labels if label.condition))
         numbers = {condition: number for number, condition in enumerate(conditions)}
@@ -72,6 +76,7 @@ class SpecGraph:
         self._is_strong = np.array(
             [condition.fairness is Fairness.STRONG for condition in conditions], bool
         )
+
         inside = target != UNEXPLORED
         self._source = source[inside]
         self._target = target[inside]
@@ -86,12 +91,12 @@ class SpecGraph:
             self._enabled_inside = self._pairs(self._source, self._condition)
 
     def _pairs(self, owner: Integers, condition: Integers) -> Numbers:
-        """The distinct pairs of a state or component and a condition, each as one number."""
+        """Encode each distinct pair of a state (or component) and a condition as one number."""
         fair = condition != NOT_FAIR
         return sorted_distinct(owner[fair].astype(np.int64) * self._conditions + condition[fair])
 
     def violating(self, prop: Property) -> BadRuns:
-        """The runs that violate a liveness property."""
+        """Return the runs that violate a liveness property."""
         asks = None if prop.source is None else self._search.where(prop.name, prop.source)
         fails = ~self._search.where(prop.name, prop.holds)
         if prop.kind is PropertyKind.EVENTUALLY_ALWAYS:
@@ -103,13 +108,14 @@ class SpecGraph:
         return BadRuns(np.arange(self._size) < len(self._search.initials), fails)
 
     def unfair_for(self, refinement: Refinement) -> Iterator[BadRuns]:
-        """For each condition of an abstract specification, the runs whose images violate it."""
+        """Yield the runs whose images violate each abstract fairness condition in turn."""
         images, examples, image = np.unique(
             self._search.results(refinement.images), return_index=True, return_inverse=True
         )
         rows = self._search.rows(examples.tolist())
         steps = [refinement.explore(*pair) for pair in zip(images.tolist(), rows, strict=True)]
         enabled = [{condition for some in step.values() for condition in some} for step in steps]
+
         pairs, pair = np.unique(
             image.take(self._source) * images.size + image.take(self._target), return_inverse=True
         )
@@ -117,6 +123,7 @@ class SpecGraph:
             steps[before].get(int(images[after]), ())
             for before, after in zip(*np.divmod(pairs, images.size), strict=True)
         ]
+
         for condition in sorted({condition for some in enabled for condition in some}):
             able = np.array([condition in some for some in enabled], bool).take(image)
             others = np.array([condition not in some for some in satisfied], bool).take(pair)
@@ -127,11 +134,11 @@ class SpecGraph:
                 yield BadRuns(stays=able, steps=others, reason=reason)
 
     def fair_run(self, runs: BadRuns) -> Lasso | None:
-        """One of these runs that is fair; None if there is none."""
+        """Return one of these runs that is fair, or None if there is none."""
         return self._find(runs, self._enabled)
 
     def has_cut_run(self, runs: BadRuns) -> bool:
-        """Whether one of these runs would be fair, if steps beyond the bound were not required."""
+        """Return whether one of these runs is fair once steps beyond the bound are ignored."""
         is_cut = self._enabled_inside.size < self._enabled.size
         return is_cut and self._find(runs, self._enabled_inside) is not None
 
@@ -140,14 +147,17 @@ class SpecGraph:
         steps = stays.take(self._source) & stays.take(self._target)
         if runs.steps is not None:
             steps &= runs.steps
+
         starts = np.flatnonzero(stays if runs.begins is None else stays & runs.begins)
         order, parents = self._reach(starts, steps)
         alive = np.zeros(self._size, bool)
         alive[order] = True
+
         component, alive = self._fair_components(alive, steps, enabled)
         ends = order[(alive if runs.visits is None else alive & runs.visits).take(order)]
         if not ends.size:
             return None
+
         first, *rest = self._path(parents, int(ends[0]))
         stem = [*self._search.ancestry(first), *rest]
         inside = component == component[stem[-1]]
@@ -156,7 +166,10 @@ class SpecGraph:
         return Lasso([*stem, *lap], len(stem) if lap else None)
 
     def _fair_components(self, alive: Mask, steps: Mask, enabled: Numbers) -> tuple[Numbers, Mask]:
-        """The component of each state, and those of `alive` that a fair run can visit forever."""
+        """Find the strongly connected components in which a fair run can stay forever.
+
+        Returns the component of each state, and a mask of the `alive` states in such components.
+        """
         state, condition = np.divmod(enabled, self._conditions)
         while True:
             steps = steps & alive.take(self._source) & alive.take(self._target)
@@ -166,11 +179,13 @@ class SpecGraph:
             satisfied = self._pairs(component.take(self._source[inner]), self._condition[inner])
             pair = component.take(state) * self._conditions + condition
             starved = alive.take(state) & ~np.isin(pair, satisfied)
+
             strong = self._is_strong.take(condition)
             weak, states = np.unique(pair[starved & ~strong], return_counts=True)
             owner = weak // self._conditions
             unfair = owner[states == np.bincount(component).take(owner)]
             alive = alive & ~np.isin(component, unfair)
+
             avoided = state[starved & strong & alive.take(state)]
             if not avoided.size:
                 return component, alive
@@ -180,7 +195,10 @@ class SpecGraph:
             alive[avoided] = False
 
     def _lap(self, start: int, inside: Mask, steps: Mask, enabled: Numbers) -> list[int]:
-        """The states of a fair cycle from `start`, in a fair component; empty if it may stay."""
+        """Return the states of a fair cycle from `start` within the fair component `inside`.
+
+        The result is empty if staying in `start` forever is fair.
+        """
         state, condition = np.divmod(enabled, self._conditions)
         way = [start]
         taken: set[int] = set()
@@ -194,7 +212,9 @@ class SpecGraph:
             )
             if unmet is None:
                 return lap[1:]
-            # Take a step that satisfies it. Without one, it is weak and disabled somewhere.
+
+            # Take a step that satisfies the unmet condition. If the component has no such step, the
+            # condition must be weak, and the cycle visits a state that disables it instead.
             satisfying = steps & (self._condition == unmet)
             goal = np.zeros(self._size, bool)
             if satisfying.any():
@@ -207,7 +227,7 @@ class SpecGraph:
                 way += self._walk(way[-1], inside & ~goal, steps)
 
     def _walk(self, start: int, goal: Mask, steps: Mask) -> list[int]:
-        """The states after `start` on a shortest path to one of `goal`."""
+        """Return the states after `start` on a shortest path to one of `goal`."""
         order, parents = self._reach(np.array([start]), steps)
         return self._path(parents, int(order[goal.take(order)][0]))[1:]
 
@@ -218,9 +238,9 @@ class SpecGraph:
         return path[::-1]
 
     def _reach(self, starts: Numbers, steps: Mask) -> tuple[Numbers, Numbers]:
-        """The states reachable from `starts`, nearest first, and the predecessor of each state.
+        """Return the states reachable from `starts`, nearest first, and each state's parent.
 
-        The predecessor of a start is the number of states.
+        The parent of each start is an artificial root, whose number is the number of states.
         """
         source = np.append(self._source[steps], np.full(starts.size, self._size, np.int32))
         target = np.append(self._target[steps], starts.astype(np.int32))
@@ -228,6 +248,7 @@ class SpecGraph:
         return order[1:], parents
 
     def _links(self, source: Numbers, target: Numbers, more_states: int = 0) -> csr_array:
-        # Built from pairs, it has no duplicates; with those, scipy 1.17 never returns.
+        # A matrix that is built from coordinate pairs has no duplicate entries. With duplicates,
+        # the search for components in scipy 1.17 never returns.
         shape = (self._size + more_states,) * 2
         return csr_array((np.ones(source.size, bool), (source, target)), shape=shape)

@@ -1,4 +1,4 @@
-"""Functions of a state, each called only once for all states that look the same to it.
+"""Memo tables, which call a function only once for all states that it cannot tell apart.
 
 What a function reads is kept as a tree: the column that it reads first and, for each value there,
 the column that it reads next, until it returns. Whole arrays of rows walk down the tree at once.
@@ -28,9 +28,9 @@ from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, RowSet,
 FEW = 64
 """Up to this many rows are looked up one by one."""
 DENSE_MAX = 1 << 17
-"""The most places in an array of results, so that it stays in the processor's cache."""
+"""The most entries in an array of results, so that the array stays in the CPU cache."""
 VALUES_MAX = 256
-"""The most values of a column for which a node of the tree has a place for each."""
+"""If a column has at most this many values, a node of the tree reserves an edge for each."""
 PLAIN_MAX = 1 << 10
 """The most rows that are turned into ordinary states at a time."""
 NONDETERMINISTIC = (
@@ -38,13 +38,13 @@ NONDETERMINISTIC = (
     "argument, and keep everything else that matters in variables"
 )
 _UNKNOWN = -1
-_RESULTS = -2  # and below: the edge leads to a result
+_RESULTS = -2  # an edge with the value _RESULTS - n leads to result n
 
 
 class SpecRaised(UsageError):
-    """A function of the specification raised an exception, which is the cause of this one.
+    """A function of the specification raised an exception, which is this error's `__cause__`.
 
-    `name`: that of the action or property. `row`: the state that it was given.
+    `name` is the name of the action or property, and `row` is the state that it was called with.
     """
 
     def __init__(self, name: str, row: Row, error: Exception) -> None:
@@ -65,7 +65,7 @@ def calling(name: str, variables: Variables, row: Row) -> Iterator[None]:
 
 
 class GrowableArrays:
-    """Arrays of equal length that grow."""
+    """Several numpy arrays of equal length, to which values can be appended."""
 
     def __init__(self, dtype: Any, count: int) -> None:
         self._room = np.empty((count, 64), dtype)
@@ -76,7 +76,7 @@ class GrowableArrays:
 
     @property
     def rows(self) -> Any:
-        """The arrays."""
+        """A view of the filled part of the arrays, with one row for each array."""
         return self._room[:, : self._size]
 
     def add(self, rows: Any) -> None:
@@ -92,7 +92,7 @@ class GrowableArrays:
 
 
 class Rows:
-    """Some packed rows, and the position of each column; later columns are 0."""
+    """A batch of packed rows with their layout. Columns added since then read as 0."""
 
     def __init__(self, words: Words, fields: RowLayout) -> None:
         self.words = words
@@ -104,7 +104,7 @@ class Rows:
         return int(self.words.shape[1])
 
     def values(self, places: Numbers, columns: Numbers) -> Numbers:
-        """For each place, the value of that row in the given column."""
+        """Return the value in column `columns[i]` of row `places[i]`, for each i."""
         if len(self.words) > 1:
             places = places + self._fields.words.take(columns, mode="clip") * len(self)
         found = self._flat.take(places) >> self._fields.shifts.take(columns, mode="clip")
@@ -113,7 +113,7 @@ class Rows:
         return values
 
     def column(self, column: int) -> Numbers:
-        """One column of all rows."""
+        """Return the value that each row has in one column."""
         known = self._columns.get(column)
         if known is None:
             later = column >= len(self._fields.bits)
@@ -122,26 +122,26 @@ class Rows:
         return known
 
     def some(self, places: Numbers) -> Rows:
-        """The rows at some places."""
+        """Return the rows at these indices as a new batch."""
         return Rows(self.words.take(places, axis=1), self._fields)
 
     def table(self, start: int, end: int) -> Numbers:
-        """All columns of a range of rows."""
+        """Unpack the rows from `start` to `end` into an array indexed by column and row."""
         return self._fields.table(self.words[:, start:end])
 
     def all(self) -> list[Row]:
-        """The rows as numbers."""
+        """Unpack all rows into tuples of numbers."""
         return self._fields.rows(self.words)
 
     def rows(self, places: Numbers) -> list[Row]:
-        """Some rows as numbers."""
+        """Unpack the rows at these indices into tuples of numbers."""
         return self._fields.rows(self.words.take(places, axis=1))
 
 
 class DenseMemo:
-    """Results in an array, with a place for each combination of values in the columns `reads`.
+    """A cache with an array entry for each combination of values in the columns `reads`.
 
-    This is the fastest way if there are few combinations.
+    This is faster than walking down the tree, but needs the number of combinations to be small.
     """
 
     def __init__(self, variables: Variables, places_max: int = DENSE_MAX) -> None:
@@ -151,9 +151,9 @@ class DenseMemo:
         self._sizes: list[int] | None = None
 
     def of(self, rows: Rows, ask: Callable[[Rows], Numbers]) -> Numbers | None:
-        """The results for some rows; None if there are too many combinations.
+        """Return the result for each row, or None if there are too many combinations to cache.
 
-        `ask` gives the results for new rows, and may add to `reads`.
+        `compute` is called for the rows whose results are unknown, and may add columns to `reads`.
         """
         while self._fits() and len(rows):
             key = np.zeros(len(rows), np.int64)
@@ -161,10 +161,12 @@ class DenseMemo:
                 if size > 1:
                     key *= size
                     key += rows.column(column)
+
             found: Numbers = self._results.take(key).astype(np.int64)
             unknown = np.flatnonzero(found == _UNKNOWN)
             if not unknown.size:
                 return found
+
             known = len(self.reads)
             keys, first = np.unique(key.take(unknown), return_index=True)
             results = ask(rows.some(unknown.take(first)))
@@ -176,7 +178,7 @@ class DenseMemo:
         return None
 
     def sizes(self, columns: Iterable[int]) -> list[int]:
-        """The number of values of each column, with room for more if there are many."""
+        """Return the number of values of each column, rounded up to a power of two if over 8."""
         sizes = [len(self._columns[column].values) for column in columns]
         return [size if size <= 8 else 1 << (size - 1).bit_length() for size in sizes]
 
@@ -191,7 +193,7 @@ class DenseMemo:
 
 
 class _Stale(Exception):
-    """A variable has more entries now, and the function had read all of them."""
+    """A table is out of date: a variable that its function iterates over has a new entry."""
 
 
 class Unprofitable(Exception):
@@ -199,10 +201,10 @@ class Unprofitable(Exception):
 
 
 class MemoTable:
-    """A function of a state, which is called once for each distinct way of reading a state.
+    """Caches a function of a state by the values that the function reads.
 
-    `ask`: gets a state, which may note what is read, and returns the number of a result. `name`:
-    used in error messages.
+    `compute` takes a state, which may record what is read, and returns the number of a result.
+    `name` identifies the function in error messages.
     """
 
     def __init__(self, variables: Variables, name: str, ask: Callable[[Any], int]) -> None:
@@ -214,18 +216,20 @@ class MemoTable:
 
     def _forget(self) -> None:
         self._scanned: dict[str, int] = {}
-        # By node: the column that is read, the first edge, and the number of edges; 0: see _many.
+        # Each node holds the column that is read, its first edge, and its number of edges. The
+        # edges for any further values are in `_many`.
         self._nodes: list[tuple[int, int, int]] = []
-        # By edge: the node that it leads to, _UNKNOWN, or a result. The first leads to the root.
+        # Each edge holds the node that it leads to, _UNKNOWN, or a result. Edge 0 leads to the
+        # root.
         self._edges = [_UNKNOWN]
         # Edges of nodes with many values, by node and value.
         self._many: dict[tuple[int, int], int] = {}
-        # The same as arrays.
+        # Copies of the nodes and edges in numpy arrays, for looking up many rows at once.
         self._all_nodes = GrowableArrays(np.int64, 3)
         self._all_edges = GrowableArrays(np.int64, 1)
         self._all_many = RowSet(RowLayout([1 << 31, 1 << 31]))
         self._many_edges = GrowableArrays(np.int64, 1)
-        self._dirty: list[int] = [0]  # edges that have changed since
+        self._dirty: list[int] = [0]  # the edges that have changed since they were last copied
         self._dense = DenseMemo(self._variables)
 
     @property
@@ -245,14 +249,14 @@ class MemoTable:
 
     @property
     def scanned(self) -> int:
-        """The number of entries of the variables that it reads completely.
+        """The total number of entries in the variables that the function iterates over.
 
-        With more entries, its results may change.
+        When this number grows, the cached results are out of date.
         """
         return sum(len(self._variables.entries[name]) for name in self._scanned)
 
     def of(self, rows: Rows) -> Numbers:
-        """The numbers of the results for some rows."""
+        """Return the function's result for each row, from the table or else by plain calls."""
         try:
             results = self.look_up(rows)
         except Unprofitable:
@@ -262,8 +266,11 @@ class MemoTable:
         return results
 
     def look_up(self, rows: Rows) -> Numbers:
-        """The function's results for rows, from the table alone. The caller records the look-up in
-        `budget`. Raises Unprofitable."""
+        """Return the function's result for each row, and add new results to the table.
+
+        Raises Unprofitable if the table is suspended or exhausts its budget. Otherwise, the caller
+        must record the look-up in `budget`.
+        """
         while not self.budget.is_suspended:
             try:
                 return self._look_up(rows)
@@ -275,7 +282,7 @@ class MemoTable:
         raise Unprofitable
 
     def require_deterministic(self, rows: Iterable[Row]) -> None:
-        """Raise UsageError unless it gives the same results again for some states."""
+        """Call the function again for some rows, and raise UsageError if a result differs."""
         with suppress(_Stale):
             self._check_fresh()
             for row in rows:
@@ -284,15 +291,16 @@ class MemoTable:
                     raise UsageError(NONDETERMINISTIC.format(self.name))
 
     def _look_up(self, rows: Rows) -> Numbers:
-        """The results for some rows. Raises _Stale and Unprofitable."""
+        """Look rows up in the dense cache or else in the tree. Raises _Stale or Unprofitable."""
         self._check_fresh()
         found = self._dense.of(rows, self._walk)
         return self._walk(rows) if found is None else found
 
     def _walk(self, rows: Rows) -> Numbers:
-        """The results for some rows, by walking down the tree."""
+        """Return the result for each row by walking down the tree."""
         if len(rows) <= FEW:
             return np.array([self._result_for(row, self.budget) for row in rows.all()], np.int64)
+
         places = np.arange(len(rows))
         edges = np.zeros(len(rows), np.int64)
         results = np.empty(len(rows), np.int64)
@@ -309,7 +317,7 @@ class MemoTable:
         return results
 
     def _result_for(self, row: Row, budget: Budget | None) -> int:
-        """The result for one row."""
+        """Walk down the tree for one row, and call the function if the result is unknown."""
         edge = 0
         while (lead := self._edges[edge]) > _RESULTS:
             if lead == _UNKNOWN:
@@ -320,7 +328,7 @@ class MemoTable:
         return _RESULTS - lead
 
     def _follow(self, rows: Rows, places: Numbers, edges: Numbers) -> Numbers:
-        """The targets of edges; calls the function for rows that reach an unknown edge."""
+        """Return the target of each edge, after calling the function for any unknown edge."""
         self._sync_arrays()
         leads: Numbers = self._all_edges.rows[0].take(edges)
         unknown = np.flatnonzero(leads == _UNKNOWN)
@@ -342,7 +350,7 @@ class MemoTable:
             self._dirty = []
 
     def _edge(self, nodes: Numbers, values: Numbers) -> Numbers:
-        """The edges of some nodes for some values."""
+        """Return the edge that leaves `nodes[i]` for `values[i]`, for each i."""
         _, first, count = self._all_nodes.rows
         edges: Numbers = first.take(nodes) + values
         other = np.flatnonzero(values >= count.take(nodes))
@@ -379,11 +387,13 @@ class MemoTable:
         except Exception:
             with calling(self.name, self._variables, row):  # too slow to enter for every call
                 raise
+
         if budget is not None and not budget.spend(len(state._read_set.columns)):
             raise Unprofitable
         self._scanned = {**state._read_set.scanned, **self._scanned}
         self._dense.reads |= state._read_set.columns
         self._check_fresh()  # the call itself may have added entries
+
         edge = 0
         for column in state._read_set.columns:
             node = self._edges[edge]
@@ -411,7 +421,7 @@ class MemoTable:
 
 
 def call_plainly(variables: Variables, tables: list[MemoTable], rows: Rows) -> list[Numbers]:
-    """The results of some functions, each called for every row, with an ordinary state."""
+    """Call the function of each table for every row without caching, and return the results."""
     found = [np.empty(len(rows), np.int64) for _ in tables]
     for start in range(0, len(rows) if tables else 0, PLAIN_MAX):
         states = plain_states(variables, rows.table(start, start + PLAIN_MAX))
@@ -430,13 +440,13 @@ def call_plainly(variables: Variables, tables: list[MemoTable], rows: Rows) -> l
 
 
 def predicate_table(variables: Variables, name: str, holds: Callable[[Any], Any]) -> MemoTable:
-    """The table of a predicate, whose results are 0 and 1."""
+    """Create a memo table for a predicate. Its results are 0 for false and 1 for true."""
     require_result(name, holds)
     return MemoTable(variables, name, lambda state: int(truth(name, holds(state))))
 
 
 def require_result(name: str, holds: Callable[..., Any]) -> None:
     """Raise UsageError if a predicate lacks a return statement."""
-    function = getattr(holds, "func", holds)  # of a partial
+    function = getattr(holds, "func", holds)  # unwrap a functools.partial
     if returns_nothing(getattr(function, "__code__", None)) and not isgeneratorfunction(function):
         raise UsageError(f"{name!r} must return a bool, but has no return statement")

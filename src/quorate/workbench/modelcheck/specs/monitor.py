@@ -51,7 +51,7 @@ class StepRelation:
             )
 
     def moves(self, state: Spec) -> list[Move]:
-        """All steps from a state, including those that change nothing."""
+        """Return all steps from a state, including those that change nothing."""
         found = [
             (action.label(given), after)
             for action in self._actions
@@ -68,7 +68,10 @@ class StepRelation:
 
 
 class Rules:
-    """All that runs of a specification are judged by. `abstract`: by name of the refinement."""
+    """The step relation and the properties against which a specification's runs are judged.
+
+    `abstract` maps the name of each `refines` property to the abstract step relation.
+    """
 
     def __init__(self, spec: Spec) -> None:
         if not isinstance(spec, Spec):
@@ -88,11 +91,11 @@ class Rules:
                 self.abstract[prop.name] = StepRelation(other)
 
     def of_kind(self, *kinds: PropertyKind) -> list[Property]:
-        """The properties of these kinds."""
+        """Return the properties of these kinds."""
         return [prop for prop in self.properties if prop.kind in kinds]
 
     def expects_deadlock(self, state: Spec) -> bool:
-        """Whether a run may end in a state without a successor."""
+        """Return whether a run may end in a state without a successor."""
         if self.relation.spec.allows_deadlock or self.of_kind(PropertyKind.AT_REST):
             return True
         goals = self.of_kind(*LIVENESS_KINDS)
@@ -100,11 +103,15 @@ class Rules:
 
 
 class Monitor:
-    """One run, which grows by `take`.
+    """Judges one run of a specification, to which `take` adds one step at a time.
 
-    `moves`: the steps that can come next and change the state; none beyond the bound, or after an
-    exception. `violations`: by name, each with the run up to the step that showed it. `witnessed`:
-    the names of the `sometimes` properties that held. `is_cut`: whether it has left the bound.
+    Attributes:
+        steps: The run so far.
+        moves: The possible next steps that change the state. There are none beyond the bound, or
+            after an exception.
+        violations: The violated properties by name, each with the run up to its violation.
+        witnessed: The names of the `sometimes` properties that have held.
+        is_cut: Whether the run has left the bound of `within`.
     """
 
     def __init__(self, rules: Rules) -> None:
@@ -130,15 +137,17 @@ class Monitor:
         self._moves_at.append(self.moves)
 
     def repeat_forever(self, loop: int | None) -> None:
-        """Judge the run that repeats the steps from `loop` on; with None, that stays where it is.
+        """Judge the infinite run that repeats the steps from index `loop` on.
 
-        The last state must be the one before step `loop`. An unfair run violates nothing.
+        The last state must equal the state before step `loop`. If `loop` is None, the run stays in
+        its last state instead. An unfair run violates nothing.
         """
         first = len(self.steps) - 1 if loop is None else loop - 1
         states = [step.state for step in self.steps]
         is_complete = not self.is_cut and NO_FAILURE not in self.violations
         if not is_complete or _neglected(states[first:], self._moves_at[first:]):
             return
+
         how: dict[str, Any] = {"loop": loop, "stutters": loop is None}
         with self._recording_failure():
             for prop in self._rules.of_kind(*LIVENESS_KINDS):
@@ -165,6 +174,7 @@ class Monitor:
         for prop in self._rules.of_kind(PropertyKind.EVERY_STEP):
             if before is not None and not _holds(prop, before, state):
                 self._violate(prop.name, prop.kind)
+
         for prop in self._rules.of_kind(PropertyKind.REFINES):
             abstract = self._rules.abstract[prop.name]
             allowed = abstract.initials
@@ -235,7 +245,10 @@ def _changing(state: Spec, moves: list[Move]) -> list[Move]:
 
 
 def _neglected(lap: Sequence[Spec], moves: Sequence[list[Move]]) -> FairnessCondition | None:
-    """A condition that a run breaks if it repeats this lap forever. `moves`: from each state."""
+    """Return a fairness condition that repeating `lap` forever would violate, or None.
+
+    `moves` holds the possible steps from each state of the lap.
+    """
     enabled = [{label.condition for label, _ in some if label.condition} for some in moves]
     taken = {
         label.condition
@@ -250,7 +263,7 @@ def _neglected(lap: Sequence[Spec], moves: Sequence[list[Move]]) -> FairnessCond
 
 
 def _holds_forever(prop: Property, states: Sequence[Spec], first: int) -> bool:
-    """Whether a liveness property holds for the run that repeats `states[first:]` forever."""
+    """Return whether a liveness property holds if the run repeats `states[first:]` forever."""
     if prop.kind is PropertyKind.EVENTUALLY_ALWAYS:
         return all(_holds(prop, state) for state in states[first:])
     if any(_holds(prop, state) for state in states[first:]):

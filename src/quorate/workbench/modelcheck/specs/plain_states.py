@@ -16,7 +16,10 @@ from quorate.workbench.spec import Spec
 
 
 def plain_states(variables: Variables, table: Numbers) -> list[Spec]:
-    """The states of some rows. `table[column, place]` is a number; later columns are 0."""
+    """Convert unpacked rows to ordinary states.
+
+    `table` is indexed by column and then by row. Columns that it lacks are taken to be 0.
+    """
     names = tuple(variables.bases)
     states = []
     for values in zip(*(_values_of(variables, name, table) for name in names), strict=True):
@@ -27,7 +30,7 @@ def plain_states(variables: Variables, table: Numbers) -> list[Spec]:
 
 
 def _values_of(variables: Variables, name: str, table: Numbers) -> Iterator[Any]:
-    """The value of one variable in each row."""
+    """Yield the value of one variable in each row."""
     base = variables.bases[name]
     bases = [*map(variables.columns[base].values.__getitem__, table[base].tolist())]
     entries = {key: at for key, at in variables.entries[name].items() if at < len(table)}
@@ -40,6 +43,7 @@ def _values_of(variables: Variables, name: str, table: Numbers) -> Iterator[Any]
         known = [variables.columns[column].values for column in columns]
         pairs = zip(present.tolist(), numbers[places, present].tolist(), strict=True)
         items = [known[entry][number] for entry, number in pairs]
+
     spans = pairwise(np.searchsorted(places, np.arange(len(numbers) + 1)).tolist())
     for value, (start, end) in zip(bases, spans, strict=True):
         if value is frozenset:
@@ -51,7 +55,7 @@ def _values_of(variables: Variables, name: str, table: Numbers) -> Iterator[Any]
 
 
 def differences(variables: Variables, before: Spec, after: Spec) -> Writes:
-    """The changes from a state that `plain_states` made to a successor of it."""
+    """Return the writes that turn `before`, a result of `plain_states`, into `after`."""
     # Members and keys are compared by identity. One that was replaced by an equal one is written
     # too, so that `Variables.entry` notices if the two differ, as 1 and True do.
     found = []
@@ -64,7 +68,7 @@ def differences(variables: Variables, before: Spec, after: Spec) -> Writes:
             continue
         if name in variables.whole:
             found.append((base, variables.columns[base].number(new)))
-        elif type(old) is SortedSet is type(new):  # the usual case, but faster
+        elif type(old) is SortedSet is type(new):  # a fast path for the most common case
             own = {*map(id, old)}
             added = [member for member in frozenset.__iter__(new) if id(member) not in own]
             found += [variables.write(name, member, True) for member in added]

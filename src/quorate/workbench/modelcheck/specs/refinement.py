@@ -26,14 +26,15 @@ from quorate.workbench.spec import (
 )
 
 AbstractSteps = dict[int, set[FairnessCondition]]
-"""The other images that an image has a step to, with the conditions that such a step satisfies."""
+"""Maps each successor of an abstract state to the fairness conditions that the step satisfies."""
 
 
 class Refinement:
-    """One `refines` property. Abstract states are numbered as they are found.
+    """Checks one `refines` property. Abstract states are numbered as they are found.
 
-    `images`: gives the number of the image of each state. `is_fair`: whether the abstract
-    specification assumes any fairness, which must then be shown too.
+    The table `images` maps each state to the number of its image, the abstract state that it stands
+    for. `is_fair` says whether the abstract specification assumes any fairness, which must then be
+    checked too.
     """
 
     def __init__(self, prop: Property, spec: Spec, variables: Variables) -> None:
@@ -55,7 +56,7 @@ class Refinement:
         self.images = MemoTable(variables, prop.name, lambda state: self._number(self.image(state)))
 
     def image(self, state: Any) -> Spec:
-        """The abstract state that a state stands for."""
+        """Return the abstract state that a state stands for."""
         image = self._mapping(state)
         if not isinstance(image, self.abstract):
             raise UsageError(
@@ -65,11 +66,11 @@ class Refinement:
         return self.abstract(**{name: untracked(getattr(image, name)) for name in names})
 
     def wrong_initials(self, rows: Rows) -> Numbers:
-        """The places of the rows whose image is not an initial state."""
+        """Return the indices of the rows whose image is not an initial abstract state."""
         return np.flatnonzero(~np.isin(self.images.of(rows), self._initials))
 
     def wrong_step(self, before: Rows, source: Numbers, after: Rows) -> int | None:
-        """The place of the first step that the abstract specification does not allow, if any.
+        """Return the index of the first step that the abstract specification forbids, or None.
 
         Step i leads from the row at `source[i]` in `before` to row i in `after`.
         """
@@ -88,7 +89,10 @@ class Refinement:
         return None
 
     def explore(self, image: int, row: Row) -> AbstractSteps:
-        """The steps from an abstract state. `row`: a state with that image, for error reports."""
+        """Return the steps from the abstract state `image`.
+
+        `row` is a state with that image, which is shown if an abstract action raises an exception.
+        """
         if image not in self._steps:
             steps: AbstractSteps = {}
             with calling(self.abstract.__name__, self._variables, row):

@@ -12,7 +12,13 @@ from quorate.workbench.spec import Spec
 
 
 class Replay(NamedTuple):
-    """The steps that could be taken, why the next could not, and what they violate."""
+    """The result of replaying the trace of a specification.
+
+    Attributes:
+        steps: The recorded steps that could be taken.
+        difference: Why the next recorded step could not be taken, or None if all could.
+        violation: The verdict on the property that the steps violate, if any.
+    """
 
     steps: tuple[Step, ...]
     difference: str | None
@@ -33,6 +39,7 @@ def replay_spec(spec: Spec, trace: SpecTrace) -> Replay:
             return Replay(tuple(run.steps), f"step {number}: {_difference(step, named)}", None)
         run.take(step.action, state)
         options = [(label.name, after) for label, after in run.moves]
+
     if trace.loop is not None or trace.stutters:
         run.repeat_forever(trace.loop)
     first = next(iter(run.violations.values()), None)

@@ -29,9 +29,9 @@ SAMPLED = 1_000
 
 
 class SpecStates:
-    """The states of a specification in the form that a search needs.
+    """The states of a specification, in the form that a search needs.
 
-    `outside`: the initial states that are beyond the bound.
+    `outside` holds the initial states that are beyond the bound.
     """
 
     # A specification has no processes, so the parts of a search that are about them do nothing.
@@ -58,7 +58,7 @@ class SpecStates:
         self.canonicalizer.require_symmetric_actions(self._initials[:SAMPLE])
 
     def run_through(self, rows: list[Row]) -> list[Row]:
-        """The states of a run through the orbits of these rows."""
+        """Return a real run that passes through the orbits of these rows, in order."""
         if self.canonicalizer is None:
             return rows
         run: list[Row] = []
@@ -77,15 +77,15 @@ class SpecStates:
         return self.variables.columns
 
     def initial_states(self) -> list[tuple[Row, Any]]:
-        """The initial states."""
+        """Return each initial state as a full-width row, with an empty path."""
         width = len(self.variables.columns)
         return [((*row, *[0] * (width - len(row))), ()) for row in self._initials]
 
 
 class _StoredStates:
-    """Shows the states that the search has numbered to a group of properties.
+    """Checks a group of properties on the states that the search has stored.
 
-    `shown`: the numbers of those states, if `remember` is set.
+    If `remember` is set, `shown` collects the numbers of the checked states.
     """
 
     def __init__(self, group: PropertyGroup, successors: Successors, remember: bool) -> None:
@@ -104,8 +104,9 @@ class _StoredStates:
 class SpecSearch(NumpySearch):
     """A numpy search whose rows hold the variables of a specification.
 
-    `cut`: the number of steps and initial states that are beyond the bound. `failure`: the
-    exception that ended the search, if any, and the state in which it was raised.
+    Attributes:
+        cut: The number of steps and initial states that are beyond the bound.
+        failure: The exception that ended the search, if any, and the state in which it was raised.
     """
 
     evaluator: Any
@@ -186,7 +187,10 @@ class SpecSearch(NumpySearch):
             self.failure = error, self._locate(error.row)
 
     def _locate(self, row: Row) -> StateRef:
-        """A state that was numbered, that the latest steps lead to, or else that is initial."""
+        """Return a reference to a row, from which a run to that row can be rebuilt.
+
+        The row is a stored state, the target of one of the latest steps, or else an initial state.
+        """
         wanted = self._pack([row])
         stored = np.flatnonzero((self._states.words[:, : len(self)] == wanted).all(axis=0))
         if stored.size:
@@ -198,7 +202,7 @@ class SpecSearch(NumpySearch):
         return self.failure is not None or super()._stopped()
 
     def run_to(self, end: StateRef) -> list[Row]:
-        """The rows of a shortest run that ends like this."""
+        """Return the rows of a shortest run from an initial state to `end`."""
         numbers = [] if end.number == NO_STATE else self.ancestry(end.number)
         return [*(self.rows(numbers) if numbers else ()), *([end.row] if end.row else ())]
 
@@ -206,7 +210,10 @@ class SpecSearch(NumpySearch):
         return self.spec_states.spec.within is not Spec.within
 
     def effort(self) -> int:
-        """The number of values; with more entries, each state takes longer."""
+        """Estimate the work done so far from the number of distinct values.
+
+        New columns weigh more than new values, because each of them slows down every state.
+        """
         columns = self.spec_states.columns
         met = len(columns) - self._columns_at_first
         return sum(len(column.values) for column in columns) + 2 * met * met
@@ -235,17 +242,18 @@ class SpecSearch(NumpySearch):
         return targets, np.append(source, places), np.append(taken, labels)
 
     def require_deterministic(self) -> None:
-        """Raise UsageError if actions or predicates give another result the second time.
+        """Raise UsageError if an action or a predicate gives another result when called again.
 
-        With symmetry, also if they give another result after a permutation.
+        With symmetry, UsageError is also raised if a permutation of the state changes a result.
         """
         some = np.linspace(0, len(self) - 1, min(SAMPLE, len(self)), dtype=np.int64)
         rows = self.rows(some.tolist())
         predicates = [*self.evaluator.everywhere.undecided.values()]
         images = [refinement.images for refinement in self.evaluator.refinements.values()]
         for table in (*self.spec_states.actions.tables, *predicates, *images):
-            with suppress(SpecRaised):  # in a state that the search ended before expanding
+            with suppress(SpecRaised):  # the search may have ended before expanding this state
                 table.require_deterministic(rows[::4])
+
         canonicalizer = self.spec_states.canonicalizer
         if canonicalizer is not None:
             canonicalizer.require_symmetric_actions(rows)
@@ -256,6 +264,7 @@ class SpecSearch(NumpySearch):
                 canonicalizer.require_same_result(
                     table, run[-1], self.spec_states.run_through(run)[-1]
                 )
+
             if self._within is not None:
                 predicates.append(self._within)
             for start in range(0, len(self), BLOCK):
@@ -267,13 +276,17 @@ class SpecSearch(NumpySearch):
                 canonicalizer.require_symmetric_predicates(tables, resting)
 
     def results(self, table: MemoTable) -> Numbers:
-        """The result of a table for each state."""
+        """Return the result of a table's function for every stored state."""
         words = self._states.words[:, : len(self)]
         parts = (words[:, start : start + BLOCK] for start in range(0, len(self), BLOCK))
         return np.concatenate([table.of(self._successors.rows(part)) for part in parts])
 
     def where(self, name: str, holds: Callable[[Any], Any]) -> Any:
-        """The states in which a predicate holds. Pass the goal of a property last."""
+        """Return a mask of the states in which a predicate of the property `name` holds.
+
+        For a `leads_to` property, call this for the source first and for the goal second, because
+        `reads_nothing` depends on that order.
+        """
         table = predicate_table(self.spec_states.variables, name, holds)
         found = self.results(table) == 1
         # `on ~> TRUE` checks nothing, but `on ~> FALSE` and `TRUE ~> on` do.

@@ -41,7 +41,7 @@ def print_spec_steps(steps: Sequence[Step], loop: int | None) -> None:
 
 
 def narration(steps: Sequence[Step]) -> Iterator[str]:
-    """Each step as its action and what it changed."""
+    """Yield a line for each step, with its action and what the action changed."""
     before = None
     for step in steps:
         yield " | ".join(filter(None, (step.action, *changes(before, step.state))))
@@ -49,7 +49,7 @@ def narration(steps: Sequence[Step]) -> Iterator[str]:
 
 
 def changes(before: Spec | None, after: Spec) -> Iterator[str]:
-    """The differences between two states, entry by entry; all of `after` if it is the first."""
+    """Describe each difference between two states, or all of `after` if `before` is None."""
     for name, now in variables_of(after).items():
         if before is None:
             yield f"{name} {format_value(now)}"

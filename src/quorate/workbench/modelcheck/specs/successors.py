@@ -45,14 +45,17 @@ NO_OUTCOMES = 0
 """The result of an action that is not enabled."""
 SPARE = 8  # the fewest columns kept free for new entries
 GROUP_MAX = 1 << 10
-"""The most combinations of values that actions evaluated together may read."""
+"""The most combinations of values in the columns that one `ActionGroup` reads."""
 GROUPS_TRIED = 16
 JOINT_ROWS_MIN = 1 << 12
 """The fewest rows for which joint evaluation is worthwhile."""
 
 
 class Moves(NamedTuple):
-    """Steps that change the state: the rows after, the places of the rows before, the labels."""
+    """A batch of steps that change the state.
+
+    Step i leads from the row at index `source[i]` to row i of `after`, and has `label[i]`.
+    """
 
     after: Words
     source: Numbers
@@ -60,18 +63,22 @@ class Moves(NamedTuple):
 
 
 class Actions:
-    """The actions of a specification, one for each choice of arguments, and their outcomes."""
+    """The actions of a specification, with a memo table for each combination of arguments.
+
+    An *outcome* is one possible step, which consists of a label and the writes that it makes. A
+    *result* is the tuple of all outcomes of an action in one state. Both are numbered.
+    """
 
     def __init__(self, variables: Variables, initials: list[Row]) -> None:
         self.variables = variables
         self._initials = initials
-        self._given: list[ReadSet] = []  # what the choice of arguments read
+        self._given: list[ReadSet] = []  # what was read while the arguments were listed
         self.step_properties: list[Property] = []
-        """Evaluated along with the actions, for `Label.breaks`. Set them before the first step."""
+        """The properties that determine `Label.breaks`. Set them before the first step."""
         self.labels: list[Label] = []
         self.writes: list[Writes] = []  # by outcome
         self.label_of: list[int] = []  # by outcome
-        self.results: list[tuple[int, ...]] = [()]  # outcomes
+        self.results: list[tuple[int, ...]] = [()]  # by result: its outcomes
         self._outcome_ids: dict[tuple[int, Writes], int] = {}
         self._label_ids: dict[Label, int] = {}
         self._result_ids: dict[tuple[int, ...], int] = {(): NO_OUTCOMES}
@@ -90,7 +97,10 @@ class Actions:
         self.tables = [MemoTable(variables, *ask) for ask in self._asks]
 
     def constants(self) -> Any:
-        """A state of which only constants may be read; see `require_constant_arguments`."""
+        """Return a state from which to read constants.
+
+        `require_constant_arguments` later verifies that nothing else was read from it.
+        """
         state = self.variables.tracked_state(self._initials[0])
         self._given.append(state._read_set)
         return state
@@ -106,6 +116,7 @@ class Actions:
         for name, base in self.variables.bases.items():
             columns = {base, *self.variables.entries[name].values()}
             looked_at |= dict.fromkeys(columns if name in scanned else columns & read, name)
+
         held = {(c, row[c] if c < len(row) else 0) for row in self._initials for c in looked_at}
         held |= {write for writes in self.writes for write in writes if write[0] in looked_at}
         for column, count in Counter(column for column, _ in held).items():
@@ -134,12 +145,15 @@ class Actions:
         is_plain = type(before) is self.variables.plain_kind
         if not is_plain and "_read_set" not in vars(state):  # it was not made by `replace`
             state = replace_tracked(before, **variables_of(state))
+
         if self.step_properties:
             broken = (p for p in self.step_properties if not truth(p.name, p.holds(before, state)))
             label = label._replace(breaks=tuple(prop.name for prop in broken))
+
         number = self._label_ids.setdefault(label, len(self.labels))
         if number == len(self.labels):
             self.labels.append(label)
+
         if is_plain:
             outcome = number, differences(self.variables, before, state)
         else:
@@ -151,7 +165,7 @@ class Actions:
         return known
 
     def joint(self, results: Iterable[int]) -> int:
-        """The result that combines the outcomes of several results."""
+        """Return the result that combines the outcomes of several results."""
         return self._result(outcome for result in results for outcome in self.results[result])
 
     def _result(self, outcomes: Any) -> int:
@@ -162,13 +176,13 @@ class Actions:
         return known
 
     def after(self, row: Row) -> Iterator[tuple[Label, Row]]:
-        """The successors of one state."""
+        """Yield each successor of one state, with the label of the step to it."""
         for _, ask in self._asks:
             for outcome in self.results[ask(self.variables.tracked_state(row))]:
                 yield self.labels[self.label_of[outcome]], self.applied(row, outcome)
 
     def applied(self, row: Row, outcome: int) -> Row:
-        """A state after the writes of an outcome."""
+        """Return a row with the writes of an outcome applied."""
         new = [*row, *[0] * (len(self.variables.columns) - len(row))]
         for column, value in self.writes[outcome]:
             new[column] = value
@@ -187,7 +201,7 @@ class ActionGroup:
         self.tables: list[MemoTable] = []
 
     def shares(self, table: MemoTable) -> int:
-        """How many of the columns that a table reads are read here too; -1 if there is no room."""
+        """Count the columns that both a table and this group read; -1 if the table does not fit."""
         both = self._dense.reads | table.reads
         if prod(self._dense.sizes(both)) > GROUP_MAX:
             return -1
@@ -199,7 +213,7 @@ class ActionGroup:
         self._dense.reads |= table.reads
 
     def of(self, rows: Rows) -> Numbers | None:
-        """The joint results for some rows; None if the tables must be asked one by one."""
+        """Return each row's joint result, or None if the tables must be used one by one."""
         try:
             found = self._dense.of(rows, self._ask) if len(self.tables) > 1 else None
         except Unprofitable:
@@ -217,9 +231,10 @@ class ActionGroup:
 
 
 class Successors:
-    """The successors of many packed rows: each outcome is a mask and the bits that it sets.
+    """Computes the successors of many packed rows at once.
 
-    `within`: returns 1 for states to explore.
+    Each outcome is applied as two bit masks, one that clears its columns and one that sets their
+    new values. The table `within` gives 1 for the states that are to be explored.
     """
 
     def __init__(self, actions: Actions, within: MemoTable | None) -> None:
@@ -230,9 +245,9 @@ class Successors:
         self.moves = Moves(np.empty((1, 0), np.uint64), nothing, nothing)
         """The steps found by the last call of `of`, including those beyond the bound."""
         self.beyond = nothing
-        """The places in `moves` of the steps that lead beyond the bound."""
+        """The indices in `moves` of the steps that lead beyond the bound."""
         self.stuck = nothing
-        """The places of the rows in which no action is enabled."""
+        """The indices of the rows in which no action is enabled."""
         self._pending: list[Numbers] = []
         self._groups: list[ActionGroup] = []
         self._grouped_by: list[tuple[MemoTable, int, int]] = []
@@ -242,33 +257,35 @@ class Successors:
         """Lay out the columns again for their current number of values."""
         sizes = self.actions.variables.sizes(ahead=True)
         spare = SPARE + len(sizes) // 2
-        free = RowLayout(sizes).free or spare  # before another word is needed
+        free = RowLayout(sizes).free or spare  # the bits left before another word is needed
         self.fields = RowLayout(sizes + [2] * min(spare, free))
         self._masks = GrowableArrays(np.uint64, 2 * self.fields.width)
         self._labels = GrowableArrays(np.int64, 1)
         # The outcomes of a result are adjacent, and so are their masks.
         self._outcomes = GrowableArrays(np.int64, 1)
         self._placed = GrowableArrays(np.uint64, 2 * self.fields.width)
-        self._results = GrowableArrays(
-            np.int64, 2
-        )  # the first of its outcomes, and how many there are
+        # For each result, the index of its first outcome and its number of outcomes.
+        self._results = GrowableArrays(np.int64, 2)
         return self.fields
 
     def rows(self, words: Words) -> Rows:
-        """Packed rows, for use with tables."""
+        """Wrap packed rows with the current layout, so that memo tables can read them."""
         return Rows(words, self.fields)
 
     def count(self, taken: Numbers) -> int:
-        """How many successors the last call of `of` generated, including unexplored ones."""
+        """Count the successors from the last call of `of`, including unexplored ones."""
         return self._generated
 
     def resting(self, rows: Words) -> tuple[Words, Numbers]:
-        """Those of the rows last given to `of` that no action changes, and their places."""
+        """Return the rows that no action changes, and their indices.
+
+        `rows` must be the rows that were last passed to `of`.
+        """
         places = np.flatnonzero(np.bincount(self.moves.source, minlength=rows.shape[1]) == 0)
         return rows.take(places, axis=1), places
 
     def _ask(self, rows: Rows) -> list[Numbers]:
-        """Arrays of results for some rows; a row has the outcomes of all of its results."""
+        """Evaluate all actions on some rows, and return an array of results per table or group."""
         results = []
         single = self.actions.tables
         if len(rows) >= JOINT_ROWS_MIN:
@@ -279,17 +296,19 @@ class Successors:
                     single += group.tables
                 else:
                     results.append(joint)
+
         found = {}
         for table in single:
             with suppress(Unprofitable):
                 found[table] = table.look_up(rows)
                 table.budget.record(len(rows))
+
         plain = [table for table in single if table not in found]
         found |= zip(plain, call_plainly(self.actions.variables, plain, rows), strict=True)
         return results + [found[table] for table in single]
 
     def _current_groups(self) -> list[ActionGroup]:
-        """The tables that are in use, in groups. These change with what the tables read."""
+        """Return the groups of active tables, and regroup them if what they read has changed."""
         tables = [table for table in self.actions.tables if not table.budget.is_suspended]
         reads = [(table, len(table.reads), table.scanned) for table in tables]
         if reads != self._grouped_by:
@@ -308,7 +327,7 @@ class Successors:
         max(fits, key=lambda joint: joint.shares(table)).add(table)
 
     def of(self, rows: Words) -> tuple[Words, Numbers, Numbers]:
-        """Every successor that differs from its row, with the row's place and the label.
+        """Return the successors that differ from their source, with source indices and labels.
 
         Raises ColumnOverflow if a new value does not fit its column.
         """
@@ -316,6 +335,8 @@ class Successors:
         self._pending = results  # after an overflow, the same rows come again
         self._learn()
         self._pending = []
+
+        # List the outcomes of each row.
         first, count = self._results.rows
         found = []
         for result in results:
@@ -329,6 +350,8 @@ class Successors:
                 start = begin + np.arange(begin.size)
             found.append((source, start))
         source, places = (np.concatenate(column) for column in zip(*found, strict=True))
+
+        # Apply the masks of each outcome to its source row.
         new = np.empty((len(rows), source.size), np.uint64)
         stays = np.ones(source.size, bool)
         for word, old in enumerate(rows):
@@ -336,6 +359,7 @@ class Successors:
             new[word] = before & self._placed.rows[2 * word].take(places)
             new[word] |= self._placed.rows[2 * word + 1].take(places)
             stays &= new[word] == before
+
         self._generated = source.size
         disabled = np.ones(rows.shape[1], bool)
         disabled[source] = False
@@ -376,6 +400,7 @@ class Successors:
         keep = [~np.array(mask, np.uint64) if i % 2 == 0 else mask for i, mask in enumerate(masks)]
         self._masks.add(keep)
         self._labels.add([actions.label_of[len(self._labels) :]])
+
         results = actions.results[len(self._results) :]
         counts = [len(result) for result in results]
         ends = np.cumsum([len(self._outcomes), *counts])

@@ -42,7 +42,7 @@ class _Permutation:
         self._values = CellFunction(self._image_of_value)
 
     def add_columns(self) -> None:
-        """Give each column that exists now a column for its image."""
+        """Compute the image of each existing column, and create the images that are missing."""
         variables = self._variables
         for column in range(len(self._targets), len(variables.columns)):
             name, key = variables.places[column]
@@ -71,6 +71,7 @@ class Canonicalizer:
         groups = _validated_groups(sets)
         self._names = [*chain.from_iterable(groups)]
         self._marks = {name: f"<{at}>" for at, group in enumerate(groups) for name in group}
+
         self._swaps = {
             (one, other): _Permutation(self._variables, {one: other, other: one})
             for group in groups
@@ -82,6 +83,7 @@ class Canonicalizer:
             for place, pair in enumerate(pairwise(self._names))
             if pair in self._swaps
         }
+
         weights = CellFunction(self._weigh, len(self._names))
         self._representatives = Representatives(
             lambda table: weights.of(table, self._variables.sizes()),
@@ -103,7 +105,10 @@ class Canonicalizer:
         return [trimmed(row) for row in zip(*(column.tolist() for column in found), strict=True)]
 
     def require_symmetric_actions(self, rows: list[Row]) -> None:
-        """Raise UsageError unless the actions treat some states like their images."""
+        """Raise UsageError if swapping two values in one of these states changes its successors.
+
+        Successors are compared up to symmetry.
+        """
         # The search expands only representatives. If an action favours the value "a", then a state
         # in which "b" plays the part of "a" has other successors, and nothing would explore those.
         table = self._table(columns_of(rows))
@@ -112,6 +117,7 @@ class Canonicalizer:
             swap: [*map(trimmed, map(tuple, swap.image(table).tolist()))]
             for swap in self._swaps.values()
         }
+
         after = self._orbits_after([*dict.fromkeys(chain(states, *images.values()))])
         for swap, swapped in images.items():
             for row, image in zip(states, swapped, strict=True):
@@ -219,9 +225,9 @@ def _asymmetry(table: MemoTable, permutation: str) -> UsageError:
 
 
 def _pattern(value: Any, marks: dict[str, str]) -> str:
-    """Return a value as a text in which marks stand for some strings.
+    """Format a value as a string, with the names in `marks` replaced by their marks.
 
-    The order of sets does not show.
+    Sets and maps are sorted after the replacement, so that their order cannot reveal the names.
     """
     if type(value) in ATOMS or isinstance(value, enum.Enum):
         return marks[value] if type(value) is str and value in marks else repr(value)
@@ -233,13 +239,13 @@ def _pattern(value: Any, marks: dict[str, str]) -> str:
 
 
 def columns_of(rows: list[Row]) -> list[Numbers]:
-    """Rows as columns. A row that was made before some columns existed has zeros there."""
+    """Convert rows to columns. Rows that predate some columns are padded with zeros."""
     width = max(1, *map(len, rows))
     return [*np.array([(*row, *[0] * (width - len(row))) for row in rows], np.int64).T]
 
 
 def renamed(value: Any, renaming: dict[Any, Any]) -> Any:
-    """Return a value in which some texts are renamed."""
+    """Return a copy of a value in which strings at any depth are replaced as `renaming` says."""
     if type(value) is str:
         return renaming.get(value, value)
     return map_parts(value, lambda item: renamed(item, renaming))

@@ -1,4 +1,4 @@
-"""The trace of a specification: a file that can be replayed, lines of text, or a page."""
+"""Writes the trace of a specification as JSON, as text or as a web page, and reads the JSON."""
 
 from __future__ import annotations
 
@@ -28,9 +28,10 @@ class RecordedStep(msgspec.Struct, frozen=True):
 
 
 class SpecTrace(msgspec.Struct, frozen=True, kw_only=True):
-    """A run of a specification. `loop` and `stutters` are those of a Verdict.
+    """A recorded run of a specification.
 
-    `specification`: FILE.py:Name. `settings`: the constants, as given to --set.
+    `specification` has the form FILE.py:Name, and `settings` holds the constants as they were given
+    to --set. `loop` and `stutters` have the same meaning as in `SpecVerdict`.
     """
 
     specification: str
@@ -44,14 +45,14 @@ class SpecTrace(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class _Verbatim(str):
-    """A text that stands for itself inside the `repr` of another value."""
+    """A string that appears without quotes inside the `repr` of another value."""
 
     __slots__ = ()
     __repr__ = str.__str__
 
 
 def exact_state(state: Spec) -> dict[str, str]:
-    """The variables as texts that tell all values apart, and are the same in every process."""
+    """Format each variable as an unambiguous string that is the same in every process."""
     return {name: repr(_with_sorted_sets(value)) for name, value in variables_of(state).items()}
 
 
@@ -63,11 +64,12 @@ def _with_sorted_sets(value: Any) -> Any:
 
 
 def read_spec_trace(path: Path) -> SpecTrace:
-    """The trace in a file. Raises UsageError if it is damaged."""
+    """Read a trace from a JSON file. Raises UsageError if the file is damaged."""
     try:
         trace = msgspec.json.decode(path.read_bytes(), type=prepared(SpecTrace))
     except (msgspec.DecodeError, UnicodeDecodeError) as error:
         raise UsageError(f"{path} is not the trace of a specification: {error}") from error
+
     if trace.format != FORMAT:
         raise UsageError(f"{path} has trace format {trace.format}; this version reads {FORMAT}")
     steps = trace.steps
@@ -81,8 +83,8 @@ def read_spec_trace(path: Path) -> SpecTrace:
 
 
 def check_spec_trace_name(path: Path) -> None:
-    """Raise UsageError unless the name is that of a format that specifications have."""
-    from quorate.workbench.traces.export import is_replayable  # which loads the other formats
+    """Raise UsageError unless the extension of `path` names a format for specifications."""
+    from quorate.workbench.traces.export import is_replayable  # imported late: it loads all formats
 
     if path.suffix not in (".html", ".txt") and not is_replayable(path):
         raise UsageError(
@@ -92,7 +94,10 @@ def check_spec_trace_name(path: Path) -> None:
 
 
 def write_spec_trace(trace: SpecTrace, steps: Sequence[Step], path: Path) -> None:
-    """Write the run `steps`, which `trace` describes, in the format that the name sets."""
+    """Write a run in the format that the extension of `path` selects.
+
+    `trace` supplies the description of the run, and `steps` its states.
+    """
     check_spec_trace_name(path)
     if path.suffix == ".html":
         text = _page(trace, steps)
@@ -102,6 +107,7 @@ def write_spec_trace(trace: SpecTrace, steps: Sequence[Step], path: Path) -> Non
     else:
         recorded = tuple(RecordedStep(step.action, exact_state(step.state)) for step in steps)
         text = msgspec.json.encode(msgspec.structs.replace(trace, steps=recorded)).decode() + "\n"
+
     try:
         path.write_text(text, encoding="utf-8")
     except OSError as error:
@@ -136,6 +142,7 @@ def _page(trace: SpecTrace, steps: Sequence[Step]) -> str:
         parts = [[name, _parts(value)] for name, value in values.items()]
         shown.append({"action": step.action, "changes": changed, "variables": parts})
         before = step.state
+
     data = {"steps": shown, "loop": trace.loop, "violated": trace.violated is not None}
     page = importlib.resources.files(__package__).joinpath("viewer.html")
     return page.read_text(encoding="utf-8").replace(
@@ -148,7 +155,7 @@ def _page(trace: SpecTrace, steps: Sequence[Step]) -> str:
 
 
 def _parts(value: Any) -> list[str]:
-    """A value in the pieces that the page marks when they change."""
+    """Split a value into the pieces that the web page highlights when they change."""
     if isinstance(value, Map):
         return [f"{brief(key)}: {format_value(item)}" for key, item in value.sorted()]
     if isinstance(value, frozenset):

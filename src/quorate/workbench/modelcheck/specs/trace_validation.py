@@ -35,13 +35,19 @@ class Move(NamedTuple):
 
 
 class Validation(NamedTuple):
-    """The result of following a log.
+    """The result of checking a log against a specification.
 
-    `lines`: how many were followed. `line`: the first that the specification does not allow, or
-    that breaks a property; 0 if there is none. `broken`: that property. `before`: a state in which
-    the system may have been then; `moves`: its possible next steps. `stop_reason`: what ended the
-    search, if anything. `unread`: entries of the log that the specification does not know.
-    `unchecked`: if no line is wrong, the properties that were not judged; only invariants are.
+    Attributes:
+        lines: How many lines were checked.
+        line: The number of the first line that the specification does not allow, or that violates
+            an invariant; 0 if there is none.
+        broken: The name of the violated invariant, if any.
+        before: A state in which the system may have been at that line.
+        moves: The steps that are possible from `before`.
+        stop_reason: What ended the check early, if anything.
+        unread: The keys in the log that the specification does not know.
+        unchecked: If no line is wrong, the properties that were not judged. Only invariants are
+            judged.
     """
 
     lines: int
@@ -55,7 +61,7 @@ class Validation(NamedTuple):
 
     @property
     def exit_code(self) -> int:
-        """0: the specification allows the whole log; 1: it does not; 2: unknown."""
+        """The exit code: 0 if the whole log is allowed, 1 if it is not, 2 if that is unknown."""
         return 1 if self.line else 2 if self.stop_reason else 0
 
 
@@ -77,6 +83,7 @@ def validate_log(
     states = dict.fromkeys(initial_states(spec))
     properties = properties_of(type(spec), next(iter(states), spec))
     invariants = [prop for prop in properties if prop.kind is PropertyKind.ALWAYS]
+
     count = 0
     for number, raw in log:
         line = type(spec).from_log(spec, raw)
@@ -84,6 +91,7 @@ def validate_log(
             continue
         reader.note(line)
         count += 1
+
         before = reader.with_unlogged_steps(states, states_max)
         if len(before) > states_max:
             return Validation(count, stop_reason=f"{states_max:,} possible states at line {number}")
@@ -91,11 +99,13 @@ def validate_log(
         if not states:
             state, moves = reader.nearest(before, line)
             return Validation(count, number, before=state, moves=moves, unread=reader.unread)
+
         for prop in invariants:
             broken = next(iter(states))
             states = {s: None for s in states if truth(prop.name, prop.holds(s))}
             if not states:
                 return Validation(count, number, prop.name, broken)
+
     if not count or not reader.read:
         raise UsageError(
             "the log must mention an action or a variable of the specification: override "
@@ -146,7 +156,7 @@ class _Reader:
                 self._others[name] = None
 
     def moves(self, state: Spec, line: Line) -> Iterator[Move]:
-        """The possible steps in a state that match the action of a line."""
+        """Yield the possible steps in a state that match the action of a line."""
         wanted = line.get("action")
         for action in self.actions.values():
             if wanted is None or wanted.partition("(")[0] == action.name:
@@ -161,7 +171,10 @@ class _Reader:
                     yield Move(name, after)
 
     def with_unlogged_steps(self, states: dict[Spec, None], most: int) -> dict[Spec, None]:
-        """The states that may come before the next line, after any number of unlogged steps."""
+        """Return the states that any number of unlogged steps can reach from `states`.
+
+        The search ends as soon as it has found more than `most` states.
+        """
         found = dict(states)
         waiting = list(states) if self.unlogged else []
         while waiting and len(found) <= most:
@@ -174,7 +187,7 @@ class _Reader:
         return found
 
     def explain(self, state: Spec, line: Line) -> Iterator[Move]:
-        """The steps from a state that explain this line."""
+        """Yield the steps from a state that explain this line."""
         if any(self.differences(line.get("before", {}), state)):
             return
         if "action" not in line and not any(self.differences(line, state)):
@@ -184,7 +197,7 @@ class _Reader:
                 yield move
 
     def nearest(self, states: Iterable[Spec], line: Line) -> tuple[Spec, tuple[Move, ...]]:
-        """Among states that do not explain a line, the closest one, with its possible steps."""
+        """Return the state that comes closest to explaining a line, with its possible steps."""
         best: tuple[int, Spec, tuple[Move, ...]] | None = None
         for state in states:
             early = tuple(self.differences(line.get("before", {}), state))
@@ -200,7 +213,7 @@ class _Reader:
         return best[1:]
 
     def differences(self, line: Line, state: Spec) -> Iterator[str]:
-        """The differences between a line and a state."""
+        """Yield the differences between a line and a state."""
         action = self.actions.get(str(line.get("action")))
         for name, said in line.items():
             if name in ("action", "before") or (action and name in action.domains):
@@ -214,7 +227,7 @@ def _agree(line: Line, given: dict[str, Any]) -> bool:
 
 
 def mismatches(name: str, said: Any, value: Any) -> Iterator[str]:
-    """The differences between plain data and a value.
+    """Yield the differences between a value from the log and a value of the specification.
 
     For a Map or record, only the entries named in the data count. A set is a list in any order.
     """
@@ -239,7 +252,7 @@ def mismatches(name: str, said: Any, value: Any) -> Iterator[str]:
 
 
 def _entry(value: Any, key: str) -> Any:
-    """A field, or an entry of a Map, whose keys may not be text; None if there is none."""
+    """Return the field or Map entry whose name or key is `key` as a string, or else None."""
     if isinstance(value, Map | Mapping):
         return next((item for candidate, item in value.items() if str(candidate) == key), None)
     return getattr(value, key, None)

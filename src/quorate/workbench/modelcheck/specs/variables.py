@@ -1,7 +1,8 @@
-"""The variables of a specification as columns of small numbers, and states that note what is read.
+"""Encodes the variables of a specification as columns of small numbers, and tracks reads.
 
-Each variable has a column. Each key of a Map and each member of a frozenset has its own column too,
-unless the variable is kept whole: because it has too many, or equal ones that differ.
+Each variable has a column. Each key of a Map and each member of a frozenset also has a column of
+its own, unless the variable is *kept whole*. A variable is kept whole if it has too many entries,
+or keys that are equal but distinguishable, such as 1 and True.
 """
 
 from __future__ import annotations
@@ -66,12 +67,14 @@ class Values:
             raise UsageError(
                 f"variables must be immutable, got {value!r}: use tuple, frozenset or Map"
             ) from error
+
         if first == len(self.values):
             self.values.append(with_sets_as(SortedSet, value))
             return first
         known = self.values[first]
         if known is value or _are_identical(known, value):
             return first
+
         twins = self._twins.setdefault(first, [])
         for twin in twins:
             if _are_identical(self.values[twin], value):
@@ -101,7 +104,7 @@ def _require_distinct_types(one: Any, other: Any) -> None:
 class Variables:
     """The columns of a specification that have been found so far.
 
-    `whole`: the variables that have no columns for their entries.
+    `whole` names the variables that are stored in a single column, with none for their entries.
     """
 
     def __init__(self, spec: type[Spec], whole: frozenset[str] = frozenset()) -> None:
@@ -114,9 +117,11 @@ class Variables:
         self.bases = {name: self._add(name, ABSENT) for name in spec.__variables__}
         self.entries: dict[str, dict[Hashable, int]] = {name: {} for name in spec.__variables__}
         self._sort_keys: dict[int, Any] = {}  # by column
+
         own = {"__new__": lambda _, /, **values: spec(**values)}
         self._kind: Any = type(spec.__name__, (spec,), own)
-        # Set afterwards, because a new class takes its attributes for initial values.
+        # The properties are added only now, because `Spec.__init_subclass__` would mistake them for
+        # the initial values of the variables.
         fields = {name: property(partial(_get, name=name)) for name in spec.__variables__}
         for name, value in {"replace": replace_tracked, **fields}.items():
             setattr(self._kind, name, value)
@@ -174,13 +179,13 @@ class Variables:
         return sizes
 
     def tracked_state(self, row: Row) -> Any:
-        """Return a state that notes what is read of it, in `_read_set`."""
+        """Return a state for a row that records in `_read_set` which columns are read."""
         state = object.__new__(self._kind)
         state.__dict__.update(_read_set=ReadSet(self, row), _changed={})
         return state
 
     def row(self, state: Spec) -> Row:
-        """Return a state as numbers."""
+        """Encode a state as a row of numbers."""
         row = {}
         for name, value in variables_of(state).items():
             entries, rest = self.split(name, value)
@@ -190,12 +195,12 @@ class Variables:
         return tuple([row.get(column, 0) for column in range(len(self.columns))])
 
     def state(self, spec: type[S], row: Row) -> S:
-        """Numbers as a state."""
+        """Decode a row of numbers into an instance of `spec`."""
         reading = ReadSet(self, row)
         return spec(**{name: untracked(reading.get(name)) for name in self.bases})
 
     def writes(self, state: Any) -> Writes:
-        """Return the changes from the original state to `state`."""
+        """Return the writes that `replace` has made to a tracked state."""
         found: dict[int, int] = {}
         reading: ReadSet = state._read_set
         for name, value in state._changed.items():
@@ -211,9 +216,9 @@ class Variables:
 
 
 class ReadSet:
-    """A row, and the columns that were read so far.
+    """A row, and the columns that have been read from it so far.
 
-    `scanned`: the variables of which every entry was read, with their number of entries then.
+    `scanned` maps each variable that was iterated over to its number of entries at that time.
     """
 
     def __init__(self, variables: Variables, row: Row) -> None:
@@ -262,7 +267,7 @@ class TrackedEntries:
         self.changed = changed
 
     def is_of(self, reading: ReadSet, name: str) -> bool:
-        """Return whether this is derived from that variable of that state."""
+        """Return whether this value derives from the variable `name` of the row in `reading`."""
         return self._read_set is reading and self._name == name
 
     def _with(self, changed: dict[Hashable, Any]) -> Any:
@@ -375,7 +380,7 @@ class TrackedSet(TrackedEntries, AbstractSet[Any]):
 
 
 def untracked(value: Any) -> Any:
-    """Return the value, with plain values in place of those that note what is read."""
+    """Return a value in which all tracked maps and sets are replaced by ordinary ones."""
     if type(value) in ATOMS:
         return value
     if isinstance(value, TrackedEntries):

@@ -31,13 +31,16 @@ NO_FAILURE = "no step fails"
 
 
 def needs_runs(prop: Property, evaluator: SpecEvaluator) -> bool:
-    """Whether an infinite run can violate a property, so that it needs the graph of all states."""
+    """Return whether checking a property involves infinite runs, and so needs the state graph."""
     refinement = evaluator.refinements.get(prop.name)
     return prop.kind in LIVENESS_KINDS or (refinement is not None and refinement.is_fair)
 
 
 class Judge:
-    """Gives the verdicts after a search. `stop_reason`: what ended it early, if anything."""
+    """Gives the verdicts after a search.
+
+    `stop_reason` says what ended the search early, if anything.
+    """
 
     def __init__(
         self, search: SpecSearch, properties: list[Property], stop_reason: str | None
@@ -50,7 +53,10 @@ class Judge:
         self._judged_runs = False
 
     def verdicts(self) -> tuple[SpecVerdict, ...]:
-        """The verdicts on all properties, after that on an exception and before a deadlock."""
+        """Return the verdicts on all properties.
+
+        If there was an exception, its verdict comes first. The verdict on a deadlock comes last.
+        """
         found = [self._verdict(prop) for prop in self._properties]
         if self._search.failure is not None:
             error, state = self._search.failure
@@ -63,7 +69,7 @@ class Judge:
         return tuple(found)
 
     def scope(self) -> Iterator[str]:
-        """What the verdicts assume and leave out. Call `verdicts` first."""
+        """Yield sentences on what the verdicts assume and leave out. Call `verdicts` first."""
         if self._search.cut:
             yield (
                 f"The bound `within` cut the search in {format_count(self._search.cut, 'place')}. "
@@ -76,6 +82,7 @@ class Judge:
             )
         if self._judged_runs:
             yield self._assumed_fairness()
+
         deadlocks = self._evaluator.deadlocks
         if deadlocks.first is not None:
             yield (
@@ -109,6 +116,7 @@ class Judge:
             return self._with_images(replace(verdict, verdict=Status.VIOLATED, steps=steps))
         if prop.name in evaluator.witnesses:
             return replace(verdict, verdict=Status.HOLDS)
+
         symmetry = self._search.spec_states.canonicalizer is not None
         if symmetry and prop.kind in (*STEP_KINDS, *LIVENESS_KINDS):
             what = "steps" if prop.kind in STEP_KINDS else "runs"
@@ -117,6 +125,7 @@ class Judge:
             )
         if self._stop_reason is not None:
             return replace(verdict, reason=f"the search ended at {self._stop_reason}")
+
         if needs_runs(prop, evaluator):
             with self._search.recording_failure():
                 return self._with_images(self._verdict_on_runs(prop, verdict))
@@ -146,6 +155,7 @@ class Judge:
         self._judged_runs = True
         refinement = self._evaluator.refinements.get(prop.name)
         graph = self._graph
+
         is_cut = False
         remark = ""
         for runs in graph.unfair_for(refinement) if refinement else (graph.violating(prop),):
@@ -162,6 +172,7 @@ class Judge:
             is_cut = is_cut or graph.has_cut_run(runs)
             if runs.begins is not None and not runs.begins.any():
                 remark = "no state asks for it"
+
         if is_cut:
             return replace(unknown, reason="it fails only where `within` ends a run")
         return self._holds(unknown, remark)
@@ -181,7 +192,7 @@ class Judge:
         return SpecVerdict(name, PropertyKind.ALWAYS, Status.VIOLATED, reason, steps)
 
     def _steps(self, rows: list[Row]) -> tuple[Step, ...]:
-        """The states of a run, each with the action that led to it."""
+        """Return the states of a run, each with the action that led to it."""
         spec_states = self._search.spec_states
         rows = spec_states.run_through(rows)
         names = ["", *(self._action_between(before, after) for before, after in pairwise(rows))]
@@ -196,7 +207,7 @@ class Judge:
 
 
 def location_of(error: BaseException | None) -> str:
-    """The innermost line outside Quorate that an exception passed through."""
+    """Return the innermost line outside Quorate that an exception passed through."""
     assert error is not None
     for frame, line in reversed([*traceback.walk_tb(error.__traceback__)]):
         module = frame.f_globals.get("__name__", "")

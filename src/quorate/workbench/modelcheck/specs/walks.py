@@ -99,6 +99,7 @@ def simulate_spec(
     witnessed: set[str] = set()
     counts = dict.fromkeys(("walks", "steps", "ended", "cut"), 0)
     run = None
+
     for seed in seeds:
         try:
             run = _walk(rules, initials, random.Random(seed), steps_max)
@@ -116,6 +117,7 @@ def simulate_spec(
             progress(counts["walks"])
     if run is None:
         raise UsageError("seeds must not be empty")
+
     found = {name: _shrunk(rules, v) if shrink else v for name, v in run.violations.items()}
     verdicts = [found.pop(p.name, _unrefuted(p, witnessed)) for p in rules.properties]
     return SpecWalks(
@@ -156,10 +158,14 @@ def _unrefuted(prop: Property, witnessed: set[str]) -> SpecVerdict:
 
 
 def _shrunk(rules: Rules, violation: SpecVerdict) -> SpecVerdict:
-    """The same violation by a run that always goes to the latest state that it can reach."""
+    """Shorten a finite counterexample by taking shortcuts.
+
+    From each state, the new run steps to the successor that comes latest in the original run.
+    """
     steps = violation.steps
     if violation.loop is not None or violation.stutters or len(steps) < 3:
         return violation
+
     # The last step stays, because it may be the step that is wrong.
     places = {step.state: place for place, step in enumerate(steps[:-1])}
     run = Monitor(rules)

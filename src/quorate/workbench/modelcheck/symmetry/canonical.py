@@ -1,4 +1,4 @@
-"""Symmetry of a world on whole arrays of rows. The representatives are those of `Orbits.fold`."""
+"""Applies a world's symmetry to whole arrays of rows, with the same results as `Orbits.fold`."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from quorate.workbench.modelcheck.symmetry.representatives import (
 
 
 class Canonicalizer:
-    """Orbits, for the columns of many rows at once."""
+    """Finds the representatives of the orbits of many rows at once."""
 
     def __init__(self, orbits: Orbits) -> None:
         self._orbits = orbits
@@ -35,7 +35,7 @@ class Canonicalizer:
         )
 
     def canonical(self, columns: list[Numbers]) -> list[Numbers]:
-        """The representatives of the orbits of some rows."""
+        """Return the representatives of the orbits of some rows."""
         return self._representatives.of(table_of(columns, len(columns)))
 
     def _permutation(self, swap: Element) -> Callable[[Table], Table]:

@@ -65,7 +65,7 @@ class Permutation:
         return f"not symmetric under {', '.join(pairs)}"
 
     def local(self, process: int, local: int) -> int:
-        """The image of a local state, which belongs to the image of `process`."""
+        """Return the image of a local state of `process`, which belongs to that process's image."""
         table = self._locals[process]
         if local not in table:
             renamed = self.renaming.local(self._model.locals[process][local])
@@ -73,7 +73,7 @@ class Permutation:
         return table[local]
 
     def envelope(self, envelope: int) -> int:
-        """The image of an envelope."""
+        """Return the number of an envelope after its nodes have been renamed."""
         if envelope not in self._envelopes:
             src, to, msg = self._model.envelopes[envelope]
             renamed = (self.renaming(src), self.renaming(to), self.renaming(msg))
@@ -81,7 +81,7 @@ class Permutation:
         return self._envelopes[envelope]
 
     def observers(self, observers: int) -> int:
-        """The image of the observers."""
+        """Return the number of a joint state of the observers after renaming its nodes."""
         if observers not in self._observers:
             known = self._model.observers
             renamed = {(one := self.renaming(old)).me: one for old in known.states[observers]}
@@ -94,21 +94,21 @@ class Permutation:
         return self._observers[observers]
 
     def emitted(self, emitted: int) -> int:
-        """The image of some outputs."""
+        """Return the number of a sequence of outputs after its nodes have been renamed."""
         if emitted not in self._stated:
             known = self._model.observers
             self._stated[emitted] = known.number(self.renaming.emitted(known.emitted[emitted]))
         return self._stated[emitted]
 
     def states(self, locals: Locals, observers: int) -> tuple[Locals, int]:
-        """The images of local states, by process, and of observers."""
+        """Apply the permutation to the local states of all processes, and to the observers."""
         renamed = [0] * len(locals)
         for process, local in enumerate(locals):
             renamed[self.process[process]] = self.local(process, local)
         return tuple(renamed), self.observers(observers)
 
     def component(self, component: Component) -> Component:
-        """The image of a component."""
+        """Apply the permutation to a local state, an envelope or a state of the observers."""
         kind, number = component
         if kind == ENVELOPE:
             return kind, self.envelope(number)
@@ -136,7 +136,7 @@ class Symmetry:
             self._require_symmetric_start(self.at(element))
 
     def at(self, element: Element) -> Permutation:
-        """The tables of an element."""
+        """Return the `Permutation` that applies a group element to states and messages."""
         found = self._known.get(element)
         if found is None:
             renamed = {
@@ -149,7 +149,7 @@ class Symmetry:
         return found
 
     def weights(self, component: Component) -> tuple[int, ...]:
-        """What a component adds to the signature of each block in `blocks`: 64 bits each."""
+        """Return the 64-bit weight that a component adds to the signature of each of `blocks`."""
         found = self._weights.get(component)
         if found is None:
             self._weigh(component)
@@ -159,9 +159,10 @@ class Symmetry:
     def sorting(
         self, signatures: Sequence[int], is_fixed_by: Callable[[Element], bool]
     ) -> Iterator[Element]:
-        """Permutations that sort the signatures, without some that surely give equal images.
+        """Yield the permutations that put the signatures of a state in ascending order.
 
-        `is_fixed_by`: whether a permutation leaves the state unchanged.
+        Some permutations that are certain to give the same image as another are left out.
+        `is_fixed_by` tells whether a permutation leaves the state unchanged.
         """
         per_group = []
         first = 0
@@ -176,7 +177,7 @@ class Symmetry:
         yield from product(*per_group)
 
     def exchange(self, group: int, one: int, other: int) -> Element:
-        """The element that swaps two blocks of a group."""
+        """Return the element that swaps two blocks of a group."""
         places = list(self.identity[group])
         places[one] = other
         places[other] = one
@@ -185,7 +186,7 @@ class Symmetry:
     def _class_orders(
         self, group: int, blocks: list[int], is_fixed_by: Callable[[Element], bool]
     ) -> list[tuple[int, ...]]:
-        """The orders of blocks with equal signatures that may give different images."""
+        """Return the orders of blocks with equal signatures that may give different images."""
         twins: list[list[int]] = []
         for block in blocks:
             for alike in twins:
@@ -205,7 +206,11 @@ class Symmetry:
                 yield (*self.identity[:number], cycle, *self.identity[number + 1 :])
 
     def _weigh(self, component: Component) -> None:
-        """Set the weights of a component and of all its images: one for each orbit of pairs."""
+        """Assign weights to a component and to all of its images.
+
+        Two pairs of a component and a block get the same weight if a permutation maps one pair to
+        the other.
+        """
         orbits: dict[tuple[Component, tuple[int, int]], int] = {}
         members = {component}
         for first in self.blocks:
@@ -246,7 +251,7 @@ class Symmetry:
 
 
 def compose(second: Element, first: Element) -> Element:
-    """The element that applies `first` and then `second`."""
+    """Return the element that applies `first` and then `second`."""
     return tuple(tuple(s[place] for place in f) for s, f in zip(second, first, strict=True))
 
 
@@ -278,7 +283,7 @@ def _difference(renamed: Actor, target: Actor) -> str:
 
 
 def _arrangements(twins: list[list[int]]) -> Iterator[tuple[int, ...]]:
-    """Every order of all blocks in which those of one list keep their order."""
+    """Yield every interleaving of the lists of blocks that keeps the order within each list."""
     if not any(twins):
         yield ()
     for number, alike in enumerate(twins):
@@ -289,7 +294,7 @@ def _arrangements(twins: list[list[int]]) -> Iterator[tuple[int, ...]]:
 
 
 def _placed(order: tuple[int, ...]) -> tuple[int, ...]:
-    """Convert the list of the block at each place to the list of the place of each block."""
+    """Invert an order of blocks, so that the result holds the position of each block."""
     places = [0] * len(order)
     for place, block in enumerate(order):
         places[block] = place
@@ -297,5 +302,5 @@ def _placed(order: tuple[int, ...]) -> tuple[int, ...]:
 
 
 def _weight(orbit: int) -> int:
-    """A pseudo-random 64-bit number, so that sums of different weights probably differ."""
+    """Hash an orbit's number to 64 bits, so that sums of different weights rarely collide."""
     return int.from_bytes(hashlib.blake2b(orbit.to_bytes(8), digest_size=8).digest())

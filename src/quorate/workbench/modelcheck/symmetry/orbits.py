@@ -1,5 +1,4 @@
-"""Orbits of rows of process states: the representative of each, and the permutations that lead
-there."""
+"""Finds the representative of a row's orbit, and the permutation that leads to it."""
 
 from __future__ import annotations
 
@@ -47,14 +46,14 @@ class Orbits:
                 )
 
     def canonical(self, row: Row) -> Row:
-        """The representative of a row's orbit."""
+        """Return the representative of a row's orbit."""
         found = self._canonical.get(row)
         if found is None:
             found = self._canonical[row] = self.fold(row)[0]
         return found
 
     def fold(self, row: Row) -> tuple[Row, Element]:
-        """The representative of a row's orbit, and a permutation that leads to it."""
+        """Return the representative of a row's orbit, and a permutation that leads to it."""
         # The result is always an image of the row, so two rows are merged only if a permutation
         # maps one to the other. Signatures only choose among the images. If two of them collide,
         # more permutations are tried, and no state is lost.
@@ -65,7 +64,7 @@ class Orbits:
         return min((self.image(element, row), element) for element in elements)
 
     def image(self, element: Element, row: Row) -> Row:
-        """The image of a row under a permutation."""
+        """Return the image of a row under a permutation."""
         if element == self.symmetry.identity:
             return row
         process = self.symmetry.at(element).process
@@ -76,7 +75,10 @@ class Orbits:
         return tuple(new)
 
     def value(self, element: Element, column: int, number: int) -> int:
-        """The image of a value of a column; it belongs to the image of that column."""
+        """Apply a permutation to a value of a column.
+
+        Returns the number of the image in the column to which the permutation maps `column`.
+        """
         key = element, column, number
         known = self._images.get(key)
         if known is None:
@@ -84,16 +86,16 @@ class Orbits:
         return known
 
     def weights(self, column: int, number: int) -> Weights:
-        """What a value of a column adds to the signature of each block."""
+        """Return what a value of a column adds to the signature of each block."""
         known = self._weights.get((column, number))
         if known is None:
             known = self._weights[column, number] = self._weigh(column, number)
         return known
 
     def run_through(self, rows: list[Row], element: Element) -> list[Row]:
-        """The states of a run through the orbits that these rows represent.
+        """Return a real run that passes through the orbits of these rows, in order.
 
-        It ends in the image of the last row under `element`.
+        The run ends in the image of the last row under `element`.
         """
         states = [self.image(element, rows[-1])]
         for before, after in reversed(list(pairwise(rows))):
@@ -102,7 +104,7 @@ class Orbits:
         return states[::-1]
 
     def _turn(self, before: Row, after: Row) -> Element:
-        """The permutation from a successor of `before` to `after`, its orbit's representative."""
+        """Return a permutation that maps some successor of `before` to the row `after`."""
         for _, successor in self.process_states.successors(before):
             found, element = self.fold(successor)
             if found == after:
@@ -117,6 +119,7 @@ class Orbits:
             return process_states.columns[column].number(permutation.observers(value))
         if column >= process_states.processes:
             return number
+
         local, inbox = value
         renamed = self._inboxes.get((element, inbox))
         if renamed is None:
@@ -133,6 +136,7 @@ class Orbits:
             return self.symmetry.weights((OBSERVERS, value))
         if column >= self.process_states.processes:
             return (0,) * len(self.symmetry.blocks)
+
         local, inbox = value
         known = self._inbox_weights.get(inbox)
         if known is None:
@@ -144,5 +148,5 @@ class Orbits:
 
 
 def added(weights: Iterable[Weights]) -> Weights:
-    """The sums of weights, modulo 2**64."""
+    """Add up weights block by block, modulo 2**64."""
     return tuple([sum(column) & _MASK for column in zip(*weights, strict=True)])

@@ -23,7 +23,7 @@ from quorate.workbench.modelcheck.local_state import LocalState
 
 
 class DeclaredLists:
-    """Declared lists, except for those with the same items in different orders."""
+    """The lists of nodes from a world's configuration whose order has no meaning."""
 
     def __init__(self, found: set[tuple[Any, ...]]) -> None:
         # If the same items occur in two orders, as in a ring, their order matters.
@@ -72,7 +72,7 @@ class Renaming:
         self._pattern = re.compile(rf"\b({'|'.join(map(re.escape, self.names)) or '(?!)'})\b")
 
     def __call__(self, value: Any, declared: DeclaredLists | None = None) -> Any:
-        """Rename nodes in `value`. `declared`: the lists that may occur in it."""
+        """Rename the nodes in `value`. `declared` holds the configured lists that may occur."""
         kind = type(value)
         if kind is str:
             return self.names.get(value, value)
@@ -91,7 +91,7 @@ class Renaming:
         return value
 
     def local(self, local: LocalState) -> LocalState:
-        """Return a process between two steps, renamed."""
+        """Rename the nodes in every part of a local state."""
         offers = ((self(role), self._own(key), map(self, some)) for role, key, some in local.offers)
         return LocalState(
             actor=self(local.actor),
@@ -106,11 +106,11 @@ class Renaming:
         )
 
     def emitted(self, outputs: Iterable[tuple[NodeId, Any]]) -> tuple[tuple[NodeId, Any], ...]:
-        """Outputs, renamed along with the nodes that emitted them, in the same order."""
+        """Rename the nodes in some outputs, and the nodes that emitted them, keeping the order."""
         return tuple((self(node), self(output)) for node, output in outputs)
 
     def text(self, text: str) -> str:
-        """Rename the nodes in a text for people."""
+        """Rename the nodes that a human-readable text mentions."""
         return self._pattern.sub(lambda match: self.names[match[0]], text)
 
     def _about(self, timer: Timer) -> Timer:
@@ -119,9 +119,10 @@ class Renaming:
         return timer[0], *map(self, timer[1:])
 
     def _own(self, name: str) -> str:
-        """Return a name that a role gave to a timer or choice.
+        """Return the name of a timer or choice unchanged.
 
-        Raises UsageError if a node has it too.
+        Raises UsageError if one of the renamed nodes has the same name, because it is then unclear
+        whether the name refers to that node.
         """
         if name in self.names:
             raise UsageError(
@@ -191,9 +192,9 @@ def _items(value: tuple[Any, ...]) -> frozenset[tuple[Any, int]]:
 def _collect(
     value: Any, found: dict[tuple[type, str], set[tuple[Any, ...]]], here: set[tuple[Any, ...]]
 ) -> None:
-    """Collect every tuple in a value by field, except for a process's tuple of roles.
+    """Add every tuple within a value to `found`, under the field that holds it.
 
-    `here`: the tuples of the field that holds the value.
+    A process's tuple of roles is left out. `here` is the set for the field that holds `value`.
     """
     if isinstance(value, Process):
         for role in value.actors:

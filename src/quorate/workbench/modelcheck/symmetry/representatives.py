@@ -21,23 +21,26 @@ Table = npt.NDArray[np.int32]
 """States as numbers: `table[state, column]`."""
 
 CELLS_MAX = 1 << 18
-"""The most numbers that are permuted at once, so that they stay in the processor's cache."""
+"""The most numbers that are permuted at once, so that they stay in the CPU cache."""
 
 
 def table_of(columns: list[Numbers], width: int) -> Table:
-    """Some states as a table. Missing columns hold zeros, and so must those beyond `width`."""
+    """Convert the columns of some states to a table with `width` columns.
+
+    Missing columns are filled with zeros. Any further columns must hold only zeros.
+    """
     table = np.zeros((width, columns[0].size), np.int32)
     table[: len(columns)] = columns[:width]
     return np.ascontiguousarray(table.T)
 
 
 def columns_in(table: Table) -> list[Numbers]:
-    """The columns of a table."""
+    """Return the columns of a table."""
     return [*table.T.astype(np.int64, order="C")]
 
 
 class CellFunction:
-    """A function of a column and of a value's number there, which is applied to whole tables.
+    """Applies a function of a column and a value's number to every cell of a table.
 
     The function returns `width` numbers of the type `dtype`, and is called once for each pair.
     """
@@ -52,7 +55,10 @@ class CellFunction:
         self._is_known = np.zeros(0, bool)
 
     def of(self, table: Table, sizes: list[int]) -> Any:
-        """The results by state and column. `sizes`: the number of values of each column."""
+        """Return the function's results, indexed by state and then by column.
+
+        `sizes` holds the current number of values of each column.
+        """
         if sizes != self._sizes:
             self._grow(sizes)
         cells = table + self._starts
@@ -81,8 +87,9 @@ class CellFunction:
 class Representatives:
     """Replaces states by the representatives of their orbits.
 
-    `weights`: for each state, column and name, what the column adds to the signature of the name.
-    `neighbours`: by the place of a name, the permutation that swaps that name with the next one.
+    `weights` returns, for each state, column and name, what the column adds to the signature of the
+    name. `neighbours` maps the position of a name to the permutation that swaps that name with the
+    next one.
     """
 
     def __init__(
@@ -92,7 +99,7 @@ class Representatives:
         self._neighbours = neighbours
 
     def of(self, table: Table) -> list[Numbers]:
-        """The columns of the representatives of some states. This overwrites `table`."""
+        """Return the representatives of some states as columns. This overwrites `table`."""
         # A representative is always an image of the state, so states of different orbits are never
         # merged, however poor the signatures are. The reverse only saves work: signatures are
         # permuted along with their names, so all states of an orbit have the same images with
@@ -132,7 +139,7 @@ class Representatives:
             table[varies] = self._least_images(table[varies], ties[:, varies])
 
     def _least_images(self, table: Table, ties: npt.NDArray[np.bool_]) -> Table:
-        """For each state, the least that it reaches by swaps of the neighbours that are tied."""
+        """Return the least image of each state under swaps of neighbours with equal signatures."""
         numbers: dict[bytes, int] = {}
         parts: list[tuple[Table, npt.NDArray[np.bool_], Numbers]] = []
 
@@ -146,6 +153,7 @@ class Representatives:
                 parts.append((states[new], tied[:, new], found[new]))
             return found
 
+        # Find all images, and record which swap leads from which image to which.
         given = number(table, ties)
         links = []
         for states, tied, sources in parts:  # grows until no swap leads to a new state
@@ -156,6 +164,8 @@ class Representatives:
             ]
             after, still_tied, before = zip(*images, strict=True)
             links.append((np.hstack(before), number(np.vstack(after), np.hstack(still_tied))))
+
+        # Rank the images, and propagate the least rank along the swaps.
         source, target = map(np.hstack, zip(*links, strict=True))
         every = np.vstack([states for states, _, _ in parts])
         order = np.lexsort(every.T[::-1])  # columns that are added later do not change this order

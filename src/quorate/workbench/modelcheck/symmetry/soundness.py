@@ -35,11 +35,11 @@ class Query(enum.IntEnum):
 
 
 Question = tuple[Query, int, int]
-"""A function of the model, and the two numbers with which to call it."""
+"""A call of one of the model's functions: which function, and its two arguments."""
 
 
 class SymmetricModel(Model):
-    """Raises UsageError, with the step, if a result is not symmetric.
+    """A model that raises UsageError, and names the step, if any of its steps is not symmetric.
 
     For each query, the model applies each generator of the group to its result, and compares the
     outcome with the result of the renamed query. It then does the same for that query, until
@@ -147,6 +147,7 @@ class SymmetricModel(Model):
         }
         if expected.keys() == found.keys():
             return
+
         missing = [move for key, move in expected.items() if key not in found]
         extra = [move for key, move in found.items() if key not in expected]
         here = self._line(process, asked, missing)
@@ -174,7 +175,7 @@ class SymmetricModel(Model):
         return tuple(sorted(sent))
 
     def _line(self, process: int, question: Question, moves: list[Move]) -> str:
-        """Describe the first of some moves for people."""
+        """Describe the first of some moves for an error message."""
         if not moves:
             return "nothing"
         before = LocalState(self.initials[process])
