@@ -1,4 +1,4 @@
-"""Traces, worlds and their options on a terminal."""
+"""Prints traces on a terminal, and defines the options that the workbench's commands share."""
 
 from __future__ import annotations
 
@@ -112,7 +112,10 @@ def narration(diagram: SpaceTime) -> tuple[str, ...]:
 
 
 def print_diagram(trace: Trace, lines_max: int = 0) -> SpaceTime:
-    """Print and return a space-time diagram; with `lines_max`, only its first and last lines."""
+    """Print the space-time diagram of a trace, and return the diagram.
+
+    If `lines_max` is set, only the first and the last lines of a longer diagram are printed.
+    """
     from quorate.workbench.explanation import explained_diagram
     from quorate.workbench.explanation.drift import describe_drift
     from quorate.workbench.traces.text_diagram import text_diagram
@@ -145,7 +148,10 @@ def print_run(
 
 
 def print_explanation(diagram: SpaceTime, with_source: bool = True) -> None:
-    """Print why a run violates its property, after an empty line. Prints nothing if it does not."""
+    """Print an empty line, and then why the run violates its property.
+
+    Nothing is printed for a run that violates no property.
+    """
     from quorate.workbench.traces.text_explanation import explanation_text
 
     if diagram.explanation is not None:
@@ -162,7 +168,11 @@ def trace_arguments(path: Path | str, header: Header) -> str:
 
 
 def write_trace(trace: Trace, path: Path) -> None:
-    """Write a trace file in the format that its name sets. Warns if it cannot be replayed."""
+    """Write a trace in the format that the extension of `path` selects.
+
+    Prints a warning if the format is meant for replaying, but the trace's messages could not be
+    read back.
+    """
     from quorate.kernel import messages_of
     from quorate.workbench.explanation import explained_diagram
     from quorate.workbench.trace_world import world_of

@@ -22,7 +22,7 @@ ATOMS = frozenset({str, int, bool, float, bytes, type(None)})
 
 
 def _closed(name: str) -> Any:
-    """Return the frozenset method of that name, with a result of the same class as the set."""
+    """Wrap the frozenset method `name`, so that its result has the same class as the set."""
     operation = getattr(frozenset, name)
 
     def method(self: Any, *others: Any) -> Any:
@@ -40,7 +40,7 @@ class SortedSet(frozenset[Any]):
 
     @classmethod
     def of_sorted(cls, members: list[Any]) -> Self:
-        """Return the set of members that are in order already."""
+        """Make a set from members that are already sorted, without sorting them again."""
         made = cls(members)
         made._members = members
         return made

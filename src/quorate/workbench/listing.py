@@ -1,4 +1,4 @@
-"""Lists of steps and of warnings on a terminal."""
+"""Prints lists of steps and of warnings on a terminal."""
 
 from __future__ import annotations
 
@@ -14,8 +14,12 @@ def print_steps(
     loop: int | None = None,
     marks: Mapping[int, str] = {},
 ) -> None:
-    """Print all steps, or only the last ones; `hint` says how to see the others. From step `loop`
-    on, counted from 0, they repeat forever. `marks` are printed next to the numbers of steps."""
+    """Print the numbered steps of a run.
+
+    If `last` is given, only that many steps from the end are printed, and `hint` tells the reader
+    how to see the others. `loop` is the index of the first step that repeats forever. `marks` maps
+    the index of a step to a symbol that is printed next to its number.
+    """
     first = 0 if last is None else max(0, len(lines) - last)
     if first:
         print(f"      … {first} earlier steps; {hint}")

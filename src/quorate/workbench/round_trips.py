@@ -9,7 +9,10 @@ from quorate.workbench.lint.introspection import has_user_roles
 
 
 def round_trips(world: World) -> dict[NodeId, RoundTrip]:
-    """The test for each correct node of a user's world. For the catalogue, a test does it once."""
+    """Return a codec check for each correct node of a user's world.
+
+    The worlds of the catalogue get none, because the test suite already checks their values.
+    """
     if not has_user_roles(world):
         return {}
     return {

@@ -113,16 +113,20 @@ LIVENESS_KINDS = (
 
 
 class FairnessCondition(NamedTuple):
-    """One assumption of fairness. Any of the steps that share it satisfies it."""
+    """One fairness assumption, which is satisfied by taking any of the steps that it covers."""
 
     name: str
     fairness: Fairness
 
 
 class Label(NamedTuple):
-    """What is known of a step besides its states.
+    """Describes a step between two states.
 
-    `breaks`: the names of the properties of steps that it violates, if those were evaluated.
+    Attributes:
+        name: The name of the action, with its arguments.
+        condition: The fairness condition that the step satisfies, if any.
+        breaks: The names of the `every_step` properties that the step violates, if they were
+            evaluated.
     """
 
     name: str
@@ -131,10 +135,10 @@ class Label(NamedTuple):
 
 
 class Declaration:
-    """An action or a property. It stands for one copy for each choice of its arguments.
+    """An action or a property, which applies once for each combination of its arguments.
 
-    `domains`: for each argument, its values or a function of the specification that returns them.
-    A declaration can be called like the method that it was made from.
+    `domains` maps each argument to its possible values, or to a function of the specification that
+    returns them. A declaration can be called like the method that it was made from.
     """
 
     def __init__(self, function: Function, domains: dict[str, Any]) -> None:
@@ -201,7 +205,7 @@ class Action(Declaration):
             )
 
     def label(self, given: dict[str, Any]) -> Label:
-        """Return the label of its steps with these arguments."""
+        """Return the label of the steps that this action takes with the arguments `given`."""
         name = _with_arguments(self.name, given.values())
         if self.fairness is None:
             return Label(name, None)
@@ -209,7 +213,7 @@ class Action(Declaration):
         return Label(name, FairnessCondition(group, self.fairness))
 
     def successors(self, state: Spec, given: dict[str, Any]) -> Iterable[Any]:
-        """Return the states that it gives for these arguments."""
+        """Return the states to which this action leads from `state` with the arguments `given`."""
         found = self.function(state, **given)
         return () if found is None else _results(found)
 
@@ -233,7 +237,7 @@ class _NextStates(Iterator[Any]):
 
 
 def _results(found: Any) -> Iterable[Any]:
-    """Everything that a call of an action, of `initial` or of `next` gave: none, one or several."""
+    """Convert the return value of an action, of `initial` or of `next` to an iterable."""
     if found is None:
         return ()
     if isinstance(found, Generator):
@@ -255,7 +259,7 @@ def _with_arguments(name: str, values: Iterable[Any]) -> str:
 
 
 def _require_arguments(function: Function, states: int, domains: dict[str, Any]) -> None:
-    """Raise UsageError unless a function takes so many states and then these arguments."""
+    """Raise UsageError unless `function` accepts `states` states and the names in `domains`."""
     if not callable(function) or isinstance(function, Property):  # formulas cannot be nested
         raise UsageError(
             f"an action or a property must be made from a function, got {type(function).__name__}"
@@ -774,6 +778,7 @@ def _require_valid_members(spec: type[Spec]) -> None:
         raise UsageError(
             f"{spec.__name__}.allows_deadlock must be True or False, got {spec.allows_deadlock!r}"
         )
+
     for name, value in _members(spec).items():
         if hasattr(Spec, name) and isinstance(value, Declaration):
             raise UsageError(
@@ -789,6 +794,7 @@ def _require_valid_members(spec: type[Spec]) -> None:
                 f"{spec.__name__}.{name} must be a property of a specification, got one for "
                 "actors: import its decorator from quorate.workbench.spec"
             )
+
     for parent in spec.__mro__:
         kept = {declaration for _, declaration in declarations_in("", _own_members(parent))}
         for line, declaration in vars(parent).get("__declarations__", ()):
@@ -902,7 +908,8 @@ def properties_of(spec: type[Spec], constants: Spec) -> list[Property]:
 def declared(spec: type[Spec], cls: type[D]) -> list[D]:
     """Return the actions or properties of a specification, inherited ones first.
 
-    Each is a copy that is named for its attribute, and for its place if that is a collection.
+    Each result is a copy that is named after the attribute that holds it. If the attribute is a
+    collection, the name also includes the index or key.
     """
     found = []
     for attribute, value in _members(spec).items():

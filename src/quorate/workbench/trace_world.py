@@ -20,7 +20,7 @@ from quorate.workbench.traces.reader import read_header, read_trace
 
 
 def world_of(header: Header) -> World:
-    """The world of a trace, including its traitors."""
+    """Return the world of a trace, including its traitors."""
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
     if header.lies:
         kinds: Any = reduce(or_, messages_of(world.processes))
@@ -36,7 +36,7 @@ def world_of(header: Header) -> World:
 
 
 def open_trace(path: Path, imports: Sequence[str] = ()) -> tuple[World, Trace]:
-    """The trace in a file, and its world.
+    """Return the trace in a file, and its world.
 
     Raises UsageError unless its protocol is in the catalogue, or is one of the files in `imports`.
     """

@@ -57,12 +57,14 @@ def explain(
         byzantine=tuple(node.me for node in world.processes if not is_faithful(node)),
         mutation=describe_mutation(world, header, steps, notation),
     )
+
     prop = next((prop for prop in world.properties if prop.name == name), None)
     if prop is None and name.startswith(NO_DEADLOCK):
         return explanation("Nodes never wait for each other in a cycle of full links.")
     if prop is None:
         raised = tuple(Fact(step.title, index) for index, step in steps.items() if step.failed)
         return explanation("No handler raises an exception.", raised)
+
     found = find_facts(world, prop, steps, actors, notation)
     logs = _changed_logs(
         world, [actors[me] for me in sorted(found.roles) if me in actors], notation
@@ -98,6 +100,7 @@ def explained_diagram(trace: Trace, world: World | None = None) -> SpaceTime:
         # The simulator delivers messages to traitors in steps of their own. The checker does not.
         traitors=frozenset() if diagram.timed else _traitors(world),
     )
+
     name = trace.header.violated
     if name is None:
         return diagram
@@ -117,6 +120,7 @@ def _state_at_violation(world: World, trace: Trace, name: str) -> tuple[int, dic
     execution = Execution(world)
     silent = unheard_steps(trace.records)
     stops = final_crashes(trace.records)
+
     for index, record in enumerate(trace.records):
         if index in stops:
             execution.gone.add(record.node)
@@ -126,6 +130,7 @@ def _state_at_violation(world: World, trace: Trace, name: str) -> tuple[int, dic
             return index, execution.roles()
         if name in execution.monitor.broken:
             return index + 1, execution.roles()
+
     execution.monitor.check_all()
     execution.monitor.check_at_end(name)
     if name not in execution.monitor.broken:

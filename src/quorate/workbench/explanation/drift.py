@@ -11,6 +11,7 @@ def describe_drift(trace: Trace) -> str:
     clocks = world_of(trace.header).clocks if trace.header.executor == "check" else None
     if clocks is None or not clocks.drift_ppm:
         return ""
+
     nodes: dict[int, set[NodeId]] = {}
     for record in trace.records:
         if isinstance(record.event, At):
@@ -19,6 +20,7 @@ def describe_drift(trace: Trace) -> str:
                 nodes.setdefault(paces_ms[0], set()).add(record.node)
     if len(nodes) < len(clocks.paces_ms):
         return ""
+
     slow, fast = (f"{pace} ms at {' and '.join(sorted(nodes[pace]))}" for pace in clocks.paces_ms)
     actual = (
         f"The clocks actually drift by {_rate(clocks.drift_ppm)}: while {clocks.tick_ms} ms pass, "

@@ -29,7 +29,7 @@ CONTEXT_MAX = 4
 BLOCKS_MAX = 100
 """With more candidates than this, they are first taken away in blocks."""
 SEARCH_CPU_S = 5.0
-"""After this much processor time, the candidates that have not been tried are kept."""
+"""After this much CPU time, the candidates that have not been tried are kept."""
 
 A = TypeVar("A")
 
@@ -81,8 +81,10 @@ def find_facts(
     experiment = _Experiment(world, prop, steps, actors)
     if not experiment.focus_on_violated_group():
         return Findings()
+
     asked = tuple(experiment.asked)
     needed = experiment.minimize()
+
     outputs = sorted(
         (candidate for candidate in needed if isinstance(candidate, _Emitted)), key=lambda e: e.step
     )
@@ -92,16 +94,19 @@ def find_facts(
             value = getattr(actors[candidate.role], candidate.name)
             text = f"{candidate.role} has {candidate.name} = {notation(value)}"
             facts.append((candidate.role, Fact(text, _last_change(steps, candidate))))
+
     mentioned = {role for role, _ in facts}
     with_few_roles = {c for c in experiment.candidates() if c in needed or type(c) is not _Presence}
     for candidate in needed:
         is_new = isinstance(candidate, _Presence) and candidate.role not in mentioned
         if is_new and experiment.is_violated(with_few_roles - {candidate}) is False:
             facts.append((candidate.role, _role_fact(candidate.role, experiment.emitted, notation)))
+
     facts.sort(key=lambda pair: (pair[1].step is None, pair[1].step))
     shown = [fact for _, fact in facts[-FACTS_MAX:]]
     if len(facts) > FACTS_MAX:
         shown.insert(0, Fact(f"… {len(facts) - FACTS_MAX:,} earlier facts"))
+
     context = list(_context(experiment, asked, outputs, notation))
     roles = {role for role, _ in (*facts[-FACTS_MAX:], *context) if role}
     return Findings(tuple(shown), tuple(fact for _, fact in context), frozenset(roles))
@@ -166,7 +171,11 @@ class _Experiment:
         return False
 
     def protocol_knows(self, cls: type) -> bool:
-        """Return whether a role's module names a type. Shared properties also ask for others."""
+        """Return whether the module of any role refers to the output class `cls`.
+
+        A property that several protocols share may also ask for outputs that this protocol does not
+        have. The absence of such outputs is not worth reporting.
+        """
         classes = (cls for role in self._initial.values() for cls in type(role).__mro__)
         modules = {sys.modules.get(cls.__module__) for cls in classes}
         return any(cls is value for module in modules if module for value in vars(module).values())
@@ -249,7 +258,7 @@ def _last_change(steps: Mapping[int, Step], field: _Field) -> int | None:
 def _context(
     experiment: _Experiment, asked: tuple[type, ...], shown: list[_Emitted], notation: Notation
 ) -> Iterator[tuple[NodeId | None, Fact]]:
-    """Yield the other outputs that the property reads, and the types that it finds none of.
+    """Yield the other outputs that the property reads, and the output types that are absent.
 
     Many properties are violated by an absence, such as a decision without a proposal. The reader
     sees an absence only next to what is there.
@@ -257,16 +266,19 @@ def _context(
     is_grouped = experiment.prop.per is not None
     seen = {(emission.role, emission.output) for emission in shown}
     others: dict[tuple[NodeId, Output], _Emitted] = {}
-    # A property that reads an observer asks for no types. A lone fact then gets its own type.
+    # A property that reads an observer asks for no output types. If only one output is shown, the
+    # other outputs of its type serve as the context.
     types = asked or tuple(type(emission.output) for emission in shown if len(shown) == 1)
     for emission in experiment.group:
         is_read = isinstance(emission.output, types) or (is_grouped and not asked)
         if is_read and (emission.role, emission.output) not in seen:
             others.setdefault((emission.role, emission.output), emission)
+
     if len(others) > CONTEXT_MAX:
         yield None, Fact(f"… {len(others) - CONTEXT_MAX:,} earlier outputs")
     for emission in list(others.values())[-CONTEXT_MAX:]:
         yield emission.role, _output_fact(emission, notation)
+
     if len(shown) < 2:  # otherwise the outputs contradict each other, and nothing is missing
         outputs = [emission.output for emission in experiment.emitted]
         absent = [cls for cls in asked if not any(isinstance(output, cls) for output in outputs)]

@@ -50,8 +50,9 @@ def describe_mutation(
     if mutant is None:
         return None
     broken = mutant.replacement
-    if not issubclass(broken, msgspec.Struct):  # only its settings are wrong
+    if not issubclass(broken, msgspec.Struct):  # the mutant changes only settings
         return Mutation(mutant.name, f"{mutant.summary}.", (), ())
+
     departures = (
         Fact(text, index)
         for index, step in islice(steps.items(), STEPS_COMPARED)
@@ -104,6 +105,7 @@ def _replaced_lines(broken: type, name: str, inherited: list[str], new: list[str
     call = re.search(rf"\b({bases}|super\(.*?\))\.{name}\(", "\n".join(new))
     if call is None or not inherited:
         return inherited
+
     parameters = [*signature_of(getattr(broken, name)).parameters.values()]
     bare = (
         parameter.replace(annotation=parameter.empty, default=parameter.empty)
@@ -111,6 +113,7 @@ def _replaced_lines(broken: type, name: str, inherited: list[str], new: list[str
     )
     arguments = [*map(str, bare)][call[1].startswith("super") :]
     passed_on = f"{call[0]}{', '.join(arguments)})"
+
     signature = new[: next(at for at, line in enumerate(new) if line.endswith(":")) + 1]
     unchanged = [line for line in new if line.strip().removeprefix("return ") == passed_on]
     if unchanged or any(passed_on in line for line in new):
@@ -125,6 +128,7 @@ def _members(cls: type) -> dict[str, list[str]]:
         definition = ast.parse(source).body[0]
     except (OSError, TypeError, SyntaxError):
         return {}
+
     lines = source.splitlines()
     members = {}
     for node in definition.body if isinstance(definition, ast.ClassDef) else ():
@@ -155,17 +159,19 @@ def _departure(broken: type, initial: Actor, step: Step, notation: Notation) -> 
         actual = _original(broken, step.after)
         if isinstance(step.event, Crash):
             if step.event != Crash(unheard=step.event.unheard):
-                return None  # it also lost writes, so there is nothing to compare it with
+                return None  # a crash that interrupts a step or loses writes is not compared
             kept = _differing_fields(before.restart(_original(broken, initial)), actual, notation)
             return kept and f"in the crash, the original {step.role} would have kept {kept}"
         expected, effects = before.step(step.event)
         mutant_effects = _original(broken, step.before.step(step.event)[1])
     except Exception:  # the mutant has reached a state that the original code rejects
         return None
+
     original = _visible(effects)
     mutated = _visible(mutant_effects)
     extra = _actions([effect for effect in mutated if effect not in original], notation)
     missing = _actions([effect for effect in original if effect not in mutated], notation)
+
     if extra and missing:
         return f"{step.role} {extra}, where the original {missing}"
     if extra:

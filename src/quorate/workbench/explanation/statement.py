@@ -34,8 +34,11 @@ def statement_of(prop: Property) -> str:
 
 
 def documentation_of(prop: Property) -> str:
-    """Return the first paragraph of the string below a property's assignment, or else of the
-    docstring of its predicate. Returns "" if there is neither."""
+    """Return the first paragraph of a property's documentation, or "" if it has none.
+
+    The documentation is the string below the assignment of the property or, failing that, the
+    docstring of its predicate.
+    """
     predicate = prop.holds
     while isinstance(predicate, functools.partial):
         predicate = predicate.func
@@ -45,7 +48,11 @@ def documentation_of(prop: Property) -> str:
 
 
 def _attribute_docstrings(prop: Property) -> Iterator[str]:
-    """Search all modules, because a factory in one module may have made the property of another."""
+    """Yield the docstring of each global variable that holds this property.
+
+    All modules are searched, because a property may be assigned in another module than the one that
+    defines its predicate.
+    """
     for module in list(sys.modules.values()):
         if type(module) is not ModuleType or Property not in map(type, list(vars(module).values())):
             continue  # much faster than the loop below, and true of nearly all modules

@@ -17,7 +17,7 @@ LOOKUPS = ("LOAD_ATTR", "LOAD_METHOD")
 
 @functools.cache
 def operations(code: CodeType) -> tuple[tuple[str, object], ...]:
-    """The operations of a function and of the functions defined within it, with their arguments."""
+    """Return the bytecode operations of a function and its nested functions, with arguments."""
     found = [(instruction.opname, instruction.argval) for instruction in dis.get_instructions(code)]
     for constant in code.co_consts:
         found += operations(constant) if isinstance(constant, CodeType) else ()
@@ -25,12 +25,12 @@ def operations(code: CodeType) -> tuple[tuple[str, object], ...]:
 
 
 def looked_up(code: CodeType, *kinds: str) -> dict[str, None]:
-    """The names looked up by operations of these kinds, in order."""
+    """Return the names that bytecode operations of these kinds look up, in order."""
     return {str(name): None for kind, name in operations(code) if kind in kinds}
 
 
 def first_arguments(code: CodeType, method: str) -> Iterator[str | None]:
-    """The first argument of each call of a method, if it is a constant text; otherwise None."""
+    """Yield the first argument of each call of `method`, or None if it is no string constant."""
     for (kind, name), (next_kind, value) in pairwise(operations(code)):
         if kind in LOOKUPS and name == method:
             first = value[0] if isinstance(value, tuple) and value else value
@@ -38,7 +38,7 @@ def first_arguments(code: CodeType, method: str) -> Iterator[str | None]:
 
 
 def is_user_module(module: str | None) -> bool:
-    """Whether a module is the user's own.
+    """Return whether a module is the user's own.
 
     Files are loaded under names with a colon. Worlds of this package are not judged for mistakes,
     because they leave out parts of some protocols on purpose.
@@ -47,13 +47,16 @@ def is_user_module(module: str | None) -> bool:
 
 
 def has_user_roles(world: World) -> bool:
-    """Whether any role of a world is of a class that the user wrote."""
+    """Return whether any role of a world is of a class that the user wrote."""
     roles = (role for process in world.processes for role in roles_of(process))
     return any(is_user_module(type(role).__module__) for role in roles)
 
 
 def error_location(error: BaseException) -> str:
-    """The place of an error in the user's own file, such as " in bank.py, line 7"; "" if none."""
+    """Return where an error was raised in the user's file, such as " in bank.py, line 7".
+
+    The result is empty if the traceback contains none of the user's code.
+    """
     lines = [
         (frame.f_code.co_filename, number)
         for frame, number in traceback.walk_tb(error.__traceback__)
@@ -65,7 +68,7 @@ def error_location(error: BaseException) -> str:
 
 @functools.cache
 def returns_nothing(code: CodeType | None) -> bool:
-    """Whether a function has no `return` with a value, for example because it uses asserts."""
+    """Return whether a function never returns a value, for example because it only asserts."""
     for before, end in pairwise(dis.get_instructions(code) if code else ()):
         nothing = before.opname.startswith("LOAD_CO") and before.argrepr == "None"
         if end.opname == "RETURN_VALUE" and (end.is_jump_target or not nothing):

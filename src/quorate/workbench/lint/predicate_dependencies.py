@@ -53,7 +53,7 @@ class LiveActors(dict[NodeId, Actor | Observer]):
 
 
 def guard_predicates(properties: Iterable[Property]) -> tuple[Property, ...]:
-    """The properties, changed so that ActorsRead gets past a bare `except:` in a predicate.
+    """Wrap the properties so that even a bare `except:` in a predicate cannot hide ActorsRead.
 
     Raises UsageError for a property that never returns a result.
     """
@@ -101,7 +101,7 @@ def restart_on_actor_access(function: F) -> F:
 
 
 def _marked(world: World, name: str) -> World:
-    """The world, with the property of that name marked as one that reads actors."""
+    """Return a copy of the world in which the property `name` is marked as reading actors."""
     properties = tuple(
         msgspec.structs.replace(prop, reads_actors=prop.reads_actors or prop.name == name)
         for prop in world.properties

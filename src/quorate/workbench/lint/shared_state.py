@@ -15,7 +15,7 @@ from quorate.kernel import World, roles_of
 from quorate.workbench.lint.introspection import is_user_module, looked_up
 
 Place = tuple[type | CodeType, str]
-"""A role class and one of its attributes, or a function and a variable from outside of it."""
+"""Identifies shared state: a role class and an attribute, or a function and an outer variable."""
 
 LARGE = 10_000
 """Collections larger than this are compared by length only."""
@@ -63,7 +63,7 @@ def _compare(world: World, before: dict[Place, str]) -> None:
 
 
 def _snapshot(value: Any) -> str:
-    """The content of a value as text, as far as possible."""
+    """Return a string that changes when the content of a value changes, as far as possible."""
     if isinstance(value, dict | list | set | tuple | frozenset) and len(value) > LARGE:
         return str(len(value))
     try:
@@ -73,17 +73,20 @@ def _snapshot(value: Any) -> str:
 
 
 def _is_typed(kind: Any, name: str) -> bool:
-    """Whether a class attribute has a type; if it is not a field, it is then a ClassVar."""
+    """Return whether a class attribute has a type annotation, as a ClassVar does."""
     return name in declared_annotations(kind)
 
 
 def shared_state_warnings(world: World) -> Iterator[str]:
-    """Warnings about changed state outside of fields that a world uses."""
+    """Return warnings about changed state outside of fields that a world uses."""
     return (warning for place, _, warning in _outside_state(world) if place in _changed)
 
 
 def _outside_state(world: World) -> Iterator[tuple[Place, Any, str]]:
-    """State outside of fields that the user's roles and properties use, each with a warning."""
+    """Yield the shared values that the user's roles and properties use.
+
+    Each value comes with its place, and with the warning to show if the value changes.
+    """
     roles = {type(role): None for process in world.processes for role in roles_of(process)}
     for kind in dict.fromkeys(kind for role in roles for kind in role.__mro__):
         for name, value in list(vars(kind).items()) if is_user_module(kind.__module__) else ():
@@ -98,13 +101,14 @@ def _outside_state(world: World) -> Iterator[tuple[Place, Any, str]]:
                 if _is_typed(kind, name):
                     warning = _SHARED_BY_ROLES.format(kind.__name__, name)
                 yield (kind, name), value, warning
+
     for prop in world.properties:
         for place, content in _variables(prop.holds):
             yield place, content, _SHARED_BY_PROPERTIES.format(prop.name, place[1])
 
 
 def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
-    """The outside variables of a user's function, and of the functions that it calls by name."""
+    """Yield the global and closure variables of a user's function and of those that it calls."""
     pending = [inspect.unwrap(function)]
     seen = set()
     for candidate in pending:
@@ -115,6 +119,7 @@ def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
         ):
             continue
         seen.add(candidate)
+
         names = looked_up(candidate.__code__, "LOAD_GLOBAL")
         variables = {
             name: candidate.__globals__[name] for name in names if name in candidate.__globals__
@@ -122,8 +127,9 @@ def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
         for name, cell in zip(
             candidate.__code__.co_freevars, candidate.__closure__ or (), strict=True
         ):
-            with suppress(ValueError):  # it has no value yet
+            with suppress(ValueError):  # the variable has not been assigned yet
                 variables[name] = cell.cell_contents
+
         for name, value in variables.items():
             if callable(value):
                 pending.append(value)
@@ -132,7 +138,7 @@ def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
 
 
 def _is_of_library(function: FunctionType) -> bool:
-    """Whether a function is from a library, which may keep a cache, as `re` does for patterns."""
+    """Return whether a function belongs to a library, which may keep a cache, as `re` does."""
     home = function.__module__
     return (
         not is_user_module(home)

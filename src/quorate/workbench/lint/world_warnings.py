@@ -48,13 +48,14 @@ _CLOCKS = (
 
 
 def find_warnings(world: World, noted: Collection[Noted], complete: bool) -> tuple[str, ...]:
-    """Warnings about a world, based on what was noted while it ran.
+    """Return warnings about a world, based on what was noted while it ran.
 
-    `complete`: enough was run to say what never happens. Raises UsageError if a property gives no
-    result.
+    `complete` says whether enough runs were explored to warn about things that never happen. Raises
+    UsageError if a property returns no result.
     """
     roles = {type(role) for process in world.processes for role in roles_of(process)}
     own = sorted((r for r in roles if is_user_module(r.__module__)), key=lambda role: role.__name__)
+
     found = [
         *_unknown_receivers(world, noted),
         *_missing_handlers(own, noted),
@@ -63,9 +64,9 @@ def find_warnings(world: World, noted: Collection[Noted], complete: bool) -> tup
     found += [*shared_state_warnings(world), *_duplicate_predicates(world), *_clock_reads(own)]
     if not world.properties and own:
         found.append("the world has no properties: the only check is that no step fails")
-    vacuous = [
-        *_vacuous_properties(world, noted)
-    ]  # always, because this rejects properties that return no result
+
+    # This runs even if `complete` is false, because it also rejects properties without a result.
+    vacuous = [*_vacuous_properties(world, noted)]
     if complete:
         found += [*_unused_handlers(own, noted), *_timer_mistakes(own, noted), *vacuous]
     return tuple(dict.fromkeys(found))
@@ -82,7 +83,11 @@ def add_output(
 
 
 def note_repeated_output(world: World, output: tuple[NodeId, Output]) -> None:
-    """Note the properties that would break if they saw a repeated output; they never see one."""
+    """Note the invariants that would be violated if they saw this output twice.
+
+    Properties see a repeated output only once, so such an invariant probably checks less than its
+    author intended.
+    """
     kind = type(output[1]).__name__
     if ("again", kind) in noted:
         return
@@ -154,7 +159,10 @@ def _duplicate_predicates(world: World) -> Iterator[str]:
 
 
 def _fingerprint(prop: Property) -> tuple[object, ...] | None:
-    """The code and variables of a predicate; None if unknown, or if it is not the user's own."""
+    """Return the code and the bound variables of a predicate, for comparing it with others.
+
+    Returns None if the predicate is not a function of the user.
+    """
     holds: Any = inspect.unwrap(
         prop.holds,
         stop=lambda wrapper: is_user_module(getattr(wrapper, "__globals__", {}).get("__name__")),
@@ -175,7 +183,7 @@ def _did_you_mean(name: str | None, known: Iterable[str]) -> str:
 def _unknown_receivers(world: World, noted: Collection[Noted]) -> Iterator[str]:
     nodes = {*world.hosts(), *(process.me for process in world.processes)}
     for _, sender, to, message in sorted((n for n in noted if n[0] == "lost"), key=str):
-        if to not in nodes:  # as traitors are
+        if to not in nodes:  # messages to traitors are also noted as lost
             yield (
                 f"{sender} sends {message} to {to!r}, which does not "
                 f"exist{_did_you_mean(to, nodes)}"
@@ -236,7 +244,7 @@ def _misspelled_cancels(role: type[Actor]) -> Iterator[str]:
 
 
 def _string_constants(code: CodeType) -> set[str]:
-    """The texts that a function mentions."""
+    """Return the string constants in a function's code."""
     found: set[str] = set()
     for constant in code.co_consts:
         found |= {constant} if isinstance(constant, str) else set()
@@ -249,7 +257,10 @@ def _string_constants(code: CodeType) -> set[str]:
 
 
 class _Probe:
-    """A GlobalState without outputs, or with only those in `there`; it notes what is read."""
+    """A substitute for GlobalState that records what a predicate reads.
+
+    It contains only the outputs that are passed to the constructor.
+    """
 
     def __init__(self, world: World, *there: tuple[NodeId, Any]) -> None:
         live = {role.me: role for process in world.processes for role in roles_of(process)}
@@ -274,9 +285,9 @@ class _Probe:
 
 
 def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]:
-    """Find properties that hold because what they read does not exist.
+    """Yield warnings about properties that hold only because what they read does not exist.
 
-    Properties that require just that are left out.
+    There is no warning for a property whose purpose is to forbid such an output.
     """
     roles = {type(role) for process in world.processes for role in roles_of(process)}
     there = {(note[1], note[2]) for note in noted if note[0] == "output"} | {
@@ -291,9 +302,11 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
             if not _forbids(prop, world):
                 yield f"{prop.name!r} checks nothing: its `per` returns None for all outputs"
             continue
+
         probe = _Probe(world)
         if prop.kind is Kind.SOMETIMES or _result(prop, probe) is None or probe.reads_state:
             continue
+
         if not probe.asked:
             yield f"{prop.name!r} reads no output and no actor, so it checks nothing"
         elif not any(_class_names(cls) & there for cls in probe.asked) and (
@@ -313,12 +326,15 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
 
 
 def _forbids(prop: Property, world: World) -> bool:
-    """Whether a property requires that what it reads does not exist."""
+    """Return whether a property requires that what it reads does not exist."""
     return all(_result(prop, _Probe(world, (me, None))) is False for me in world.hosts())
 
 
 def _result(prop: Property, probe: _Probe | GlobalState) -> bool | None:
-    """The result of a property for a probe; None if it raises an error. Raises UsageError."""
+    """Evaluate a property on a probe, and return None if the predicate raises an exception.
+
+    Raises UsageError if the predicate's result is not a valid truth value.
+    """
     try:
         result: object = prop.holds(cast("GlobalState", probe))
     except Exception:
@@ -331,5 +347,5 @@ def _class_name(cls: type) -> tuple[str, str]:
 
 
 def _class_names(cls: type) -> set[tuple[str, str]]:
-    """The names of a class and of all its subclasses, each with that of its module."""
+    """Return the name and the module of a class and of each of its subclasses."""
     return {_class_name(cls)}.union(*map(_class_names, cls.__subclasses__()))

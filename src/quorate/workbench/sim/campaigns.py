@@ -27,7 +27,7 @@ from quorate.workbench.sim.walk_schedulers import SCHEDULERS, WAVES, Schedulers,
 CHUNK = 10
 WALKS_MIN, WALKS_MAX = 2, 20
 STEPS_PER_WALK = 300
-"""A seed has one walk for so many steps of its timed run, which take about as long as the walk."""
+"""A seed takes one walk for this many steps of its timed run. Both cost about the same time."""
 CATALOGUE_CRASHES = 3
 UNDECIDED_MAX = 3
 """A campaign ends once at least this many runs, and over half of them all, were cut off."""
@@ -229,6 +229,7 @@ def followed_by_walks(
         return timed
     count = min(max(timed.steps // STEPS_PER_WALK, WALKS_MIN), WALKS_MAX)
     count = WALKS_MAX if task.waves else count
+
     for number in range(count):
         seed = timed.seed * WALKS_MAX + number
         walk = take_walk(world, seed, task.allowance(world), _schedulers(task, number))
@@ -286,7 +287,7 @@ class Campaign(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Batch(msgspec.Struct, frozen=True):
-    """The runs of some seeds, their processor time, and what was noted."""
+    """The runs of several seeds, their CPU time, and the notes from which warnings are derived."""
 
     runs: tuple[SimulationResult, ...]
     cpu_seconds: float
@@ -310,7 +311,7 @@ def run_seeds(task: Task, seeds: Iterable[int], stop_at_failure: bool = False) -
 
 @contextmanager
 def _naming_command(task: Task, seed: int) -> Iterator[None]:
-    """Add the command that repeats a run to whatever ends it, such as the report of a hang."""
+    """Add the command that repeats a run as a note to any exception that ends the run."""
     try:
         yield
     except BaseException as error:
@@ -321,9 +322,10 @@ def _naming_command(task: Task, seed: int) -> Iterator[None]:
 def _batches(
     task: Task, seeds: range, executor: Executor | None, stop_at_failure: bool
 ) -> Generator[Batch, None, None]:
-    """Return the runs of all seeds, in order.
+    """Yield the runs of all seeds in batches, in the order of the seeds.
 
-    The first few run alone: if all of them are cut off, the campaign ends there.
+    The first few seeds form a batch of their own, so that the campaign can end early if all of
+    their runs are cut off.
     """
     run = partial(run_seeds, task, stop_at_failure=stop_at_failure)
     yield from spread(run, [seeds[:UNDECIDED_MAX]], executor)
@@ -368,6 +370,7 @@ def campaign(
     noted: set[Noted] = set()
     cut = 0
     killed = False
+
     batches = _batches(task, range(first, first + count), executor, stop_at_failure)
     try:
         for batch in batches:
@@ -385,6 +388,7 @@ def campaign(
         killed = isinstance(error, BrokenExecutor)
     finally:
         batches.close()
+
     return Campaign(
         asked=count,
         seeds=len(runs),

@@ -27,7 +27,7 @@ HASH_SEEDS = ("1", "2")
 SEEDS = 2
 STEPS_MAX = 300
 AGAIN_MAX = 20
-LIMIT_S = 5.0  # of processor time
+LIMIT_S = 5.0  # of CPU time
 _CODE = "from quorate.workbench.sim.determinism import main; main()"
 
 Steps = list[tuple[str, str, str]]
@@ -35,10 +35,12 @@ Steps = list[tuple[str, str, str]]
 
 
 class Divergence(msgspec.Struct, frozen=True):
-    """A step that depends on how text is hashed.
+    """A step whose result depends on how Python hashes strings.
 
-    `here` and `elsewhere` describe it in both processes; `sets`: fields of the node that may hold
-    sets.
+    Attributes:
+        here: The description of the step in this process.
+        elsewhere: The description of the step in a process with another hash seed.
+        sets: The fields of the node that may hold sets, which are the likely cause.
     """
 
     here: str
@@ -48,7 +50,7 @@ class Divergence(msgspec.Struct, frozen=True):
 
 @contextmanager
 def comparing_processes(task: Task, seed: int = 0) -> Iterator[Callable[[], Divergence | None]]:
-    """Run the protocol in other processes concurrently, and compare.
+    """Run the protocol here and in processes with other hash seeds, and compare the steps.
 
     Yields a function that returns the first step that differs there, if any. Raises ProtocolBug if
     two runs differ in this process, and UsageError if the protocol sends mutable values such as
@@ -59,12 +61,14 @@ def comparing_processes(task: Task, seed: int = 0) -> Iterator[Callable[[], Dive
             others.enter_context(_started(task, seed, hash_seed)) for hash_seed in HASH_SEEDS
         ]
         for other in started:
-            others.callback(other.kill)  # nobody may ask for its result
+            others.callback(other.kill)  # the caller may never ask for the result
+
         try:
             records = _records(task, seed)
-        except UsageError:  # the command itself will run into it, if it matters
+        except UsageError:  # if the error matters, the caller's own run will raise it too
             yield lambda: None
             return
+
         steps = _summaries(records)
         for _ in range(AGAIN_MAX):
             drawn = random.getstate()
@@ -76,6 +80,7 @@ def comparing_processes(task: Task, seed: int = 0) -> Iterator[Callable[[], Dive
                 )
             if random.getstate() == drawn:  # otherwise the runs may be equal by chance
                 break
+
         yield lambda: next(
             filter(None, (_divergence(task, steps, other) for other in started)), None
         )
@@ -90,7 +95,7 @@ def _divergence(task: Task, steps: Steps, other: subprocess.Popen[bytes]) -> Div
 
 
 def _sets(task: Task, node: str) -> tuple[str, ...]:
-    """The fields of a node's roles that may hold sets."""
+    """Return the fields of a node's roles that may hold sets."""
     roles = [
         role
         for process in task.build().processes
@@ -107,7 +112,7 @@ def _sets(task: Task, node: str) -> tuple[str, ...]:
 
 
 def main() -> None:
-    """In another process: do the runs that stdin names, and write their steps to stdout."""
+    """Run the task that the parent process sends on stdin, and write its steps to stdout."""
     limit_processor_time(LIMIT_S)  # in case a handler never ends
     task, seed = pickle.load(sys.stdin.buffer)
     sys.stdout.write("\n" + msgspec.json.encode(_steps(task, seed)).decode())

@@ -40,28 +40,31 @@ class SimDisk:
             self._steps.append((forces(effects), bytes(written)))
 
     def recover(self, undone: int, unforced: int, may_be_lost: bool) -> Actor:
-        """What the node finds after a crash.
+        """Return the actor that the node recovers from its log after a crash.
 
-        The crash undid the last `undone` forced writes. Of the unforced writes that followed the
-        last remaining forced one, it kept `unforced`.
+        The crash undid the last `undone` forced writes. `unforced` is the number of unforced writes
+        that survived after the last remaining forced write.
 
         Raises StorageError if the log cannot be trusted. This never happens if `may_be_lost` is
-        false, because then the log suffers only what a crash alone can do.
+        false, because the log then suffers no bit rot and no misdirected write.
         """
         ends = [index + 1 for index, (forced, _) in enumerate(self._steps) if forced]
         cut = ends[-undone] - 1 if undone else len(self._steps)
         last = max((end for end in ends if end <= cut), default=0)
         kept = self._steps[: last + unforced]
         rest = self._steps[last + unforced : cut + 1]
+
         log = _Log(self._boot, self._draw, self._image)
         for steps in _by_force(kept):
             log.append(steps)
+
         if undone and self._draw.random() < self._faults.torn:
             log.tear([body for _, body in rest])
         if may_be_lost and self._draw.random() < self._faults.misdirected:
             log.misdirect()
         if may_be_lost and self._draw.random() < self._faults.bit_rot:
             log.rot()
+
         actor = log.read(self._faults.checksums)
         self._image = actor
         self._steps = []
@@ -69,7 +72,10 @@ class SimDisk:
 
 
 def _by_force(steps: list[tuple[bool, bytes]]) -> Iterator[list[bytes]]:
-    """The steps of each record. A record ends with a forced step, which forces those before it."""
+    """Group steps into log records, and yield the steps of each record.
+
+    A record ends with a forced step, whose fsync also covers the unforced steps before it.
+    """
     record: list[bytes] = []
     for forced, body in steps:
         record.append(body)
@@ -81,7 +87,7 @@ def _by_force(steps: list[tuple[bool, bytes]]) -> Iterator[list[bytes]]:
 
 
 class _Log:
-    """One segment, in memory."""
+    """One segment of a write-ahead log, held in memory so that faults can damage its bytes."""
 
     def __init__(self, initial: Actor, draw: random.Random, image: Actor | None) -> None:
         self._boot = initial
@@ -118,6 +124,7 @@ class _Log:
                     start = max(sector - at, 0)
                     stop = min(sector + size, end) - at
                     record[start:stop] = bytes(stop - start)
+
         # If only zeros or the end mark are missing, the record is still complete.
         self._torn = b"" if record[:-1] == whole[:-1] else bytes(record)
 
@@ -147,6 +154,7 @@ class _Log:
             except UsageError as error:  # without checksums, damage shows up here
                 raise StorageError(str(error)) from error
             return image.restore()
+
         header, end = wal_segment.read_header(data)
         for body, after in wal_segment.records(data, header.salt, end):
             image.apply(body)
@@ -155,7 +163,7 @@ class _Log:
         return image.restore()
 
     def _unchecked(self, data: bytes) -> Iterator[bytes]:
-        """The body at the place of each record, whatever its digest says."""
+        """Yield the body of each record without verifying its checksum."""
         for start, stop in pairwise((*self._starts, len(self._data))):
             yield data[start + wal_segment.BODY_AT : stop - 1]
 

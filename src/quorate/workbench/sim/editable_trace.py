@@ -41,14 +41,19 @@ from quorate.workbench.traces.crash_effects import final_crashes, unheard_steps
 from quorate.workbench.traces.step_descriptions import arrival_of, handled, role_of
 
 Ref = tuple[int, NodeId, NodeId, str, int]
-"""A message by its origin: number of the entry, sender, receiver, class, and index among those."""
+"""Identifies a message by its origin.
+
+The items are the number of the entry that sent the message, the sender, the receiver, the name of
+the message's class, and its index among the messages that agree in all of these.
+"""
 
 
 class CausalEntry(NamedTuple):
     """One event of a causal trace.
 
-    `cause`: the origin of the message that arrives. `heard`: whether its sends and outputs left the
-    node. `final`: whether the node never returns from this crash.
+    If the event is the arrival of a message, `cause` is the origin of that message. `heard` says
+    whether the sends and outputs of the step left the node. `final` marks a crash after which the
+    node never restarts.
     """
 
     number: int
@@ -64,9 +69,12 @@ CausalTrace = tuple[CausalEntry, ...]
 
 
 class CausalRun:
-    """Performs a causal trace as far as possible.
+    """Executes a causal trace, and skips the entries that have become impossible.
 
-    `entries`: the entries that were possible. `steps`: their results. `refs`: all messages sent.
+    Attributes:
+        entries: The entries that were executed.
+        steps: The result of each of those entries.
+        refs: All messages that were sent, by their origin.
     """
 
     def __init__(self, world: World) -> None:
@@ -85,12 +93,14 @@ class CausalRun:
         event = None if process is None else self._fit(entry, process)
         if event is None:
             return
+
         if entry.final:
             self.execution.gone.add(node)
         try:
             step = self.execution.happen(node, event, entry.heard)
         except Impossible:
             return
+
         self.entries.append(entry)
         self.steps.append(step)
         if isinstance(event, Crash) or entry.heard:
@@ -99,6 +109,7 @@ class CausalRun:
         else:
             self._silent[node] += 1
             self._forced[node] += forces(step.effects)
+
         for ref, envelope in refs_of(entry.number, node, step.left).items():
             self.refs[ref] = envelope
             self._latest[ref[1:4]] = envelope
@@ -174,6 +185,7 @@ def causal_trace_of(world: World, trace: Trace) -> CausalTrace:
     waiting: dict[Envelope, list[Ref]] = {}  # the origins of equal messages
     latest: dict[Envelope, Ref] = {}
     entries: list[CausalEntry] = []
+
     for number, record in enumerate(trace.records):
         heard = number not in silent
         envelope = arrival_of(handled(record.event), record.node)
@@ -214,7 +226,10 @@ def perform(world: World, entries: Sequence[CausalEntry], violates: str) -> Caus
 
 
 def _audible(entries: Sequence[CausalEntry]) -> list[CausalEntry]:
-    """Return the entries, with a step unheard only if its node crashes before it is heard again."""
+    """Mark steps as heard if the crash that silenced them has been removed from the trace.
+
+    A step stays unheard only if its node crashes before taking a step that is heard.
+    """
     crashing: set[NodeId] = set()
     found = []
     for entry in reversed(entries):
@@ -235,9 +250,9 @@ def violation_kind(name: str) -> str:
 def recorded(
     performed: CausalRun, timed: bool, lost: frozenset[Ref] = frozenset()
 ) -> tuple[Record, ...]:
-    """Return the records of a performed causal trace, in which the messages `lost` never arrive.
+    """Convert an executed causal trace to records, and mark the messages in `lost` as lost.
 
-    Unless `timed`, step numbers stand for times.
+    If `timed` is false, each record has its step number in place of a time.
     """
     index = {entry.number: number for number, entry in enumerate(performed.entries)}
     records: list[Record] = []
@@ -267,7 +282,7 @@ def _losable(node: NodeState, undone: int, during: Event | None) -> int:
 
 
 def _with(event: Any, inner: Event) -> Event:
-    """Return `inner` in the wrappers of `event`."""
+    """Return `inner` with the same clock reading and role as `event`, if `event` has them."""
     if isinstance(event, At):
         return At(event.at_ms, _with(event.event, inner))
     if isinstance(event, For):

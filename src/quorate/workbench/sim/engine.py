@@ -68,15 +68,17 @@ from quorate.workbench.traces.step_descriptions import describe
 
 TIMER_US_MAX = 1 << 200
 """A timeout that keeps doubling is cut off here, so that it still fits into a float."""
-CHECK_EVERY = 64  # steps between two checks of the state that no output has asked for
+CHECK_EVERY = 64  # the most steps between two checks of the properties
 
 
 class Simulation:
     """One run of a world for one seed.
 
-    `hosts` has the node of each role. `cut` has the links that a partition has cut, as pairs of
-    node indices. `draw` is the random stream of the network. `fifo`: whether each link keeps its
-    order, which it also does after the faults have ended.
+    Attributes:
+        hosts: The node that runs each role.
+        cut: The links that a partition has cut, as pairs of node indices.
+        draw: The network's source of random numbers.
+        fifo: Whether each link delivers in order, both during the faults and after them.
     """
 
     def __init__(self, world: World, seed: int, faults: Faults, tracing: bool = False) -> None:
@@ -88,7 +90,8 @@ class Simulation:
         self.steps = 0
         self.steps_max = sys.maxsize
         self.lost = 0  # messages that were dropped, or lost in a crash
-        self._lost_to_stopped = 0  # of these, those from or to a node that stopped
+        self._lost_to_stopped = 0  # the part of `lost` that is due to stopped nodes
+
         self.monitor = Monitor(world, self._roles)
         self.nodes = [SimNode(i, p, world.may_crash(p)) for i, p in enumerate(world.processes)]
         self.hosts = {name: self.nodes[i] for name, i in world.hosts().items()}
@@ -96,11 +99,13 @@ class Simulation:
         self.cut: frozenset[tuple[int, int]] = frozenset()
         self.recorder = TraceRecorder(tracing)
         self._receive = self.recorder.receive if tracing else Receive
+
         self._disk_draw = random.Random(f"{seed}/disk")
         self._schedule_draw = random.Random(f"{seed}/schedule")
         self.draw = random.Random(f"{seed}/network").random
         self.links = (Links if faults.topology == FULL else ForwardingLinks)(self, self.draw)
         self._set_network(faults)
+
         self._crashes = faults.crashes or faults.damages or tracing  # a scenario may crash nodes
         # Without crashes or slow disks, a step needs no record of what it wrote.
         self._plain = not (faults.disk_us or self._crashes)
@@ -112,6 +117,7 @@ class Simulation:
                 node.log_nothing()
             if faults.damages:
                 node.disk = SimDisk(node.initial, faults, self._disk_draw)
+
         self.nemesis = Nemesis(self, random.Random(f"{seed}/faults"))
 
     def _set_network(self, faults: Faults) -> None:
@@ -232,7 +238,7 @@ class Simulation:
     # Steps.
 
     def take(self, node: SimNode, event: Event) -> None:
-        """Handle one event of a node, then the messages that it sent itself, before all others."""
+        """Handle one event of a node, and then the messages that the node has sent to itself."""
         self._step(node, event)
         if node.local:
             self.drain(node)
@@ -247,9 +253,11 @@ class Simulation:
         self.monitor.fail(node.me, ProtocolBug(ENDLESS))
 
     def _step(self, node: SimNode, event: Event) -> None:
+        """Run the handler for one event, carry out its effects, and check the properties."""
         self.steps += 1
         if node.timed:
             event = At(node.clock_ms(self.queue.now_us), event)
+
         before = node.actor
         try:
             node.actor, effects = node.handle(before, event)
@@ -263,11 +271,13 @@ class Simulation:
                 f"{node.me} raised {error!r}{error_location(error)}",
             )
             return
+
         if self._plain:
             if effects:
                 self._emit(node, effects)
         else:
             self._finish_step(node, before, event, effects)
+
         if node.up and not node.unheard:
             self.monitor.unsettled.discard(node.me)
         if self.monitor.due or (self.monitor.reads_states and node.actor != before):
@@ -282,28 +292,34 @@ class Simulation:
             node.durable_us.append(self.queue.now_us)
         if effects and node.disk is not None:
             node.disk.note(effects)
+
         if node.steps_to_crash:
             self.nemesis.count_step(node)
         if node.crash_pending and self._crash_in_step(node, event, effects):
             return
+
         if self.recorder.enabled:
             line = describe(before, event, node.actor, effects)
             self.recorder.record(self.queue.now_us, node.me, event, effects, line)
+
         if forced and (node.disk_full or node.disk_error):
             # A failed fsync crashes the node. On a full disk, the write is certainly lost.
             node.unheard += 1
             node.durable_us[-1] = self.queue.now_us + 1
             return self.crash(node, undone_min=int(node.disk_full))
+
         if forced and self.faults.disk_us:
             node.held_until = max(node.held_until, self.queue.now_us) + self.faults.disk_us
             if self._crashes:
                 node.durable_us[-1] = node.held_until
         elif forced:
             node.settle(self.queue.now_us)
+
         if not node.unheard and node.held_until <= self.queue.now_us:
             self._emit(node, effects)
             node.visible = node.actor
             return
+
         # Sends and outputs wait for the fsync; timers take effect at once.
         leaving = tuple(e for e in effects if type(unwrapped(e)) in LEAVING)
         node.unheard += 1
@@ -343,7 +359,7 @@ class Simulation:
                 self.do(node, src, effect)
 
     def do(self, node: SimNode, role: NodeId, effect: Effect) -> None:
-        """Carry out an effect on the node itself."""
+        """Carry out an effect that does not leave the node, such as setting a timer."""
         if type(effect) is SetTimer:
             least, most = effect.after_ms
             after_us = least * 1000 + int(
@@ -369,14 +385,16 @@ class Simulation:
     # Crashes.
 
     def _crash_in_step(self, node: SimNode, event: Event, effects: tuple[Effect, ...]) -> bool:
-        """Crash around this step: while its writes are under way, or else amid its sends.
+        """Inject the node's pending crash during this step's disk writes, or between its sends.
 
-        Returns True if only part of its effects leave the node, which is then handled here.
+        Returns True if the crash happens between the sends. This method then carries out the
+        effects that precede the crash, and the caller must not carry out any.
         """
         sends = sum(type(unwrapped(effect)) is Send for effect in effects)
         wait_us = max(node.held_until - self.queue.now_us, 0)
         if forces(effects):
             wait_us += self.faults.disk_us
+
         if wait_us and self._disk_draw.random() < 0.5:
             incarnation = node.incarnation
             node.crash_pending = False
@@ -385,8 +403,10 @@ class Simulation:
                 sooner_us, lambda: self.nemesis.crash_if(node, incarnation), fault=True
             )
             return False
+
         if not sends or (node.unheard and not wait_us):
             return False  # sends of earlier steps have not left yet
+
         node.crash_pending = False
         node.up = False
         node.awake = False
@@ -410,7 +430,7 @@ class Simulation:
     def crash(
         self, node: SimNode, during: Event | None = None, sent: int = 0, undone_min: int = 0
     ) -> None:
-        """Lose volatile state, and perhaps writes that no other node knows of."""
+        """Crash a node, which loses its volatile state and perhaps its latest writes."""
         node.settle(self.queue.now_us)
         if node.up and not node.unheard:
             node.visible = node.actor
@@ -419,16 +439,19 @@ class Simulation:
         kept = self._disk_draw.randrange(losable + 1)
         event = Crash(during, sent, losable - kept, undone, node.unheard)
         node.actor = self._recovered(node, undone, kept)
+
         node.up = False
         node.awake = False
         node.disk_error = False
         node.incarnation += 1
-        self.lost += 1  # whatever it was about to send or receive
+
+        self.lost += 1  # the node may have been about to send or receive a message
         self._lost_to_stopped += node.gone
         for _, _, kind, _, what in node.backlog:
             if kind == DELIVER:
                 self.recorder.lose(node.me, what)
         node.forget()
+
         if node.gone:
             self.monitor.unsettled.discard(node.me)
         self.links.crashed(node)

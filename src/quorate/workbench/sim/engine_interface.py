@@ -16,7 +16,7 @@ from quorate.workbench.sim.recorder import TraceRecorder
 
 
 class Engine(Protocol):
-    """The part of `Simulation` that its own parts use. The members are described there."""
+    """The members of `Simulation` that the links and the nemesis use; see that class."""
 
     faults: Faults
     fifo: bool

@@ -14,8 +14,12 @@ Entry = tuple[int, int, int, Any, Any]
 """Time in µs, sequence number, kind, and two values whose meaning depends on the kind."""
 
 DELIVER, FIRE, RELEASE, CALL, FAULT = range(5)
-"""Kinds of entries: DELIVER node event, FIRE node (role, timer), RELEASE node (incarnation,
-effects, sender), CALL function None, FAULT function None (dropped once healed)."""
+"""The kinds of entries. The kind determines the last two values of an `Entry`.
+
+DELIVER has a node and an event. FIRE has a node and (role, timer). RELEASE, which lets the effects
+of a step leave after its fsync, has a node and (incarnation, effects, sending step, actor). CALL
+and FAULT have a function and None. FAULT entries are dropped when the faults end.
+"""
 
 
 class EventQueue:
@@ -32,7 +36,10 @@ class EventQueue:
         self.number = count(1).__next__
 
     def after(self, delay_us: int, function: Callable[[], object], fault: bool = False) -> None:
-        """Call `function` after a delay; a fault is dropped if the world is healed before."""
+        """Call `function` after a delay.
+
+        If `fault` is true, the call is cancelled when the faults end.
+        """
         self.push(self.now_us + delay_us, FAULT if fault else CALL, function)
 
     def fault_first(self, fault: Callable[[], object]) -> None:
@@ -44,7 +51,7 @@ class EventQueue:
         heappush(self.heap, (self.now_us + after_us, self.number(), DELIVER, node, event))
 
     def push(self, at_us: int, kind: int, node: Any, what: Any = None) -> None:
-        """Add any other entry to the queue."""
+        """Add an entry of any kind to the queue, for the virtual time `at_us`."""
         heappush(self.heap, (at_us, self.number(), kind, node, what))
 
     def end_faults(self, latest_us: int) -> None:

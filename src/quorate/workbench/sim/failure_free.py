@@ -14,7 +14,10 @@ from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 def failure_free_run(
     protocol: Protocol, settings: Mapping[str, object] = {}
 ) -> tuple[World, Trace]:
-    """A run without failures in which messages take 1 ms, up to its last output."""
+    """Simulate a run without failures, and return its world and its trace.
+
+    Every message takes 1 ms, and the trace ends with the last output.
+    """
     chosen = {**protocol.failure_free, **settings}
     world = build_world(protocol.name, settings=chosen)
     header = Header(protocol=protocol.name, settings=chosen, executor="sim")
@@ -30,6 +33,6 @@ def failure_free_run(
 
 
 def failure_free_diagram(protocol: Protocol, settings: Mapping[str, object] = {}) -> SpaceTime:
-    """The space-time diagram of the failure-free run."""
+    """Return the space-time diagram of the failure-free run."""
     world, trace = failure_free_run(protocol, settings)
     return build_diagram(trace, world.processes)

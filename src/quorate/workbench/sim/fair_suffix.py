@@ -29,7 +29,7 @@ from quorate.workbench.traces.step_descriptions import role_of
 
 
 class Lost(NamedTuple):
-    """What is lost for good: messages, by their origin, and nodes."""
+    """The messages that never arrive, identified by origin, and the nodes that never restart."""
 
     messages: frozenset[Ref] = frozenset()
     nodes: frozenset[NodeId] = frozenset()
@@ -42,10 +42,11 @@ STEPS_MAX = 100_000
 def comes_to_hold(
     world: World, performed: CausalRun, lost: Lost, prop: Property
 ) -> tuple[bool, int]:
-    """Return whether an Eventually property holds permanently once faults cease after this run.
+    """Return whether an Eventually property comes to hold permanently after the faults end.
 
-    Nodes that are down or have not started do start, timers go on, and pending messages arrive,
-    except for what is `lost`. Also returns the number of steps that it took to find out.
+    The run `performed` is continued: nodes that are down or have not started are started, timers
+    keep running, and pending messages arrive, except for the nodes and messages in `lost`. The
+    second result is the number of steps that the continuation took.
     """
     simulation = _continue(world, performed, lost, tracing=False)
 
@@ -59,15 +60,16 @@ def comes_to_hold(
 def fair_suffix(
     world: World, performed: CausalRun, lost: Lost, prop: Property
 ) -> tuple[Record, ...]:
-    """Return the steps after faults cease, up to the last state that violates the property.
+    """Return the steps after the faults end, up to the last state that violates the property.
 
-    They end earlier at a state that may recur forever, if there is one.
+    If the run reaches a state that can recur forever under a fair schedule, the steps end there.
     """
     simulation = _continue(world, performed, lost, tracing=True)
     records = simulation.recorder.records
     failing = 0
     seen: dict[Hashable, int] = {}
     end_us = FAULTS.heal_ms * 1000
+
     while (
         simulation.queue.heap and not simulation.monitor.violated and simulation.steps < STEPS_MAX
     ):
@@ -79,17 +81,21 @@ def fair_suffix(
             if _is_fair(simulation, records[since:]):
                 break
         simulation.run(max(end_us, simulation.queue.heap[0][0]), simulation.steps + 1)
-    # Their causes are numbered from here, not from the beginning of the trace.
+
+    # The causes of these records are removed, because they count steps from the start of the
+    # suffix, and not from the start of the trace.
     failing = failing if prop.holds_in(simulation.monitor.global_state()) else len(records)
     kept = simulation.recorder.finished()[:failing]
     return tuple(msgspec.structs.replace(record, cause=None) for record in kept)
 
 
 def _continue(world: World, performed: CausalRun, lost: Lost, tracing: bool) -> Simulation:
+    """Return a simulation without faults that starts in the final state of `performed`."""
     execution = performed.execution
     simulation = Simulation(with_traitors(world), 0, FAULTS, tracing=tracing)
     for role, output in execution.emitted:
         simulation.monitor.output(role, output)
+
     for node in simulation.nodes:
         process = execution.processes[node.me]
         node.actor = process.actor
@@ -101,12 +107,14 @@ def _continue(world: World, performed: CausalRun, lost: Lost, tracing: bool) -> 
             simulation.do(node, role, SetTimer(timer, after_ms))
         for (role, key), options in process.choices.items():
             simulation.do(node, role, Choose(key, options))
+
     by_name = {node.me: node for node in simulation.nodes}
     missing = {performed.refs[ref] for ref in lost.messages if ref in performed.refs}
     for envelope in execution.waiting:
         if envelope not in missing:
             process, event = execution.arrival(envelope)
             simulation.queue.deliver(by_name[process.initial.me], event, FAULTS.delay_us[1])
+
     for node in simulation.nodes:
         if not execution.processes[node.me].started:
             node.up = True

@@ -1,8 +1,9 @@
-"""The fault budget: which nodes may be lost for good while the properties can still hold.
+"""The fault budget, which decides whether a node may be lost permanently.
 
-A permanent fault (a node that never returns, an unreadable disk) happens only if a quorum remains.
-Otherwise every run would fail, which would show nothing. The quorum systems in the actors' fields
-say which nodes that leaves. Traitors count as lost, because nobody can rely on them.
+A permanent fault, such as a node that never restarts or an unreadable disk, happens only if a
+quorum remains. Otherwise every run would fail, which would show nothing. The quorums are read from
+the quorum systems in the actors' fields. Traitors count as lost, because nobody can rely on them.
+
 Source: TigerBeetle, ClusterFaultAtlas of its simulator (src/testing/storage.zig).
 """
 
@@ -36,7 +37,7 @@ class FaultBudget:
         )
         self._lost: frozenset[NodeId] = frozenset()
         self._bounded = faults.survivable
-        # In a graph, a node may be the only way between others.
+        # Unless all nodes are linked directly, a node may be on the only route between two others.
         self._sparing = self._bounded and faults.topology != FULL
 
     @property
@@ -63,7 +64,7 @@ class FaultBudget:
         gone = {role.me: type(role) for process in lost for role in self._roles[process]}
         members = {node for system in self._quorums for node in system.nodes}
         if any(not members & {role.me for role in self._roles[process]} for process in lost):
-            return False  # it is in no quorum system, so perhaps no other node can replace it
+            return False  # a node outside every quorum system may be irreplaceable
         left = {
             type(role) for name, roles in self._roles.items() if name not in lost for role in roles
         }

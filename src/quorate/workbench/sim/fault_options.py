@@ -25,9 +25,9 @@ class WhenFull(enum.Enum):
 
 
 def compatible_with(settings: dict[str, Any], synchronous: bool = False) -> dict[str, Any]:
-    """Values for settings that would contradict the given ones if they were drawn.
+    """Return fixed values for the settings that could contradict `settings` if drawn at random.
 
-    `synchronous`: whether the world is.
+    `synchronous` says whether the world is synchronous.
     """
     given = {name: format_setting(value) for name, value in settings.items()}
     compatible: dict[str, Any] = {}
@@ -37,13 +37,13 @@ def compatible_with(settings: dict[str, Any], synchronous: bool = False) -> dict
         compatible |= {"delay": 0.0, "slow_nodes": 0, "pause_rate": 0.0}
     if given.get("strobe_ms", "0") != "0":
         compatible |= {"drift_ppm": 0, "skew_ms": 0, "disk_us": 0}
-        if synchronous:  # what is sent in a round arrives in it
+        if synchronous:  # a message must arrive in the round in which it was sent
             compatible |= {"delay_us": (0, 900)}
     return compatible
 
 
 def format_setting(value: object) -> str:
-    """A setting as written on the command line."""
+    """Return a setting as written on the command line."""
     if isinstance(value, tuple):
         return ",".join(map(format_setting, value))
     return str(value.value if isinstance(value, enum.Enum) else value)

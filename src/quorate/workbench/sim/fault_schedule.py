@@ -1,7 +1,8 @@
-"""Scenarios: which nodes suffer which faults, and when, as data.
+"""Scenarios, which describe as data which nodes suffer which faults, and when.
 
-A scenario is a list of acts, in order. An act waits for its time and then, if it names a class of
-message, until one arrives. So it can hit the leader without knowing in advance which node leads.
+A scenario is an ordered list of acts. An act waits for its time. If it names a class of message, it
+then also waits until such a message arrives. An act can therefore hit the leader without knowing in
+advance which node leads.
 """
 
 from __future__ import annotations
@@ -28,19 +29,24 @@ class Action(enum.StrEnum):
     PARTITION = "partition"  # no message passes between `sides`
     HEAL = "heal"  # all links work again
     CRASH = "crash"  # `nodes` lose what is not on disk, and stay down until the end of all faults
-    RESTART = "restart"  # they restart earlier
-    STOP = "stop"  # they crash and never return
-    PAUSE = "pause"  # they handle nothing
-    RESUME = "resume"  # they catch up on everything, in order
+    RESTART = "restart"  # `nodes` restart now, before the faults end
+    STOP = "stop"  # `nodes` crash and never restart
+    PAUSE = "pause"  # `nodes` stop handling events
+    RESUME = "resume"  # `nodes` handle the events that they have missed, in order
     SAY = "say"  # nothing happens, except for `says`
 
 
 class Act(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Does something to nodes, at `at_ms` or later.
+    """One event of a scenario, such as a crash or a partition.
 
-    If `once` names a class of message, the act then waits until one arrives. "sender" and
-    "receiver" are the nodes of that message. "rest" on a side stands for all nodes that are on no
-    side. `says`: a narrator's comment, in which {nodes} stands for the nodes.
+    Attributes:
+        do: What happens.
+        at_ms: The earliest virtual time at which the act happens.
+        once: The name of a message class. If set, the act also waits until such a message arrives,
+            and the names "sender" and "receiver" stand for the nodes of that message.
+        nodes: The nodes that the act affects.
+        sides: The sides of a partition. The name "rest" stands for all nodes that are on no side.
+        says: A comment for the reader of the trace, in which {nodes} stands for the nodes.
     """
 
     do: Action
@@ -52,11 +58,16 @@ class Act(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True)
 
 
 class Scenario(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Acts, with the settings of the world and of the faults.
+    """A sequence of acts, with the settings under which they run.
 
-    All faults end after `unsafe_ms`. `shows`: the point of the scenario. `violates`: the property
-    that it should break, if any; with the settings `instead`, nothing breaks. `finds`: the results
-    of a search over all runs.
+    Attributes:
+        name: The name of the scenario.
+        shows: What the scenario demonstrates.
+        settings: The settings of the world and of the faults. All faults end after `unsafe_ms`.
+        acts: The acts, in order.
+        violates: The name of the property that the scenario should violate, if any.
+        instead: Other settings, with which no property is violated.
+        finds: The results of a search over all runs.
     """
 
     name: str
@@ -81,9 +92,10 @@ def read_scenario(path: Path) -> Scenario:
 
 
 def conduct(simulation: Simulation, acts: tuple[Act, ...], until_us: int, steps_max: int) -> None:
-    """Run until a virtual time, with each act in its turn."""
+    """Run a simulation until the virtual time `until_us`, and perform the acts in order."""
     for act in acts:
         _reject_unknown(simulation, act)
+
     for act in acts:
         at_us = max(min(act.at_ms * 1000, until_us), simulation.now_us)
         simulation.run(at_us, steps_max)
@@ -98,6 +110,7 @@ def conduct(simulation: Simulation, acts: tuple[Act, ...], until_us: int, steps_
                 )
                 break
         _perform(simulation, act, arrival)
+
     simulation.run(until_us, steps_max)
 
 
@@ -122,10 +135,12 @@ def _perform(simulation: Simulation, act: Act, arrival: Record | None) -> None:
     if arrival is not None:
         index_of[SENDER] = simulation.hosts[core(arrival.event).src].index
         index_of[RECEIVER] = index_of[arrival.node]
+
     if act.says:
         names = [simulation.nodes[index_of[name]].me for name in act.nodes]
         text = act.says.replace("{nodes}", " and ".join(names))
         simulation.nemesis.notes.append(Note(simulation.now_us, text))
+
     if act.do is Action.PARTITION:
         sides = [[index_of[name] for name in side if name != "rest"] for side in act.sides]
         rest = [i for i in range(len(simulation.nodes)) if not any(i in side for side in sides)]
@@ -134,13 +149,14 @@ def _perform(simulation: Simulation, act: Act, arrival: Record | None) -> None:
         simulation.nemesis.set_cut(split(*sides))
     elif act.do is Action.HEAL:
         simulation.nemesis.set_cut(frozenset())
+
     for name in act.nodes:
         node = simulation.nodes[index_of[name]]
         if act.do is Action.STOP:
             simulation.fault_budget.lose(node)
         if act.do in (Action.CRASH, Action.STOP) and node.up:
             simulation.crash(node)
-            node.incarnation += 1  # so that it does not come back by itself
+            node.incarnation += 1  # cancels the restart that the nemesis has scheduled
         elif act.do is Action.RESTART:
             simulation.restart(node)
         elif act.do is Action.PAUSE:
@@ -158,6 +174,7 @@ def _reject_unknown(simulation: Simulation, act: Act) -> None:
         )
     if act.do not in (Action.PARTITION, Action.HEAL, Action.SAY) and not act.nodes:
         raise UsageError(f'{what} must name at least one node: write nodes = ["n1"]')
+
     known = [node.me for node in simulation.nodes]
     sides = {name for side in act.sides for name in side} - {"rest"}
     roles = {SENDER, RECEIVER} if act.once else set()

@@ -1,4 +1,4 @@
-"""Runs without randomness: each fault happens at the step or the message that it names.
+"""Scripted runs, which use no randomness: each fault names the step or message that it hits.
 
 Messages take 1 ms, and a given timer of a node takes the same time in every run. So two runs are
 the same up to the first fault in which they differ.
@@ -55,9 +55,9 @@ HEADER = Header(protocol="", executor="sim")
 
 
 class Moment(msgspec.Struct, frozen=True, kw_only=True):
-    """The `nth` time that something happens at a node.
+    """The step in which a node handles a given event for the `nth` time.
 
-    `event`: the class of a message that arrives, the name of a timer, or "start".
+    `event` is the name of a message class, of a timer or of a choice, or "start".
     """
 
     node: NodeId
@@ -66,11 +66,14 @@ class Moment(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Crash(msgspec.Struct, frozen=True, kw_only=True):
-    """A crash of a node at a given step.
+    """A crash of a node at a given step. By default, the node crashes right after the step.
 
-    It happens within the step, after `sent` sends; after the whole step if that is None; or
-    `before` it. The node restarts after `restart_ms` (None: never), with an empty disk if
-    `loses_disk`.
+    Attributes:
+        at: The step.
+        sent: If set, the node crashes within the step, after this many sends.
+        before: Whether the node crashes just before the step instead.
+        restart_ms: How long the node is down. With None, it never restarts.
+        loses_disk: Whether the node restarts with an empty disk.
     """
 
     at: Moment
@@ -81,18 +84,26 @@ class Crash(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Pause(msgspec.Struct, frozen=True, kw_only=True):
-    """After that step, the node handles nothing for a while; then it catches up, in order."""
+    """A pause of a node after the step `at`.
+
+    Afterwards, the node handles the events that it has missed, in order.
+    """
 
     at: Moment
     pause_ms: int
 
 
 class Delivery(msgspec.Struct, frozen=True, kw_only=True):
-    """When messages arrive, in ms after they were sent: () means never, (1, 1) twice.
+    """A rule that delays, drops or duplicates messages. The first matching rule applies.
 
-    Applies to messages of a class, from a role, and to a role ("": any), or only to the `nth` of
-    these (0: all). The first one that fits a message applies. `in_order`: later messages between
-    the same two roles do not overtake it.
+    Attributes:
+        arrives_ms: The delay of each copy. With (), the message is lost; with (1, 1), it arrives
+            twice.
+        message: The name of the message class to match, or "" for any.
+        src: The sending role to match, or "" for any.
+        to: The receiving role to match, or "" for any.
+        nth: Which of the matching messages is affected, counted from 1, or 0 for all of them.
+        in_order: Whether later messages between the same two roles wait for the affected message.
     """
 
     arrives_ms: tuple[int, ...]
@@ -104,10 +115,11 @@ class Delivery(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Partition(msgspec.Struct, frozen=True, kw_only=True):
-    """A partition between the roles of one `side` and all others.
+    """A partition between the roles in `side` and all other roles.
 
-    It loses what is sent between `since_ms` and `until_ms` (0: forever), in both directions; if
-    `one_way`, only what `side` sends.
+    Messages that cross the partition are lost if they are sent between `since_ms` and `until_ms`.
+    If `until_ms` is 0, the partition never ends. If `one_way` is true, only the messages from
+    `side` are lost.
     """
 
     side: frozenset[NodeId]
@@ -126,10 +138,14 @@ Fault = Crash | Pause | Delivery | Partition | GrowingDelay
 
 
 class ScriptedRun(msgspec.Struct, frozen=True):
-    """The result of a run: its trace, its monitor, and when a state last changed.
+    """The result of a scripted run.
 
-    `steps`: each step taken, with its number of sends. `messages`: each message sent, as the
-    Delivery that names it.
+    Attributes:
+        trace: The record of every step.
+        monitor: The monitor, which knows the outputs and the violated properties.
+        changed_ms: The virtual time at which the state of a node last changed.
+        steps: Each step that was taken, with the number of messages that it sent.
+        messages: For each message that was sent, a `Delivery` that matches only that message.
     """
 
     trace: Trace
@@ -155,11 +171,13 @@ def run_scripted(
             "a fault script requires a world without Timed actors, whose clocks would have to be "
             "random"
         )
+
     run = _Run(world, tuple(faults))
     run.run(until_ms)
     idle = [fault for fault in run.faults if fault not in run.struck]
     if idle:
         raise UsageError(f"fault was never triggered: {idle[0]}")
+
     trace = Trace(header, tuple(run.records))
     return ScriptedRun(
         trace, run.execution.monitor, run.changed_ms, tuple(run.steps), tuple(run.messages)
@@ -167,7 +185,11 @@ def run_scripted(
 
 
 class _Run:
-    """One run. Entries of the heap: (ms, number, node, event, cause); event None is a restart."""
+    """The state of a scripted run.
+
+    Each entry of the heap holds a time in ms, a sequence number, a node, an event, and the index of
+    the step that sent the event's message, if any.
+    """
 
     def __init__(self, world: World, faults: tuple[Fault, ...]) -> None:
         self.execution = Execution(world)
@@ -200,6 +222,7 @@ class _Run:
                     if entry == number:
                         self._due[timer] = later
                 continue
+
             self._now_ms = at_ms
             if self._is_possible(number, node, event):
                 self._take(node, event, cause)
@@ -207,7 +230,7 @@ class _Run:
                 self._lose(node, event, cause)
 
     def _lose(self, node: NodeId, event: Event, cause: int | None) -> None:
-        """Record that a message from the step `cause` never reaches a node, if `event` is one."""
+        """If `event` is the arrival of a message, mark it as lost in the sending step `cause`."""
         if cause is not None and isinstance(received := core(event), Receive):
             self.records[cause] = self.records[cause].losing(role_of(event, node), received.msg)
 
@@ -230,6 +253,7 @@ class _Run:
         moment = msgspec.structs.replace(same, nth=self._taken[same])
         struck = [f for f in self.faults if isinstance(f, Crash | Pause) and f.at == moment]
         self.struck.update(struck)
+
         fault = next((fault for fault in struck if isinstance(fault, Crash)), None)
         if fault is None or (fault.sent is None and not fault.before):
             step = self._happen(node, event, cause)
@@ -242,6 +266,7 @@ class _Run:
             self._crash(
                 node, fault, events.Crash(during, fault.sent or 0), cause if during else None
             )
+
         for triggered in struck:
             if isinstance(triggered, Pause):
                 self._paused_until_ms[node] = self._now_ms + triggered.pause_ms
@@ -306,10 +331,12 @@ class _Run:
         self.messages.append(
             Delivery(arrives_ms=(DELAY_MS,), message=kind, src=src, to=to, nth=nth)
         )
+
         cuts = [f for f in self.faults if isinstance(f, Partition) and self._is_cut(f, src, to)]
         if cuts:
             self.struck.update(cuts)
             return ()
+
         for fault in self.faults:
             if isinstance(fault, Delivery) and _fits(fault, kind, src, to):
                 self._fitted[fault] += 1
@@ -318,6 +345,7 @@ class _Run:
                     if fault.in_order:
                         self._held_ms[src, to] = self._now_ms + max(fault.arrives_ms, default=0)
                     return fault.arrives_ms
+
         growing = [fault for fault in self.faults if isinstance(fault, GrowingDelay)]
         self.struck.update(growing)
         return (DELAY_MS + int(self._now_ms * sum(fault.times for fault in growing)),)

@@ -93,20 +93,23 @@ def _undelivered(entries: CausalTrace, sent: list[Sent]) -> list[Sent]:
 
 
 def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bool:
-    """Whether the violation needs this loss, that is, disappears if the message arrives.
+    """Return whether the violation disappears if the message `lost` arrives after all.
 
-    Losses are not tried for an Eventually property, because the shrinker has done that.
+    For an Eventually property the result is always True, because the shrinker has already tried to
+    deliver each lost message.
     """
     kinds = {prop.name: prop.kind for prop in world.properties}
     name = trace.header.violated or ""
     if not name or kinds.get(name) is Kind.EVENTUALLY:
         return True
+
     performed = perform(world, entries[: lost.step], "")
     node, event = performed.execution.arrival(performed.refs[lost.ref])
     later = range(lost.step, len(entries))
     at = next(i for i in later if entries[i].node == lost.target)
     event = _on_its_clock(event, lost.target, (*entries[at:], *reversed(entries[:at])))
     arrival = CausalEntry(len(entries), entries[at].at_us, node.initial.me, event, lost.ref)
+
     again = perform(world, (*entries[:at], arrival, *entries[at:]), violation_kind(name))
     if kinds.get(name) is Kind.AT_REST and again.execution.at_rest():
         again.execution.monitor.check_at_rest()
@@ -114,14 +117,14 @@ def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bo
 
 
 def _on_its_clock(event: Event, node: NodeId, near: CausalTrace) -> Event:
-    """`event` with the approximate time on the node's clock, if it has one."""
+    """Add the nearest known reading of the node's clock to `event`, if the node has a clock."""
     events = (entry.event for entry in near if entry.node == node)
     known = next((timed.at_ms for timed in events if isinstance(timed, At)), None)
     return event if known is None else At(known, event)
 
 
 def _dropped(missed: list[Sent], sent: list[Sent]) -> Iterable[str]:
-    """Links that delivered nothing, and single messages that were lost."""
+    """Describe the links that delivered nothing, and then the other messages that were lost."""
     links = {(message.source, message.target) for message in sent if message.arrivals}
     cut: dict[NodeId, set[NodeId]] = {}
     for message in missed:
@@ -138,7 +141,7 @@ def _dropped(missed: list[Sent], sent: list[Sent]) -> Iterable[str]:
 
 
 def _delayed(sent: list[Sent]) -> Iterable[str]:
-    """Messages that were overtaken by one that a later step sent on the same link."""
+    """Describe each message that was overtaken on its link by a message from a later step."""
     newest: dict[tuple[NodeId, NodeId], int] = {}  # for each link, the latest step heard of so far
     late: set[Ref] = set()
     arrived = [message for message in sent if message.arrivals]

@@ -152,6 +152,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
             elif value < 0 or (name in PROBABILITIES and value > 1):
                 most = "between 0 and 1" if name in PROBABILITIES else "at least 0"
                 raise UsageError(f"{name} must be {most}, got {value}")
+
         if self.drift_ppm >= 1_000_000:
             raise UsageError(f"drift_ppm must be below 1000000, got {self.drift_ppm}")
         if not self.partition_shapes:

@@ -15,7 +15,10 @@ from quorate.workbench.sim.event_queue import FIRE
 
 SLICE_US = 1_000_000
 STEPS_MIN = 50
-"""The fewest steps for which properties must hold; a token may take that long to come round."""
+"""The fewest steps for which the properties must hold.
+
+A token may need that many to go round a ring.
+"""
 AWAITED_MAX = 1_000
 """The most steps for which to wait for pending events; a timer may be set far in the future."""
 
@@ -27,11 +30,14 @@ def settle(
     for_us: int,
     steps_max: int,
 ) -> str | None:
-    """Run until all properties hold for good; `unmet` returns the name of one that fails now.
+    """Run until all properties have held for long enough to count as permanently true.
 
-    Returns None, or the name of a property that still fails `for_us` after `until_us`, not counting
-    time in which all hold or nothing happens. Ends early at a violation, or if nothing is left to
-    happen.
+    `unmet` returns the name of a property that is false at the moment, or None.
+
+    Returns None on success. Otherwise returns the name of a property that is still false `for_us`
+    microseconds after the time `until_us`. Periods in which all properties hold, or in which
+    nothing happens, do not count towards that limit. The run also ends at a violation, at
+    `steps_max`, or when no event is pending.
     """
     steps = simulation.steps
     now_us = simulation.now_us
@@ -42,6 +48,7 @@ def settle(
             least = (simulation.steps - steps) // 2, (simulation.now_us - now_us) // 2
             waiting = _run_while_all_hold(simulation, unmet, least, for_us, steps_max)
             until_us = max(until_us, simulation.now_us)
+
         over = left_us <= 0 or simulation.steps >= steps_max or not simulation.queue.heap
         if waiting is None or over or simulation.monitor.violated:
             return waiting
@@ -57,15 +64,17 @@ def _run_while_all_hold(
     for_us: int,
     steps_max: int,
 ) -> str | None:
-    """Run while all properties hold. Returns the name of the first that fails, if any.
+    """Run while all properties hold, and return the name of the first that becomes false.
 
-    Returns None once they have held for long enough, at least for `least` (steps, µs).
+    Returns None once the properties have held for long enough. `least` is the minimum, as a number
+    of steps and a time in microseconds.
     """
     began = simulation.steps
     began_us = simulation.now_us
     steps = began + max(least[0], STEPS_MIN)
     until_us = began_us + least[1]
     ahead = _pending(simulation)
+
     while (
         simulation.queue.heap and simulation.steps < steps_max and not simulation.monitor.violated
     ):
@@ -75,6 +84,7 @@ def _run_while_all_hold(
                 return None
         if simulation.now_us >= began_us + for_us and simulation.steps >= steps:
             return None
+
         simulation.run(max(began_us + for_us, simulation.queue.heap[0][0]), simulation.steps + 1)
         waiting = unmet()
         if waiting is not None:
@@ -83,6 +93,6 @@ def _run_while_all_hold(
 
 
 def _pending(simulation: Simulation) -> set[int]:
-    """The numbers of all pending events."""
+    """Return the sequence numbers of all pending events."""
     timers = {number for node in simulation.nodes for _, number in node.timers.values()}
     return timers | {number for _, number, kind, *_ in simulation.queue.heap if kind != FIRE}

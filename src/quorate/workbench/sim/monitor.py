@@ -1,4 +1,4 @@
-"""Judges a run as it proceeds: which properties broke, and which were seen to hold."""
+"""Checks the properties of a world during a run, and records which are violated or reached."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ NO_DEADLOCK = "links never wait for each other"
 Emitted = tuple[NodeId, Output]
 NO_ACTORS = HiddenActors("")
 CHECK_EACH_UP_TO = 64
-"""Up to this many outputs, each one is a reason to test the Sometimes properties."""
+"""The number of outputs up to which the Sometimes properties are tested after every output."""
 _Grouped = tuple[
     Property,
     Callable[[Output], Hashable],
@@ -48,44 +48,50 @@ def _grouped(prop: Property) -> _Grouped:
 
 
 class Monitor:
-    """Holds the outputs of one run, and judges what a new output or state may have changed.
+    """Holds the outputs of one run, and checks the properties that a step may have affected.
 
-    A property is assumed to depend on outputs alone until it reads actors. All properties are
-    judged after whole steps: after a step, call check_state() if `due`, or if `reads_states` and a
-    state has changed.
+    A property is assumed to depend on outputs alone until it reads an actor. Properties are judged
+    only after whole steps. After each step, call `check_state` if `due` is set, or if
+    `reads_states` is set and the state of a node has changed.
 
-    Properties see what they see in the checker. A node that is down appears as it was before,
-    because to others it is merely slow. A node that has stopped for good is left out.
+    Properties see the same state as in the model checker. A node that is down appears as it was
+    before its crash, because to other nodes it is merely slow. A node that has stopped permanently
+    is left out.
     """
 
     def __init__(self, world: World, actors: Callable[[], Mapping[NodeId, Actor]]) -> None:
         of: dict[Kind, list[Property]] = {kind: [] for kind in Kind}
         for prop in guard_predicates(world.properties):
             of[prop.kind].append(prop)
+
         self._world = world
         self._actors = actors
         self._observers: dict[NodeId, Observer] = {one.me: one for one in world.observers}
         self._outputs: list[Emitted] = []
         self._outputs_tuple: tuple[Emitted, ...] = ()
-        self._emitters: dict[Output, tuple[NodeId, ...]] = {}  # by which nodes
+        self._emitters: dict[Output, tuple[NodeId, ...]] = {}  # the nodes that emitted each output
+
         by_outputs = [prop for prop in of[Kind.ALWAYS] if not prop.reads_actors]
         self._by_node = [_grouped(prop) for prop in by_outputs if prop.nodes]
         self._by_output = [_grouped(prop) for prop in by_outputs if not prop.nodes]
         self._always = [p for p in of[Kind.ALWAYS] if p.reads_actors]
-        self._suspects: list[Property] = []  # did not hold in the middle of a step
+        self._suspects: list[Property] = []  # invariants that were false in the middle of a step
+
         self._unreached = of[Kind.SOMETIMES]
         self._readers = {prop.name for prop in self._unreached if prop.reads_actors}
         self.reads_states = bool(self._always or self._readers)
         self._at_rest = of[Kind.AT_REST]
         self._eventually = of[Kind.EVENTUALLY]
-        self._settled: GlobalState | None = None  # the last state in which all of these held
+        # The last state in which all of `_eventually` held.
+        self._settled: GlobalState | None = None
         self._check_sometimes_at = 0
+
         self.reached: set[str] = set()
-        self.violated: str | None = None  # the first to break
+        self.violated: str | None = None  # the name of the first property that was violated
         self.broken: set[str] = set()
         self.due = False  # an output may have changed a result
-        # Nodes that have not started yet, or went down in the middle of a step. No state of theirs
-        # matches their outputs, so there is none to judge.
+        # The nodes that have not started yet, or that crashed in the middle of a step. Such a node
+        # has no state that matches its outputs, so properties that read actors are not judged.
         self.unsettled = {process.me for process in world.processes}
 
     def fork(self, actors: Callable[[], Mapping[NodeId, Actor]]) -> Monitor:
@@ -103,6 +109,7 @@ class Monitor:
                 self._observers[name] = observer.see(node, output)
             if self.reads_states:
                 self.due = True
+
         try:
             nodes = self._emitters.get(output)
             emitted = (node, output)
@@ -118,6 +125,7 @@ class Monitor:
             return note_repeated_output(self._world, emitted)
         else:
             self._emitters[output] = (*nodes, node)
+
         self._outputs.append(emitted)
         if self.reads_states or (
             self._unreached and len(self._outputs) >= self._check_sometimes_at
@@ -127,7 +135,11 @@ class Monitor:
             self._judge(self._by_node, emitted)
 
     def may_matter(self, output: Output) -> bool:
-        """Guess whether an output matters: not if all invariants on outputs leave it out."""
+        """Guess whether an invariant depends on an output.
+
+        The result is False only if there are invariants on outputs, and the `per` function of each
+        of them returns None for this output.
+        """
         watched = (*self._by_node, *self._by_output)
         return not watched or any(per(output) is not None for _, per, _, _ in watched)
 
@@ -170,7 +182,7 @@ class Monitor:
         self.check_sometimes()
 
     def fail(self, node: NodeId, error: Exception) -> None:
-        """Record that a node's step raised an error, a violation. Raises it if a UsageError."""
+        """Record an exception from a node's step as a violation. A UsageError is raised instead."""
         if isinstance(error, UsageError):
             raise error
         self._violate(f"no step fails ({node}: {type(error).__name__}: {error})")
@@ -185,7 +197,7 @@ class Monitor:
             self.unsettled.add(node)
 
     def check_state(self) -> None:
-        """Judge what a finished step may have changed."""
+        """Check the properties whose results the last step may have changed."""
         judged = [*self._suspects, *(() if self.unsettled else self._always)]
         self.due = False
         self._suspects = []
@@ -211,7 +223,7 @@ class Monitor:
         self.reads_states = bool(self._always or self._readers)
 
     def _is_reached(self, prop: Property, state: GlobalState) -> bool:
-        """Whether a Sometimes property holds. Also notes whether it reads actors."""
+        """Return whether a Sometimes property holds. Also notes whether it reads actors."""
         if prop.name not in self._readers:
             try:
                 return prop.holds_in(GlobalState(NO_ACTORS, state.emitted))
@@ -220,7 +232,7 @@ class Monitor:
         return not self.unsettled and prop.holds_in(state)
 
     def unmet_eventually(self) -> str | None:
-        """The first Eventually property that does not hold now, if any."""
+        """Return the name of the first Eventually property that is false now, or None."""
         state = self.global_state()
         if state == self._settled:
             return None
@@ -231,21 +243,21 @@ class Monitor:
         return unmet
 
     def check_at_rest(self) -> None:
-        """Judge the AtRest properties: nothing more can happen."""
+        """Check the AtRest properties. Call this only when nothing more can happen."""
         state = self.global_state()
         for prop in self._at_rest:
             if not prop.holds_in(state):
                 self._violate(prop.name)
 
     def check_at_end(self, name: str | None) -> None:
-        """Judge the property of that name, which did not hold at the end of the recorded run."""
+        """Check the AtRest or Eventually property `name` in the final state of a replayed run."""
         state = self.global_state()
         for prop in (*self._at_rest, *self._eventually):
             if prop.name == name and not prop.holds_in(state):
                 self._violate(prop.name)
 
     def global_state(self) -> GlobalState:
-        """What properties see of the run so far."""
+        """Return the state that properties see: the actors, and all outputs so far."""
         if len(self._outputs_tuple) < len(self._outputs):
             self._outputs_tuple = tuple(self._outputs)
         return GlobalState(LiveActors({**self._actors(), **self._observers}), self._outputs_tuple)

@@ -44,7 +44,7 @@ class Nemesis:
             node.lag_us = self._draw.randint(*self._faults.lag_us)
 
     def plan_stops(self) -> None:
-        """Choose the nodes that stop for good, and the step of each, possibly its first."""
+        """Choose the nodes that will stop permanently, and the step at which each will stop."""
         nodes = self._simulation.nodes
         for node in self._draw.sample(nodes, min(self._faults.stop_points, len(nodes))):
             node.steps_to_crash = self._draw.randint(1, self._faults.stop_within)
@@ -56,7 +56,7 @@ class Nemesis:
         candidates = [node for node in nodes if node.may_fail and not node.steps_to_crash]
         for node in self._draw.sample(candidates, min(self._faults.crash_points, len(candidates))):
             node.steps_to_crash = self._draw.randint(0, self._faults.crash_within)
-            if not node.steps_to_crash:  # it has started already
+            if not node.steps_to_crash:  # the node has already taken its first step
                 self._crash_as_planned(node)
         self._repeat(self._faults.crash_rate, self._crash)
         self._repeat(self._faults.stop_rate, self._stop)
@@ -96,16 +96,15 @@ class Nemesis:
                 simulation.restart(node)
 
     def crashed(self, node: SimNode) -> None:
-        """Schedule the restart of a node that crashed, unless it is gone for good."""
+        """Schedule the restart of a node that has crashed, unless it has stopped permanently."""
         if node.gone:
             return
         down_us = 0 if self._healed else self._draw.randint(*self._faults.down_ms) * 1000
         incarnation = node.incarnation
 
         def restart() -> None:
-            if (
-                node.incarnation == incarnation and not node.gone
-            ):  # and nothing else has restarted it
+            # If the incarnation has changed, this restart belongs to an earlier crash.
+            if node.incarnation == incarnation and not node.gone:
                 self._simulation.restart(node)
 
         self._queue.after(down_us, restart, not self._healed)
@@ -159,7 +158,7 @@ class Nemesis:
                 self._queue.fault_first(partial(self.crash_if, node, node.incarnation))
 
     def _crash_as_planned(self, node: SimNode) -> None:
-        """Crash a node within this step or right after it; it may crash as early again."""
+        """Crash a node within this step or right after it, and perhaps plan its next crash."""
         again = self._draw.randint(0, 1) and self._faults.crash_again
         steps = self._draw.randint(1, self._faults.crash_within)
         node.steps_to_crash = steps if again else 0
@@ -169,7 +168,7 @@ class Nemesis:
             self._queue.fault_first(partial(self.crash_if, node, node.incarnation))
 
     def crash_if(self, node: SimNode, incarnation: int) -> None:
-        """Crash a node if it is awake and has not crashed since."""
+        """Crash a node if it is awake and still in the given incarnation."""
         if node.awake and node.incarnation == incarnation:
             self._simulation.crash(node)
 

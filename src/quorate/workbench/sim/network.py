@@ -22,21 +22,22 @@ TAIL = 1.2
 
 
 class Links:
-    """A link from every node to every other.
+    """A link from every node to every other node.
 
-    `open`: messages only take a delay drawn evenly from the range. The simulation then schedules
-    them itself, which saves a call.
+    `open` is true if the links do nothing but delay each message by a uniformly random time. The
+    engine then schedules deliveries itself, which saves a call for each message.
     """
 
     def __init__(self, simulation: Engine, draw: Callable[[], float]) -> None:
         self._simulation = simulation
         self._queue = simulation.queue
         self._draw = draw
-        self._arrivals_us: dict[Hashable, int] = {}  # by FIFO link, of its latest message
+        # When the latest message of each FIFO link arrives.
+        self._arrivals_us: dict[Hashable, int] = {}
         self.set(simulation.faults)
 
     def set(self, faults: Faults) -> None:
-        """Follow `faults` from now on."""
+        """Apply the network settings of `faults` to all messages from now on."""
         self._faults = faults
         self._least, most = faults.delay_us
         self._span = most - self._least + 1
@@ -54,7 +55,7 @@ class Links:
             self._queue.deliver(target, event, self._in_order(target, event, delay_us))
 
     def hastened(self, latest_us: int) -> None:
-        """Note that the queue now delivers all messages in flight by `latest_us`."""
+        """Cap the recorded arrival times at `latest_us`, as the queue does when faults end."""
         for link, at_us in self._arrivals_us.items():
             self._arrivals_us[link] = min(at_us, latest_us)
 

@@ -12,7 +12,7 @@ from quorate.workbench.sim.disk import SimDisk
 
 ENDLESS = "it sends to itself without end"
 
-Armed = tuple[NodeId, Timer]  # by which role
+Armed = tuple[NodeId, Timer]  # a timer, with the role that set it
 Due = tuple[int, int]  # time in µs, sequence number
 
 
@@ -60,22 +60,23 @@ class SimNode(NodeState):
         self.handle: Callable[[Any, Event], tuple[Any, Any]] = type(initial).step
         self.clock_rate = 1.0
         self.skew_us = 0
-        self.lag_us = 0  # how late it handles each event
+        self.lag_us = 0  # how late the node handles each event
         self.up = True
         self.awake = True
-        self.visible = initial  # as others know it: before a crash, or before steps yet unheard
-        self.gone = False  # it never returns once it is down
+        # The actor as other nodes know it, that is, after the last step whose effects have left.
+        self.visible = initial
+        self.gone = False  # whether the node stays down once it has crashed
         self.steps_to_crash = 0  # steps until its planned crash; 0: none is planned
-        self.will_stop = False  # it does not return from its planned crash
-        self.disk: SimDisk | None = None  # only if its bytes matter
-        self.disk_full = False  # its disk is full
-        self.disk_error = False  # its next forced write fails
+        self.will_stop = False  # whether the planned crash is permanent
+        self.disk: SimDisk | None = None  # only set if faults may damage the log
+        self.disk_full = False
+        self.disk_error = False  # whether the next forced write fails
         self.incarnation = 0
 
     def log_nothing(self) -> None:
         """Do not work out what each step must write, because this node will never crash."""
         plan = plan_of(type(self.initial))
-        if self.handle is plan.step:  # adversaries and processes have their own
+        if self.handle is plan.step:  # adversaries and processes have their own step functions
             self.handle = plan.step_unlogged
 
     def verify_values(self, round_trip: RoundTrip) -> None:
@@ -91,9 +92,9 @@ class SimNode(NodeState):
 
     def forget(self) -> None:
         super().forget()
-        self.crash_pending = False  # it will crash within its next step
+        self.crash_pending = False  # whether the node will crash within its next step
         self.blocked = False  # not awake, because a full link blocks its sends
-        self.crashing = False  # it crashes as soon as its writes are on disk
+        self.crashing = False  # whether the node crashes as soon as its writes are on disk
         self.queued_timers: dict[Armed, Due] = {}  # each timer's entry in the queue
         self.local: deque[Event] = deque()  # messages to itself, which come first
         self.backlog: list[tuple[Any, ...]] = []  # entries that came while it was paused
@@ -115,7 +116,11 @@ class SimNode(NodeState):
         return True
 
     def postponed(self, timer: Armed, number: int) -> Due | None:
-        """Handle a timer's entry. Returns the new time if the timer was armed again since."""
+        """Return the new deadline of a timer that was set again after entry `number` was queued.
+
+        Call this when the entry leaves the queue. Returns None if the entry need not be queued
+        again.
+        """
         if self.queued_timers.get(timer, (0, 0))[1] != number:
             return None
         due: Due | None = self.timers.get(timer)
@@ -126,7 +131,7 @@ class SimNode(NodeState):
         return due
 
     def clock_ms(self, now_us: int) -> int:
-        """The time on this node's own clock."""
+        """Return the time on this node's own clock."""
         return int(now_us * self.clock_rate + self.skew_us) // 1000
 
     def settle(self, now_us: int) -> None:

@@ -24,7 +24,7 @@ R = TypeVar("R")
 
 CONNECT_S = 5
 AHEAD = 64
-"""How many pieces of work are handed out at a time; few, so that the work can end soon."""
+"""The most pieces of work that are submitted ahead. A small number keeps cancellation quick."""
 
 _failed_executors: WeakSet[Executor] = WeakSet()
 """The executors about which the user has been warned."""

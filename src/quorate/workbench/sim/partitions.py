@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from itertools import combinations
 
 Cut = frozenset[tuple[int, int]]
-"""Links from one node to another."""
+"""The links that a partition cuts, each as the indices of its sender and its receiver."""
 
 
 class Shape(enum.Enum):
@@ -26,7 +26,7 @@ class Shape(enum.Enum):
 
 
 def draw_cut(shape: Shape, count: int, draw: random.Random) -> Cut:
-    """A random partition of `count` nodes in that shape."""
+    """Return a random partition of `count` nodes in that shape."""
     if shape is Shape.PARTIAL:
         return both_ways(pair for pair in combinations(range(count), 2) if draw.random() < 0.5)
     if shape is Shape.RING:
@@ -40,7 +40,10 @@ def draw_cut(shape: Shape, count: int, draw: random.Random) -> Cut:
 
 
 def ring(order: list[int]) -> Cut:
-    """Nodes in a circle, each of which reaches only its nearest neighbours, a bare majority."""
+    """Return a partition in which the nodes form a circle and reach only their neighbours.
+
+    Each node reaches just enough neighbours on both sides to form a majority with them.
+    """
     count = len(order)
     reach = (count // 2 + 1) // 2  # neighbours on either side; with the node itself, a majority
     return both_ways(
@@ -56,9 +59,10 @@ def split(*groups: list[int]) -> Cut:
 
 
 def describe_cut(names: list[str], cut: Cut) -> str:
-    """A partition in words: its sides if it has any, otherwise the links that are cut."""
+    """Describe a partition by its sides or, if it has no clear sides, by the links that it cuts."""
     if not cut:
         return "all links work again"
+
     sides: list[list[int]] = []
     for node in range(len(names)):
         side = next((s for s in sides if (s[0], node) not in cut and (node, s[0]) not in cut), None)
@@ -66,6 +70,7 @@ def describe_cut(names: list[str], cut: Cut) -> str:
             sides.append([node])
         else:
             side.append(node)
+
     if cut == split(*sides):
         return "partition: " + " | ".join(" ".join(names[n] for n in side) for side in sides)
     links = []
@@ -77,6 +82,6 @@ def describe_cut(names: list[str], cut: Cut) -> str:
 
 
 def both_ways(pairs: Iterable[tuple[int, int]]) -> Cut:
-    """Links in both directions."""
+    """Return the links between these pairs of nodes, in both directions."""
     there = frozenset(pairs)
     return there | {(b, a) for a, b in there}

@@ -1,4 +1,4 @@
-"""Probes, which test a decision at once (ADR 97).
+"""Probes, which test whether a decision is durable as soon as a node makes it (ADR 97).
 
 A walk that has made a bad decision would also have to contradict it by chance. So the walk is
 forked when a node decides, and each quorum without that node continues alone, under each of its
@@ -33,7 +33,10 @@ RESTART = 0.4
 LATE_MESSAGES = 0.4
 """The probability that some old messages reach the quorum first."""
 LATE_RESPONSES = 0.5
-"""Otherwise, the probability that the leader gets its oldest messages after its timeouts."""
+"""The probability that the leader gets its oldest messages after each of its timeouts.
+
+This applies only to probes in which no old messages reach the quorum first.
+"""
 DELAY = 0.6
 """The probability that time passes first, in a world with clocks."""
 RESUMPTION = 0.5
@@ -49,7 +52,10 @@ class _Decision(NamedTuple):
 
 
 class Prober:
-    """Notices the decisions of a walk, and probes them. The walk adopts a probe that fails."""
+    """Detects the decisions in a walk, and probes them.
+
+    If a probe violates an invariant, the walk takes over the steps of that probe.
+    """
 
     def __init__(self, walk: Walk, leaders: Sequence[NodeId], clients: Sequence[NodeId]) -> None:
         self._walk = walk
@@ -75,12 +81,13 @@ class Prober:
             self._checkpoint = self._walk.fork(STEPS_MAX)
 
     def probe(self, leader: NodeId) -> bool:
-        """Probe the decisions since the last call together. Returns whether there were any."""
+        """Probe one of the decisions since the last call. Returns whether there were any."""
         walk = self._walk
         checkpoint, self._checkpoint = self._checkpoint, None
         decisions = self._read_steps(leader)
         if not decisions or walk.violated:
             return False
+
         decision = walk.draw.choice(decisions)
         rivals = list(self._rivals(decision.node))
         for rival, quorum in walk.draw.sample(rivals, min(len(rivals), PROBES_MAX)):
@@ -151,6 +158,7 @@ class _Probe:
         clients = walk.draw.sample(clients, len(clients))
         if not decision.is_result:
             clients = clients[:1]
+
         self._disturb()
         has_decided = self._serve(clients) if clients else self._lead(decision.output_type)
         if has_decided:
@@ -195,7 +203,10 @@ class _Probe:
             self._walk.crash(node)
 
     def _serve(self, clients: Sequence[NodeId]) -> bool:
-        """Let the leader serve each client, which reveals its state. Returns whether it did."""
+        """Let the leader serve a request of each client, so that the results reveal its state.
+
+        Returns whether every client got a result.
+        """
         walk = self._walk
         waiting = list(clients)
         for _ in range(ATTEMPTS_MAX):

@@ -28,9 +28,9 @@ from quorate.kernel import (
 )
 from quorate.workbench.traces.step_descriptions import role_of
 
-AGAIN_MAX = 1_000  # messages that only cause more messages; beyond this, assume no end
+AGAIN_MAX = 1_000  # if more distinct messages than this follow, the run is not at rest
 Envelope = tuple[NodeId, NodeId, Any]
-"""Sender, receiver, message."""
+"""A sender, a receiver and a message."""
 
 
 class Node(Protocol):
@@ -46,7 +46,10 @@ N = TypeVar("N", bound=Node)
 
 
 def arrival(hosts: Mapping[NodeId, N], envelope: Envelope) -> tuple[N, Event]:
-    """The receiver of a message, and the event of its arrival. `hosts`: the node of each role."""
+    """Return the node that receives a message, and the event of the message's arrival.
+
+    `hosts` maps each role to the node that runs it.
+    """
     src, to, msg = envelope
     return hosts[to], address(hosts[to].initial, to, Receive(src, msg))
 
@@ -57,7 +60,10 @@ def changes_nothing(
     hosts: Mapping[NodeId, Node],
     emitted: Collection[tuple[NodeId, Output]],
 ) -> bool:
-    """Whether these events, these nodes' timers and all resulting messages change nothing."""
+    """Return whether no pending event, nor any message that follows from one, changes anything.
+
+    The pending events are those in `ahead`, and the timers of `nodes`.
+    """
     todo = [*ahead]
     again = set[Envelope]()
     for node in nodes:
@@ -80,15 +86,16 @@ def _repeats(
     hosts: Mapping[NodeId, Node],
     emitted: Collection[tuple[NodeId, Output]],
 ) -> set[Envelope] | None:
-    """The messages that a node would send; None if `event` changed anything else."""
+    """Return the messages that a node would send for `event`, or None if it would do more."""
     if reads_clock(node.actor):
         return None
     try:
         after, effects = node.actor.step(event)
-    except Exception:  # that would happen
+    except Exception:  # a handler that would raise an exception is not at rest
         return None
     inner = core(event)
     here = role_of(event, node.initial.me)
+
     rung = {(here, inner.timer)} if isinstance(inner, Timeout) else set()
     repeated: set[Envelope] = set()
     for role, effect in by_role(node.initial.me, effects):

@@ -1,4 +1,4 @@
-"""The records of a run; each names the step that sent the message it received."""
+"""Records the steps of a run, and links each arrival of a message to the step that sent it."""
 
 from __future__ import annotations
 
@@ -9,13 +9,17 @@ from quorate.workbench.traces.step_descriptions import handled, role_of
 
 
 class TraceRecorder:
-    """Records steps, in order, if `enabled`. `sender`: the index of the step that is sending."""
+    """Records steps in order, if `enabled` is true.
+
+    `sender` is the index of the step whose messages are being sent at the moment.
+    """
 
     def __init__(self, enabled: bool) -> None:
         self.enabled = enabled
         self.records: list[Record] = []
         self.sender = 0
-        # By identity, because several steps may send equal messages; this keeps the events alive.
+        # The keys are the ids of events, because several steps may send equal messages. Each value
+        # holds its event, so that Python cannot reuse the id.
         self._sent: dict[int, tuple[Receive, int]] = {}
         self._losses: list[tuple[int, NodeId, Message]] = []  # the sending step, and the receiver
 
@@ -41,7 +45,7 @@ class TraceRecorder:
     def record(
         self, at_us: int, node: NodeId, event: Any, effects: tuple[Effect, ...], line: str
     ) -> None:
-        """Record one step, which is the sender from now on."""
+        """Record one step, and attribute the messages that are sent from now on to that step."""
         if not self.enabled:
             return
         _, cause = self._sent.get(id(core(handled(event))), (None, None))

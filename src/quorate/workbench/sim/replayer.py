@@ -61,16 +61,19 @@ def _end(world: World, execution: Execution, header: Header) -> str | None:
     monitor = execution.monitor
     name = header.violated
     monitor.check_all()
+
     kinds = {prop.name: prop.kind for prop in world.properties}
     if monitor.violated is None and (
         kinds.get(name or "") is not Kind.AT_REST or execution.at_rest()
     ):
         monitor.check_at_end(name)
+
     if name is not None and name not in monitor.broken:
         execution.gone.clear()  # the recording may end before a node that was down returned
         monitor.check_all()
     if name in monitor.broken:
         monitor.violated = name
+
     if (name or "").startswith(NO_DEADLOCK):
         return None  # what happens within the network is not recorded
     if name not in (None, monitor.violated):
@@ -111,6 +114,7 @@ def replay(world: World, trace: Trace) -> Replay:
     silent = unheard_steps(trace.records)
     stops = final_crashes(trace.records)
     lines: list[str] = []
+
     for index, record in enumerate(trace.records):
         begun = execution.state() if index == loop else begun
         if index in stops:
@@ -120,6 +124,7 @@ def replay(world: World, trace: Trace) -> Replay:
         except (Impossible, UsageError) as problem:
             where = f"record {index + 1}, {record.node}: {problem}"
             return Replay(execution.monitor.violated, index + 1, where, tuple(lines))
+
     difference = _end(world, execution, trace.header)
     if begun is not None and not repeats(begun, execution.state(), world.rounds):
         difference = difference or f"the end: it is not as it was before record {loop + 1}"
@@ -127,7 +132,7 @@ def replay(world: World, trace: Trace) -> Replay:
 
 
 def load_recording(path: Path, imports: Sequence[str] = ()) -> tuple[Actor, Trace]:
-    """A real node as it was when its recording began, and the recording.
+    """Load a real node's recording, and return the actor at its start and the trace.
 
     `imports` are the files and modules that may be imported for actors outside the catalogue.
 
@@ -144,6 +149,7 @@ def load_recording(path: Path, imports: Sequence[str] = ()) -> tuple[Actor, Trac
             f"expected the recording of a node, got {path}: record one with Node(record=…) or "
             "`quorate serve --record`"
         )
+
     try:
         image = Image(recording.from_plain(settings["initial"], partial(class_at, imports=imports)))
     except (TypeError, KeyError) as error:

@@ -10,7 +10,7 @@ Settings     Each number among the world's settings is lowered as far as the fai
 At rest      The run must end at rest: no pending timer or message may change anything.
 Eventually   After the remaining steps, faults cease. The world goes on under a fair schedule, as in
              the simulator, with every message that the first run did not lose. The property must
-             still not come to hold for good. These further steps end the trace, up to the first
+             still not come to hold forever. These further steps end the trace, up to the first
              state that recurs, if there is one, because the run may then repeat itself forever.
              In the end, lost messages arrive there too, if the failure allows it.
 Synchronous  No step is dropped. In that model no message is late, so a run with fewer steps might
@@ -115,9 +115,10 @@ def shrink_in(
     progress: Progress | None = None,
     steps_max: int = 0,
 ) -> Shrunk:
-    """Shrink a trace of the world that `build` makes from new values for some of its `numbers`.
+    """Shrink a trace of a world that is made by the function `build`.
 
-    `numbers`: the settings with which the trace was made.
+    `numbers` holds the integer settings with which the trace was recorded. The search tries to
+    lower them, and passes the changed settings to `build`.
     """
     return _Search(build, trace, numbers, progress, steps_max).run()
 
@@ -127,6 +128,8 @@ class _OutOfSteps(Exception):
 
 
 class _Search:
+    """One search for a smaller trace. `_best` is the smallest failing run found so far."""
+
     def __init__(
         self,
         build: Build,
@@ -148,6 +151,7 @@ class _Search:
                 "cannot shrink a trace that ends in a loop; use `quorate replay` to see the whole "
                 "trace"
             )
+
         self._build = build
         self._trace = trace
         self._progress = progress
@@ -158,6 +162,7 @@ class _Search:
         of_kind = {prop.name: prop.kind for prop in self._world.properties}
         self._kind = of_kind.get(name, Kind.ALWAYS)
         self._timed = is_timed(self._world)
+
         self._runs = 0
         self._steps = 0
         self._steps_max = steps_max
@@ -172,6 +177,7 @@ class _Search:
             entries = causal_trace_of(self._world, self._trace)
         except Impossible as problem:
             raise UsageError(f"cannot replay the trace: {problem}") from None
+
         arrived = {entry.cause for entry in entries}
         whole = perform(self._world, entries, self._name)
         is_own = has_user_roles(self._world) or self._trace.header.protocol.endswith(".py")
@@ -183,10 +189,12 @@ class _Search:
                 process.initial.me for process in processes if process.started and not process.up
             ),
         )
+
         if not self._try_whole_trace(entries):
             raise UsageError(f"cannot reproduce the violation of {self._name} from the trace")
         if self._world.synchronous:
             return self._result()
+
         self._is_shrinking = True
         with suppress(KeyboardInterrupt, _OutOfSteps):  # the best result so far counts
             self._nodes()
@@ -207,6 +215,7 @@ class _Search:
         if self._kind is Kind.EVENTUALLY:
             tail = fair_suffix(self._world, self._best, self._lost, self._awaited(self._world))
             records += _following(records, tail, self._timed)
+
         header = self._trace.header
         named = msgspec.structs.replace(
             header,
@@ -237,12 +246,14 @@ class _Search:
         world: World | None = None,
         changed: dict[str, int] | None = None,
     ) -> bool:
-        """Check whether a causal trace still fails in the same way, and keep the result if so.
+        """Return whether a causal trace still fails in the same way, and keep it if it does.
 
-        `world` and `changed`: a world with other numbers, and these numbers.
+        To try lower settings, pass them as `changed`, and pass the world built from them as
+        `world`.
         """
         if self._is_shrinking and 0 < self._steps_max <= self._steps:
             raise _OutOfSteps
+
         self._runs += 1
         world = world or self._world
         changed = changed or self._changed
@@ -250,6 +261,7 @@ class _Search:
         self._steps += len(performed.entries)
         if (self._fifo and not performed.is_fifo()) or not self._fails(performed, world):
             return False
+
         self._best = performed
         self._world = world
         self._changed = changed
@@ -258,10 +270,10 @@ class _Search:
         return True
 
     def _try_whole_trace(self, entries: CausalTrace) -> bool:
-        """Return whether the whole trace fails.
+        """Return whether the original trace reproduces the violation.
 
-        A node that is down at the end of the trace may have stopped for good, or have been about to
-        return. Of the two readings, the one that fails later is kept.
+        A node that is down at the end of the trace may have stopped permanently, or may have been
+        about to restart. Both cases are tried, and the run that fails later is kept.
         """
         returning = tuple(entry._replace(final=False) for entry in entries)
         found = [
@@ -294,10 +306,12 @@ class _Search:
         return self._best.entries
 
     def _nodes(self) -> None:
+        """Try to drop all steps of each node in turn."""
         for node in sorted({entry.node for entry in self._entries}):
             self._try(entry for entry in self._entries if entry.node != node)
 
     def _chunks(self) -> None:
+        """Try to drop runs of consecutive steps, and halve their length after each pass."""
         size = len(self._entries) // 2
         while size > 1:
             end = len(self._entries)
@@ -369,7 +383,7 @@ class _Search:
         return self._try((*entries[:first], timely, *entries[first:at], *entries[at + 1 :]))
 
     def _losses(self) -> None:
-        """Let each message that was lost for good arrive after the remaining steps."""
+        """Try to deliver each lost message after the faults end, so that fewer losses remain."""
         if self._kind is not Kind.EVENTUALLY:
             return
         for ref in sorted(self._lost.messages & self._best.refs.keys()):
@@ -418,7 +432,10 @@ class _Search:
 
 
 def _simpler_than(entry: CausalEntry, spare: int) -> Iterator[CausalTrace]:
-    """Yield what might replace a crash, the simplest first. `spare`: a number that no entry has."""
+    """Yield simpler replacements for a crash, the simplest first.
+
+    `spare` is an unused entry number, for the replacement that consists of two entries.
+    """
     crash = entry.event
     if not isinstance(crash, Crash) or crash == Crash():
         return

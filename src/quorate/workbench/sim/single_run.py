@@ -98,6 +98,7 @@ def simulate(
                 trace = Trace(
                     named, simulation.recorder.finished(), tuple(simulation.nemesis.notes)
                 )
+
             monitor = simulation.monitor
             unknown = simulation.steps >= steps_max and monitor.violated is None
             return SimulationResult(
@@ -128,20 +129,23 @@ def _run(
     simulation.start()
     conduct(simulation, acts, faults.unsafe_ms * 1000, steps_max)
     broken = monitor.violated
+
     if broken is None:
         simulation.nemesis.crash_idle()
         simulation.heal()
         broken = monitor.violated
         if broken is None and simulation.fault_budget.recoverable:
-            # It may have come to rest before.
+            # The virtual time is below `unsafe_ms` if the run has come to rest early.
             until_us = max(simulation.now_us, faults.unsafe_ms * 1000)
             waiting = settle(
                 simulation, monitor.unmet_eventually, until_us, faults.heal_ms * 1000, steps_max
             )
             broken = monitor.violated or waiting
+
     if broken is None and simulation.at_rest():
         monitor.check_at_rest()
         broken = monitor.violated
+
     monitor.check_sometimes()
     for node in simulation.nodes:
         hash(node.actor)  # raises UsageError if a field holds a list, as the checker does

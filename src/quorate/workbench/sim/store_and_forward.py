@@ -23,7 +23,7 @@ from quorate.workbench.sim.node import SimNode
 from quorate.workbench.sim.topology import neighbours, routes
 
 Packet = tuple[int, Event]
-"""The number of the node that a message is for, and its arrival there."""
+"""The index of a message's final receiver, and the event of its arrival there."""
 
 
 class Hop:
@@ -35,7 +35,7 @@ class Hop:
         self.start = start
         self.end = end
         self.queue: deque[Packet] = deque()
-        self.arrived = False  # the first in the queue has reached the other end
+        self.arrived = False  # whether the first message in the queue has reached the other end
 
 
 class ForwardingLinks(Links):
@@ -179,6 +179,7 @@ class ForwardingLinks(Links):
             self._freed(at)
 
     def _wait(self, waiter: Hop | int, on: Hop | int) -> None:
+        """Record that a link or node waits for another, and report a cycle as a deadlock."""
         self._waits[waiter] = on
         cycle = [waiter]
         while on in self._waits and on not in cycle and self._is_taken(on):

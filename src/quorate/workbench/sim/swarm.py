@@ -43,7 +43,7 @@ GROUPS = (
 def draw_settings(
     seed: int, world: World | None, as_declared: bool, fixed: dict[str, Any]
 ) -> dict[str, Any]:
-    """The settings of `Faults` for a seed. `Faults.swarm` describes the arguments."""
+    """Return the settings of `Faults` for a seed. `Faults.swarm` describes the arguments."""
     draw = random.Random(f"{seed}/swarm")
     if world is not None and world.synchronous:
         return _synchronous(draw, world.returning) | compatible_with(fixed, True) | fixed
@@ -75,17 +75,19 @@ def draw_settings(
         "lag_us": draw.choice(((1_000, 10_000), (20_000, 200_000))),
         "topology": draw.choice((*[FULL] * 5, "star", "line", "ring", "tree")),
     }
+
     if (drawn | fixed)["topology"] != FULL:
         drawn["link_buffer"] = draw.choice((0, 0, 4, 16))
         drawn["link_full"] = WhenFull.DROP  # blocking can last forever
     drawn |= _losses(draw, maybe)
     if world is not None and as_declared:
         drawn |= _lossy(draw, world)
+
     return _fewer(draw, drawn) | compatible_with(fixed) | fixed
 
 
 def has_reliable_links(world: World, *, as_declared: bool = False) -> bool:
-    """Whether the properties of a world assume that no message is lost.
+    """Return whether the properties of a world assume that no message is lost.
 
     In the catalogue, a lossless network only keeps the checker's search small, unless the
     world promises progress in a model without any failures.
@@ -97,7 +99,7 @@ def has_reliable_links(world: World, *, as_declared: bool = False) -> bool:
 
 
 def _losses(draw: random.Random, maybe: Callable[[float], float]) -> dict[str, Any]:
-    """Settings for faults that take nodes down or damage their disks."""
+    """Draw the settings of the faults that take nodes down or damage their disks."""
     return {
         "disk_full_rate": maybe(0.5),
         "disk_error_rate": maybe(1.0),
@@ -111,7 +113,10 @@ def _losses(draw: random.Random, maybe: Callable[[float], float]) -> dict[str, A
 
 
 def _crashes(draw: random.Random, world: World) -> dict[str, Any]:
-    """Settings for as many crashes as the world allows; with AtRest, some may be for good."""
+    """Draw settings for at most as many crashes as the world allows.
+
+    If the world has an AtRest property, the crashes are permanent in half of the seeds.
+    """
     points = draw.randint(0, world.crashes)
     if any(prop.kind is Kind.AT_REST for prop in world.properties) and draw.random() < 0.5:
         within = draw.choice((1, 4))
@@ -122,13 +127,13 @@ def _crashes(draw: random.Random, world: World) -> dict[str, Any]:
 
 
 def _lossy(draw: random.Random, world: World) -> dict[str, Any]:
-    """Settings for links that lose messages, and for as many crashes as the world allows."""
+    """Draw settings for lossy links, and for at most as many crashes as the world allows."""
     often = {name: draw.choice((0.0, 0.1, 0.5)) for name in ("drop", "duplicate")}
     return often | dict.fromkeys(CRASHES, 0) | _crashes(draw, world)
 
 
 def _reliable(draw: random.Random, world: World) -> dict[str, Any]:
-    """Settings for links that lose nothing, like the world's own."""
+    """Draw the settings for a world whose links lose no messages."""
     least, most = draw.choice(((500, 2_000), (500, 50_000), (500, 2_000_000)))
     crashes = _crashes(draw, world)
     drawn = {
@@ -136,6 +141,7 @@ def _reliable(draw: random.Random, world: World) -> dict[str, Any]:
         "mid_step": draw.random(),
         "down_ms": draw.choice(((1, 60), (50, 2_000))),
     } | crashes
+
     if world.network is Network.ROUNDS:
         return drawn | {"delay_us": (500, 500), "timing": Timing.SYNCHRONOUS, "strobe_ms": 2}
     if world.network is Network.FIFO:
@@ -150,7 +156,7 @@ def _reliable(draw: random.Random, world: World) -> dict[str, Any]:
 
 
 def _fewer(draw: random.Random, drawn: dict[str, Any]) -> dict[str, Any]:
-    """The settings of a swarm, in most seeds without some groups of faults.
+    """Return the drawn settings, from which most seeds remove some groups of faults.
 
     With all faults at once, a protocol rarely gets to a state in which one of them would matter.
     """
@@ -161,7 +167,10 @@ def _fewer(draw: random.Random, drawn: dict[str, Any]) -> dict[str, Any]:
 
 
 def _synchronous(draw: random.Random, returning: bool) -> dict[str, Any]:
-    """Settings that the synchronous model allows: nodes stop, or restart in half of the seeds."""
+    """Draw the settings for a synchronous world, in which nodes may stop.
+
+    If `returning` is true, nodes crash and restart instead in half of the seeds.
+    """
     drawn = {
         "timing": Timing.SYNCHRONOUS,
         "delay_us": draw.choice(((500, 2_000), (1_000, 1_000), (0, 90_000), (50_000, 90_000))),

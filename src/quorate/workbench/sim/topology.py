@@ -64,24 +64,26 @@ GRAPHS: dict[str, Callable[[int], Iterable[Edge]]] = {
 
 
 def is_topology(name: str) -> bool:
-    """Whether `name` names a graph or lists links, as in n1-n2,n2-n3."""
+    """Return whether `name` names a graph or lists links, as in n1-n2,n2-n3."""
     return name in GRAPHS or name == FULL or all(_ends(link) for link in name.split(","))
 
 
 def neighbours(topology: str, names: Sequence[NodeId]) -> tuple[tuple[int, ...], ...]:
-    """For each node, the numbers of its neighbours, in order.
+    """Return the sorted indices of the neighbours of each node.
 
     Raises UsageError for a graph that these nodes cannot form, or that does not connect them.
     """
     count = len(names)
     if topology == FULL:
         return tuple(tuple(b for b in range(count) if b != a) for a in range(count))
+
     linked: list[set[int]] = [set() for _ in range(count)]
     for a, b in GRAPHS[topology](count) if topology in GRAPHS else _listed(topology, names):
         if a != b:
             linked[a].add(b)
             linked[b].add(a)
     graph = tuple(tuple(sorted(neighbours)) for neighbours in linked)
+
     away = [names[node] for node, hop in enumerate(_ways(graph, 0)) if hop is None]
     if away:
         raise UsageError(
@@ -92,7 +94,7 @@ def neighbours(topology: str, names: Sequence[NodeId]) -> tuple[tuple[int, ...],
 
 
 def routes(graph: tuple[tuple[int, ...], ...]) -> tuple[tuple[int, ...], ...]:
-    """`routes(graph)[to][at]`: the node to which a message for `to` goes next from `at`.
+    """Return the routing table, in which `[to][at]` is the next hop from `at` towards `to`.
 
     Messages take a shortest route; among several, the next node has the lowest number.
     """
@@ -100,6 +102,7 @@ def routes(graph: tuple[tuple[int, ...], ...]) -> tuple[tuple[int, ...], ...]:
 
 
 def _ways(graph: tuple[tuple[int, ...], ...], to: int) -> list[int | None]:
+    """Return each node's next hop towards `to`, or None for a node that has no route."""
     far: list[int | None] = [None] * len(graph)
     far[to] = 0
     reached = [to]
@@ -131,7 +134,7 @@ def _listed(topology: str, names: Sequence[NodeId]) -> Iterable[Edge]:
 
 
 def _ends(link: str) -> list[tuple[str, str]]:
-    """The possible ends of a link; there may be several, because names may contain hyphens."""
+    """Return each way to split a link such as "n1-n2" in two, since names may contain hyphens."""
     parts = link.split("-")
     splits = (("-".join(parts[:at]), "-".join(parts[at:])) for at in range(1, len(parts)))
     return [(a.strip(), b.strip()) for a, b in splits if a.strip() and b.strip()]

@@ -1,4 +1,4 @@
-"""Executes given events in a world; each must be possible at that point.
+"""Executes given events in a world, and rejects any event that is impossible at that point.
 
 A message stays deliverable once sent, so loss, duplication and reordering need no events.
 """
@@ -46,7 +46,11 @@ class Impossible(Exception):
 
 
 class ExecutedStep(NamedTuple):
-    """The result of an event; `left`: the effects that others or the node itself will see."""
+    """The result of one event at a node.
+
+    `effects` holds everything that the handler asked for. `left` holds the effects that were
+    actually carried out, which may be fewer because of a crash.
+    """
 
     node: NodeId
     event: TraceEvent
@@ -57,7 +61,7 @@ class ExecutedStep(NamedTuple):
     error: Exception | None = None
 
     def record(self, at_us: int, cause: int | None) -> Record:
-        """The step as a record of a trace."""
+        """Return the step as a record of a trace."""
         line = describe(self.before, self.event, self.after, self.effects)
         if self.error is not None:
             line = f"{self.node} raised {self.error!r}{error_location(self.error)}"
@@ -76,7 +80,7 @@ class ExecutedNode(NodeState):
 
     def fork(self) -> ExecutedNode:
         """Return an independent node in the same state."""
-        fork = shallow_fork(self)  # it does not see the slots of the base class
+        fork = shallow_fork(self)  # this does not copy the slots of the base class
         fork.initial = self.initial
         fork.actor = self.actor
         fork.unforced = self.unforced
@@ -109,9 +113,9 @@ class ExecutedNode(NodeState):
 
 
 class Execution:
-    """The nodes of a world, everything they have sent and output, and the monitor.
+    """The nodes of a world, everything that they have sent and output, and the monitor.
 
-    `waiting`: the messages that have not arrived since they were last sent.
+    `waiting` holds the messages that have not arrived since they were last sent.
     """
 
     def __init__(self, world: World) -> None:
@@ -121,7 +125,7 @@ class Execution:
         self.waiting: dict[Envelope, None] = {}
         self.emitted: list[tuple[NodeId, Output]] = []
         self.monitor = Monitor(world, self.roles)
-        self.gone: set[NodeId] = set()  # these never return once they are down
+        self.gone: set[NodeId] = set()  # the nodes that stay down once they have crashed
         names = ((name, world.processes[i].me) for name, i in world.hosts().items())
         self._round_trips = round_trips(world)
         self.hosts = {name: self.processes[me] for name, me in names}
@@ -139,7 +143,7 @@ class Execution:
         self._round_trips = {}
 
     def roles(self) -> dict[NodeId, Actor]:
-        """The roles that properties see: neither Byzantine nor stopped for good."""
+        """Return the roles that properties see, which excludes Byzantine and stopped nodes."""
         return {
             role.me: role
             for process in self.processes.values()
@@ -148,25 +152,28 @@ class Execution:
         }
 
     def state(self) -> tuple[Any, ...]:
-        """The state of every node, with its timers and choices."""
+        """Return the state of every node, with its timers and choices."""
         return tuple(
             (me, node.actor, node.up, frozenset(node.timers), frozenset(node.choices.items()))
             for me, node in self.processes.items()
         )
 
     def happen(self, node: NodeId, event: TraceEvent, heard: bool = True) -> ExecutedStep:
-        """Let `event` happen at a node; its sends and outputs leave only if `heard`.
+        """Execute `event` at a node. If `heard` is false, its sends and outputs are discarded.
 
-        Raises Impossible. An error in a handler goes to the monitor.
+        Raises Impossible if the event cannot happen now. An exception from a handler is reported to
+        the monitor as a violation.
         """
         process = self.processes.get(node)
         if process is None:
             raise Impossible("unknown node")
+
         before = process.actor
         if isinstance(event, Crash):
             effects = self._crash(process, event)
             self._judge()
             return ExecutedStep(node, event, before, process.actor, (), effects)
+
         try:
             effects = self._step(process, event)
         except (Impossible, UsageError):
@@ -174,6 +181,7 @@ class Execution:
         except Exception as error:
             self.monitor.fail(node, error)
             return ExecutedStep(node, event, before, before, (), (), error)
+
         left = effects
         if not heard:
             left = tuple(effect for effect in effects if type(unwrapped(effect)) not in LEAVING)
@@ -236,11 +244,11 @@ class Execution:
                 process.perform(role, effect)
 
     def arrival(self, envelope: Envelope) -> tuple[ExecutedNode, Event]:
-        """The receiver of a message that was sent, and the event of its arrival."""
+        """Return the receiver of a message that was sent, and the event of its arrival."""
         return arrival(self.hosts, envelope)
 
     def at_rest(self) -> bool:
-        """Whether nothing more can change. Traitors never rest, so they do not count."""
+        """Return whether nothing more can change. Traitors never rest, so they do not count."""
         faithful = [node for node in self.processes.values() if node.is_faithful]
         if any(not node.started or node.choices for node in faithful):
             return False
@@ -249,7 +257,7 @@ class Execution:
 
 
 def _sends(actor: Actor, event: Event) -> int:
-    """How many messages an actor would send. Raises Impossible if its handler would fail."""
+    """Return how many messages an actor would send. Raises Impossible if its handler would fail."""
     try:
         _, effects = actor.step(event)
     except UsageError:

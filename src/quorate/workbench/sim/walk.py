@@ -97,7 +97,9 @@ class Armed(NamedTuple):
 class Allowance(NamedTuple):
     """The faults that a walk may cause besides those of the network.
 
-    `delays_local`: whether a node's messages to itself may be late, as in the checker.
+    Attributes:
+        crashes: The most crashes in one walk.
+        delays_local: Whether a node's messages to itself may be late, as in the model checker.
     """
 
     crashes: int
@@ -135,6 +137,7 @@ class Walk:
         invariants = tuple(prop for prop in world.properties if prop.kind is Kind.ALWAYS)
         self._execution = Execution(msgspec.structs.replace(world, properties=invariants))
         self._processes = self._execution.processes
+
         self._is_fifo = world.network in (Network.FIFO, Network.ROUNDS)
         self._may_duplicate = world.network is Network.SET
         self._duplicates = self._may_duplicate and draw.random() < DUPLICATING
@@ -144,6 +147,7 @@ class Walk:
         self._idle = 0
         self._outputs: set[Hashable] = set()
         self._clocks = _Clocks(world, draw)
+
         self.draw = draw
         self.node_of = {role: host.initial.me for role, host in self._execution.hosts.items()}
         traitors = {self.node_of[name] for name in world.byzantine}
@@ -156,9 +160,11 @@ class Walk:
         exempt = [node for node in self.nodes if node not in self._crashable]
         self.clients = exempt if self._crashable else []
         self.lies = self._lies()
+
         self.links: dict[Link, tuple[Envelope, ...]] = {}
         self.sent: dict[Link, None] = {}
         self.steps: list[ExecutedStep] = []
+
         for node in self._processes:
             self._handle(node, Start())
         self._execution.monitor.check_all()
@@ -257,7 +263,10 @@ class Walk:
         return self._handle(self.node_of[link.receiver], self._take(link))
 
     def deliver_and_crash(self, link: Link) -> None:
-        """Deliver to one of `crashable`, which crashes before it handles what it sends itself."""
+        """Deliver a message, and crash its receiver before it handles its messages to itself.
+
+        The receiver must be in `crashable`.
+        """
         node = self.node_of[link.receiver]
         self._step(node, self._take(link), local=deque())
         if not self.violated:
@@ -305,7 +314,7 @@ class Walk:
     # Sequences of moves, which stop when the walk ends.
 
     def deliver_all(self, links: Iterable[Link]) -> None:
-        """Deliver the messages of some links, among lies."""
+        """Deliver the messages of some links, and sometimes a Byzantine message before them."""
         for link in links:
             if (lies := self.lies[self.node_of[link.receiver]]) and self.happens(LYING):
                 self.lie(self.draw.choice(lies))
@@ -329,14 +338,20 @@ class Walk:
                     self.expire(armed)
 
     def pass_time(self) -> None:
-        """Let time pass until a timer is due, or for a part of that time of any magnitude."""
+        """Let time pass until a timer is due, or for a random part of that time.
+
+        The part is drawn on a logarithmic scale, so that very short waits also occur.
+        """
         timers = (armed for node in self.nodes for armed in self.timers(node))
         if self.may_tick and (due := [ticks for ticks in map(self.ticks_until, timers) if ticks]):
             part = round(max(due) ** self.draw.random())
             self.tick(self.draw.choice((min(due), self.draw.choice(due), part, part)))
 
     def request(self, client: NodeId, server: NodeId) -> list[Link]:
-        """Let a client retry until it sends to a server. Returns those links, and keeps `sent`."""
+        """Let a client retry until it sends to `server`, and return the links of its requests.
+
+        The attribute `sent` is left as it was.
+        """
         sent, self.sent = self.sent, {}
         for _ in self.nodes:
             if self.sent_to([server]) or not (self.is_running and (timers := self.timers(client))):
@@ -368,6 +383,7 @@ class Walk:
                 (role, key), options = next(iter(process.choices.items()))
                 choice = Choice(key, self.draw.choice(options))
                 local.appendleft(address(process.initial, role, choice))
+
         progress = Progress.CHANGE if process.actor != before else Progress.NONE
         progress = Progress.OUTPUT if len(self._outputs) > outputs else progress
         if node in self.nodes:  # a lie counts as one move, at its receiver

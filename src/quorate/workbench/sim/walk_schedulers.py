@@ -62,7 +62,10 @@ class _Cascades:
         return progress
 
     def follow(self, node: NodeId, progress: Progress, present: Collection[NodeId]) -> bool:
-        """Deliver what a move of `node` has sent, and so on. Returns whether it was cut short."""
+        """Deliver the messages of a move of `node`, and all that follow, to the `present` nodes.
+
+        Returns whether the cascade was ended at random before all messages were delivered.
+        """
         walk, chance = self._walk, self._walk.draw.random
         while walk.is_running:
             if progress and node in walk.crashable and chance() < self._crash:
@@ -91,6 +94,7 @@ def bursts(walk: Walk) -> None:
     pick, chance = walk.draw.choice, walk.draw.random
     absent, old = pick((0.15, 0.3, 0.5)), pick((0.1, 0.3, 0.6))
     cascades = _Cascades(walk, delay=pick((0.0, 0.15, 0.3)))
+
     while walk.is_running:
         walk.sent.clear()
         present = {node for node in walk.nodes if chance() >= absent}
@@ -98,6 +102,7 @@ def bursts(walk: Walk) -> None:
         node = pick(walk.nodes)
         if walk.may_tick and chance() < TICKS:
             walk.tick()
+
         if walk.lies[node] and chance() < 0.5:
             cascades.follow(node, walk.lie(pick(walk.lies[node])), {node, *present})
         elif walk.links and (not timers or chance() < old):
@@ -127,9 +132,11 @@ def duel(walk: Walk) -> None:
     rivals = servers if len(servers) > 1 else active
     if len(rivals) < 2:
         return bursts(walk)
+
     node, rival = walk.draw.sample(rivals, 2)
     absent, requests = pick((0.0, 0.0, 0.3)), pick((0.2, 0.4))
     cascades = _Cascades(walk)
+
     while walk.is_running:
         present = {other for other in walk.nodes if other == node or chance() >= absent} - {rival}
         while walk.is_running:
@@ -153,9 +160,9 @@ def duel(walk: Walk) -> None:
 
 
 def _request_for(walk: Walk, node: NodeId) -> Link | None:
-    """Return a link with a message of a client for `node`.
+    """Return a link that holds a message from a client to `node`, or None.
 
-    Clients retry until there is one, if any.
+    If there is no such message yet, the clients first get a few chances to retry.
     """
     clients = [client for client in walk.clients if client != node]
     for _ in walk.nodes:
@@ -204,23 +211,26 @@ def partial_order(walk: Walk) -> None:
                 offer(node, walk.lie, armed, lie_rarity)
             if node in walk.crashable:
                 offer(node, walk.crash, node, crash_rarity)
+
         if not offers:
             return
         if walk.may_tick and chance() < TICKS:
             walk.tick()
+
         _, node, move, what = max(offers.values(), key=attrgetter("priority"))
         if what == node and node not in walk.crashable:  # other nodes have used up the crashes
             del offers[what]
             continue
         move(what)
+
         if isinstance(what, Link) and what.message is not None:
-            link_rarity[what] = SLOW_RARITY  # it remains only as a duplicate
+            link_rarity[what] = SLOW_RARITY  # the message can now arrive only as a duplicate
         offers = {key: offer for key, offer in offers.items() if offer.node != node}
         moved = [node]
 
 
 def lockstep(walk: Walk) -> None:
-    """Deliver all messages of a round in a random order, among lies. Then end the round everywhere.
+    """Deliver each round's messages and some lies in random order, and then end the round.
 
     No message is delivered between the timers of two nodes, so each arrives in its own round.
     """
@@ -264,7 +274,7 @@ def guess_roles(world: World, allowance: Allowance, walks: int) -> GuessedRoles:
 def take_walk(
     world: World, seed: int, allowance: Allowance, schedulers: Schedulers = SCHEDULERS
 ) -> Walk:
-    """Take the walk of a seed. The world must be `is_walkable`."""
+    """Take the walk that a seed determines. `is_walkable(world)` must be true."""
     draw = random.Random(f"{seed}/walk")
     scheduler, lengths = schedulers[seed % len(schedulers)]
     if world.network is Network.ROUNDS:

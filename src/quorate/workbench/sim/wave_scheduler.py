@@ -32,7 +32,7 @@ ATTEMPTS_MAX = 4
 ROUND_TRIPS_MAX = 4
 """The most round trips in which a leader may complete its work."""
 RECENT = 6
-"""Late responses are drawn from this many of the newest that wait for a node."""
+"""Late responses are drawn from this many of the newest messages that wait for a node."""
 
 
 class _Mix(NamedTuple):
@@ -82,9 +82,11 @@ def waves(walk: Walk) -> GuessedRoles:
     walk.skip_codec_checks()
     if draw.random() < 0.5:
         walk.duplicate_messages()
+
     leaders = _possible_leaders(walk)
     # An acceptor that may not crash is among `walk.clients`, but has no timer to send requests.
     clients = [node for node in walk.clients if node not in leaders and walk.timers(node)]
+
     turns = _Turns(walk, mix, leaders, clients)
     _take_turns(walk, mix, turns, leaders, has_clients=bool(clients))
     return GuessedRoles(leaders, [node for node in walk.nodes if node in turns.prober.voters])
@@ -102,7 +104,7 @@ def _take_turns(
         for turns_left in reversed(range(draw.choice(TURNS))):
             has_decided = turns.take(leader, is_complete=not turns_left)
             if not has_clients and leader in walk.crashable and walk.happens(mix.restart):
-                turns.crash(leader)  # it goes on, and may repeat a ballot of its earlier life
+                turns.crash(leader)  # the leader continues, and may reuse an earlier ballot
                 continue
             # The probes have tried what may follow a decision, so a new walk often finds more.
             if has_decided and not (walk.timers(leader) and walk.happens(CONTINUATION)):
@@ -177,6 +179,7 @@ class _Turns:
         """Take a complete or a partial turn. Returns whether it led to a decision."""
         walk, mix = self._walk, self._mix
         self._begin(leader)
+
         undelivered = []
         if not is_complete and walk.happens(mix.early_end):
             if walk.happens(0.5):
@@ -197,6 +200,7 @@ class _Turns:
             else:
                 undelivered = self._send(extra=-1)
                 self._respond()
+
         self._left_behind[leader] = [*walk.sent, *undelivered]
         walk.sent.clear()
         self._quorums.end_turn(leader)
@@ -226,14 +230,17 @@ class _Turns:
             walk.sent.clear()
 
     def _elect(self) -> None:
-        """Let the leader try until responses make it send more, as those of an election do."""
+        """Let the leader retry until it seems elected, that is, until responses make it send."""
         for _ in range(ATTEMPTS_MAX):
             self._round_trip()
             if self._has_decided or (self._walk.sent and self._accepts_requests()):
                 return
 
     def _accepts_requests(self) -> bool:
-        """Try in a fork whether the leader reacts to a request. After a pre-vote, it does not."""
+        """Test in a fork whether the leader reacts to a client's request.
+
+        A node that has won only a pre-vote does not react, and must continue its election.
+        """
         if not self._clients:
             return True
         fork = self._walk.fork(len(self._walk.nodes))
@@ -301,12 +308,16 @@ class _Turns:
             self._has_decided |= self.prober.probe(self._leader)
 
     def _send(self, extra: int = 0) -> list[Link]:
-        """Deliver the wave to clients, and to a quorum and `extra` nodes. Returns the rest."""
+        """Deliver the current wave to the clients, and to a bare quorum plus `extra` nodes.
+
+        Returns the links to the other receivers, whose messages stay in transit.
+        """
         walk = self._walk
         wave = {link: walk.node_of[link.receiver] for link in walk.sent}
         if walk.happens(self._mix.delay):
             walk.pass_time()
         walk.expire_due(self._followers)
+
         walk.sent = {link: None for link, node in wave.items() if node == self._leader}
         receivers = set(wave.values()).difference(self._clients, [self._leader])
         reached = {*self._quorums.choose(receivers, extra), *self._clients}
