@@ -21,7 +21,7 @@ from quorate.kernel.records import field_names, with_fields
 ATOMS = frozenset({str, int, bool, float, bytes, type(None)})
 
 
-def _closed(name: str) -> Any:
+def _keeping_class(name: str) -> Any:
     """Wrap the frozenset method `name`, so that its result has the same class as the set."""
     operation = getattr(frozenset, name)
 
@@ -55,18 +55,18 @@ class SortedSet(frozenset[Any]):
     def __repr__(self) -> str:
         return f"frozenset({{{', '.join(map(repr, self))}}})" if self else "frozenset()"
 
-    __or__ = _closed("__or__")
-    __and__ = _closed("__and__")
-    __sub__ = _closed("__sub__")
-    __xor__ = _closed("__xor__")
-    __ror__ = _closed("__ror__")
-    __rand__ = _closed("__rand__")
-    __rsub__ = _closed("__rsub__")
-    __rxor__ = _closed("__rxor__")
-    union = _closed("union")
-    intersection = _closed("intersection")
-    difference = _closed("difference")
-    symmetric_difference = _closed("symmetric_difference")
+    __or__ = _keeping_class("__or__")
+    __and__ = _keeping_class("__and__")
+    __sub__ = _keeping_class("__sub__")
+    __xor__ = _keeping_class("__xor__")
+    __ror__ = _keeping_class("__ror__")
+    __rand__ = _keeping_class("__rand__")
+    __rsub__ = _keeping_class("__rsub__")
+    __rxor__ = _keeping_class("__rxor__")
+    union = _keeping_class("union")
+    intersection = _keeping_class("intersection")
+    difference = _keeping_class("difference")
+    symmetric_difference = _keeping_class("symmetric_difference")
 
 
 def with_sets_as(kind: Callable[[Iterable[Any]], Any], value: Any) -> Any:
@@ -75,12 +75,18 @@ def with_sets_as(kind: Callable[[Iterable[Any]], Any], value: Any) -> Any:
     Parts that need no change are shared, so the result is `value` itself if it contains no set.
     """
     own = type(value)
-    if own in ATOMS or (own is kind and all(map(ATOMS.__contains__, map(type, _raw(value))))):
+    if own in ATOMS or (
+        own is kind and all(map(ATOMS.__contains__, map(type, _unsorted_members(value))))
+    ):
         return value
     # `type`, not `isinstance`: the checker's tracked sets and maps claim to be of these classes.
     if issubclass(own, frozenset):
-        members = [with_sets_as(kind, member) for member in _raw(value)]
-        return value if own is kind and all(map(is_, members, _raw(value))) else kind(members)
+        members = [with_sets_as(kind, member) for member in _unsorted_members(value)]
+        return (
+            value
+            if own is kind and all(map(is_, members, _unsorted_members(value)))
+            else kind(members)
+        )
     if issubclass(own, Map):
         entries = tuple(value._entries.items())
         changed = with_sets_as(kind, entries)
@@ -93,7 +99,7 @@ def with_sets_as(kind: Callable[[Iterable[Any]], Any], value: Any) -> Any:
     return value if all(map(is_, after.values(), before.values())) else with_fields(value, after)
 
 
-_raw = frozenset.__iter__
+_unsorted_members = frozenset.__iter__
 
 
 def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:

@@ -115,7 +115,7 @@ def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
         if (
             not isinstance(candidate, FunctionType)
             or candidate in seen
-            or _is_of_library(candidate)
+            or _is_library_function(candidate)
         ):
             continue
         seen.add(candidate)
@@ -137,7 +137,7 @@ def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
                 yield (candidate.__code__, name), value
 
 
-def _is_of_library(function: FunctionType) -> bool:
+def _is_library_function(function: FunctionType) -> bool:
     """Return whether a function belongs to a library, which may keep a cache, as `re` does."""
     home = function.__module__
     return (

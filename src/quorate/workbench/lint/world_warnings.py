@@ -262,12 +262,12 @@ class _Probe:
     It contains only the outputs that are passed to the constructor.
     """
 
-    def __init__(self, world: World, *there: tuple[NodeId, Any]) -> None:
+    def __init__(self, world: World, *present: tuple[NodeId, Any]) -> None:
         live = {role.me: role for process in world.processes for role in roles_of(process)}
-        self.state = GlobalState({**live, **{one.me: one for one in world.observers}}, there)
+        self.state = GlobalState({**live, **{one.me: one for one in world.observers}}, present)
         self.asked: list[type] = []
         self.reads_state = False
-        self._there = there
+        self._outputs = present
 
     def __getattr__(self, name: str) -> Any:
         self.reads_state = True
@@ -275,7 +275,7 @@ class _Probe:
 
     def outputs(self, cls: type) -> list[tuple[NodeId, Any]]:
         self.asked.append(cls)
-        return [*self._there]
+        return [*self._outputs]
 
     def roles(self, cls: type) -> list[Any]:
         found: list[Any] = [*self.state.roles(cls)]
@@ -290,7 +290,7 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
     There is no warning for a property whose purpose is to forbid such an output.
     """
     roles = {type(role) for process in world.processes for role in roles_of(process)}
-    there = {(note[1], note[2]) for note in noted if note[0] == "output"} | {
+    present = {(note[1], note[2]) for note in noted if note[0] == "output"} | {
         *map(_class_name, roles)
     }
     of_user = any(is_user_module(role.__module__) for role in roles)
@@ -309,12 +309,12 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
 
         if not probe.asked:
             yield f"{prop.name!r} reads no output and no actor, so it checks nothing"
-        elif not any(_class_names(cls) & there for cls in probe.asked) and (
+        elif not any(_class_names(cls) & present for cls in probe.asked) and (
             not issubclass(probe.asked[0], Output | Actor | Observer)  # such a thing cannot exist
             or not _forbids(prop, world)
         ):
             name, home = _class_name(probe.asked[0])
-            known = dict(there)
+            known = dict(present)
             if name in known:
                 other = Path(known[name]).name
                 name = f"{name} of {home}"

@@ -166,8 +166,10 @@ def check(
         reduced=reduce,
         bounds=_bounds(world),
         verdicts=_verdicts(search, stats.ending, obstacle, header, progress),
-        cut=_cut(search),
-        warnings=find_warnings(world, noted, complete=not (stats.stop_reason or _cut(search))),
+        cut=_count_cut_states(search),
+        warnings=find_warnings(
+            world, noted, complete=not (stats.stop_reason or _count_cut_states(search))
+        ),
     )
 
 
@@ -223,7 +225,7 @@ def _bound(model: Model) -> StateBound | None:
     return None if model.world.within is None else StateBound(model)
 
 
-def _cut(search: Search) -> int:
+def _count_cut_states(search: Search) -> int:
     """Return how many states a search did not explore, because they are beyond the bound."""
     return 0 if search.bound is None else len(search.bound.cut)
 
@@ -357,7 +359,7 @@ def _state_verdicts(search: Search, stop_reason: str | None, header: Header) -> 
         Verdict(name, Kind.ALWAYS.value, Status.VIOLATED, trace=traces[name]) for name in failures
     ]
     for prop in properties:
-        is_cut = _cut(search) > 0
+        is_cut = _count_cut_states(search) > 0
         verdict, reason = state_verdict(prop.name, prop.kind, evaluator, stop_reason, is_cut)
         found.append(Verdict(prop.name, prop.kind.value, verdict, reason, traces.get(prop.name)))
     return found

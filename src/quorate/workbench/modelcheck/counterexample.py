@@ -27,13 +27,13 @@ def records_of_path(model: Model, path: Path) -> tuple[Record, ...]:
     """Execute the events of a path from the initial states, and return a record of each step."""
     here = [LocalState(initial) for initial in model.initials]
     records: list[Record] = []
-    for process, trace_event in _in_full(model, path):
+    for process, trace_event in _with_byzantine_sends(model, path):
         me = model.initials[process].me
         before = here[process]
         after, effects, _ = model.apply(process, before, trace_event)
         line = describe(before.actor, trace_event, after.actor, effects)
         if after.failure:
-            line += f" | raised {after.failure}{_line(before, trace_event)}"
+            line += f" | raised {after.failure}{_failure_location(before, trace_event)}"
         records.append(Record(len(records), me, trace_event, digest(effects), line))
         here[process] = after
     return tuple(records)
@@ -66,7 +66,7 @@ def with_losses(model: Model, records: tuple[Record, ...], loop: int | None) -> 
     return tuple(marked)
 
 
-def _line(before: LocalState, event: Any) -> str:
+def _failure_location(before: LocalState, event: Any) -> str:
     """Return the line of code at which a handler fails."""
     try:
         before.actor.step(event)
@@ -75,17 +75,19 @@ def _line(before: LocalState, event: Any) -> str:
     return ""
 
 
-def _in_full(model: Model, path: Path) -> Iterator[tuple[int, TraceEvent]]:
+def _with_byzantine_sends(model: Model, path: Path) -> Iterator[tuple[int, TraceEvent]]:
     """Yield the events one by one; Byzantine processes send a message just before it arrives."""
     for process, trace_events in path:
         for trace_event in trace_events:
             arrival = arrival_of(handled(trace_event), model.initials[process].me)
             if arrival is not None:
-                yield from _said(model, *arrival)
+                yield from _byzantine_send(model, *arrival)
             yield process, trace_event
 
 
-def _said(model: Model, src: NodeId, to: NodeId, msg: Message) -> Iterator[tuple[int, Event]]:
+def _byzantine_send(
+    model: Model, src: NodeId, to: NodeId, msg: Message
+) -> Iterator[tuple[int, Event]]:
     """Yield the step in which a Byzantine node sends this message, if the message is a lie."""
     universe = model.world.byzantine.get(src, ())
     if (to, msg) in universe:

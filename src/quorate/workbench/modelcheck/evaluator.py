@@ -91,7 +91,7 @@ class _Predicate:
         known = self._results.get(key)
         if known is None:
             emitted = (self._model.locals[p][local].outputs for p, local in enumerate(locals))
-            known = self._ask(tuple(chain.from_iterable(emitted)))
+            known = self._evaluate_uncached(tuple(chain.from_iterable(emitted)))
             self._results[self._key(outputs, locals)] = known
         return known
 
@@ -109,7 +109,7 @@ class _Predicate:
                 self._relevant[process][number] = relevant
             return self._key(outputs, locals)
 
-    def _ask(self, emitted: Emitted) -> bool:
+    def _evaluate_uncached(self, emitted: Emitted) -> bool:
         if self.prop.per is not None:
             state = GlobalState(HiddenActors(self.prop.name), emitted)
             return all(map(self._holds_in_group, grouped(self.prop.per, state)))

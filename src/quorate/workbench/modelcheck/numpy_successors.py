@@ -26,7 +26,7 @@ class ColumnOverflow(Exception):
     """A column has more values than its bits can represent."""
 
 
-class _Process:
+class _ProcessTables:
     """The transitions of one process, by process state."""
 
     def __init__(self) -> None:
@@ -38,7 +38,7 @@ class _Process:
         self.end = np.zeros(1, np.int64)  # the process state at rest, _NONE or _SEVERAL
         self.ends: dict[int, list[int]] = {}  # all process states at rest, if `end` is _SEVERAL
         # For each process state at rest, the actions of its regular transitions.
-        self.asks: dict[int, list[Actions]] = {}
+        self.actions_at_rest: dict[int, list[Actions]] = {}
 
 
 class Successors:
@@ -51,7 +51,7 @@ class Successors:
         self.process_states = process_states
         self.fields = RowLayout(process_states.sizes())
         self._checks_rest = checks_rest
-        self._by_process = [_Process() for _ in range(process_states.processes)]
+        self._by_process = [_ProcessTables() for _ in range(process_states.processes)]
         # These arrays are indexed by the number of a transition.
         self._process = np.zeros(1, np.int64)
         self._change = np.zeros(1, np.int64)
@@ -84,7 +84,7 @@ class Successors:
         """
         kinds = []
         for process in range(self.process_states.processes):
-            mine = self._met(process)
+            mine = self._tables_of(process)
             shown = mine.local if by_state else mine.outputs
             kinds.append(shown.take(self.fields.get(rows, process)))
         if by_state and self.process_states.observers_at is not None:
@@ -97,7 +97,7 @@ class Successors:
         Raises ColumnOverflow if a new value does not fit its column.
         """
         process_states = [
-            self._filled(rows, process) for process in range(self.process_states.processes)
+            self._filled_column(rows, process) for process in range(self.process_states.processes)
         ]
         counts = [
             table.count.take(v) for table, v in zip(self._by_process, process_states, strict=True)
@@ -140,18 +140,18 @@ class Successors:
         places = np.flatnonzero(np.all([column != _NONE for column in columns], axis=0))
         columns = [column.take(places) for column in columns]
         for process in range(self.process_states.processes):
-            columns, places = self._spread(process, rows, columns, places)
+            columns, places = self._split_states_at_rest(process, rows, columns, places)
 
         rest = np.ones(places.size, bool)
         for process, known in enumerate(self._by_process):
             for process_state in np.unique(columns[process]).tolist():
-                for acts in known.asks.get(process_state, ()):
+                for acts in known.actions_at_rest.get(process_state, ()):
                     mine = np.flatnonzero(columns[process] == process_state)
                     rest[mine] &= ~self._changes(acts, [column.take(mine) for column in columns])
         columns = [column.compress(rest) for column in columns]
         return self.fields.pack(columns), places.compress(rest)
 
-    def _spread(
+    def _split_states_at_rest(
         self, process: int, rows: Words, columns: list[Numbers], places: Numbers
     ) -> tuple[list[Numbers], Numbers]:
         """Give each process state at rest its own row, if a process has several."""
@@ -208,7 +208,7 @@ class Successors:
 
     # Filling the tables.
 
-    def _met(self, process: int) -> _Process:
+    def _tables_of(self, process: int) -> _ProcessTables:
         """Return the tables of a process, after adding an entry for each new process state."""
         mine = self._by_process[process]
         values = self.process_states.columns[process].values
@@ -222,9 +222,9 @@ class Successors:
         mine.known = len(values)
         return mine
 
-    def _filled(self, rows: Words, process: int) -> Numbers:
+    def _filled_column(self, rows: Words, process: int) -> Numbers:
         """Return the state of a process in each row, after computing any missing transitions."""
-        mine = self._met(process)
+        mine = self._tables_of(process)
         process_states = self.fields.get(rows, process)
         unknown = mine.count.take(process_states) == _UNKNOWN
         if unknown.any():
@@ -233,7 +233,7 @@ class Successors:
             self._check_overflow()
         return process_states
 
-    def _fill(self, process: int, mine: _Process, process_state: int) -> None:
+    def _fill(self, process: int, mine: _ProcessTables, process_state: int) -> None:
         numbers = self.process_states.transitions(process, process_state)
         for number in numbers:
             transition = self.process_states.taken[number][1]
@@ -254,7 +254,9 @@ class Successors:
             mine.end = _put(mine.end, process_state, end)
             for end in ends:
                 transitions = self.process_states.local_transitions(process, end)
-                mine.asks[end] = [t.actions for t in transitions if t.is_regular and t.actions]
+                mine.actions_at_rest[end] = [
+                    t.actions for t in transitions if t.is_regular and t.actions
+                ]
 
     def _acts_number(self, actions: Actions) -> int:
         number = self._acts_ids.get(actions)

@@ -39,11 +39,13 @@ class Observers:
             return state
         after = self._after.get((state, emitted))
         if after is None:
-            seen = tuple(self._seeing(one, self.emitted[emitted]) for one in self.states[state])
+            seen = tuple(
+                self._checked_after(one, self.emitted[emitted]) for one in self.states[state]
+            )
             after = self._after[state, emitted] = self.intern(seen)
         return after
 
-    def _seeing(self, observer: Observer, emitted: Emitted) -> Observer:
+    def _checked_after(self, observer: Observer, emitted: Emitted) -> Observer:
         after = _after(observer, emitted)
         if self._guard is not None:
             self._guard.check_contents(observer)

@@ -65,7 +65,7 @@ class Reduction:
         outputs = self._model.outputs[process]
         return outputs[after] == outputs[local]
 
-    def saw(self, process: int, local: int, after: int) -> None:
+    def record_transition(self, process: int, local: int, after: int) -> None:
         """Record that a process may go from one local state to another."""
         self._seen[process].setdefault(local, set()).add(after)
 
@@ -142,39 +142,41 @@ class ReducedProcessStates(ProcessStates):
     def __init__(self, model: Model, reduction: Reduction) -> None:
         super().__init__(model)
         self._reduction = reduction
-        self._alike: dict[tuple[int, int], dict[Any, list[Transition]]] = {}
+        self._by_events: dict[tuple[int, int], dict[Any, list[Transition]]] = {}
 
     def invisible_path(self, process: int, before: int, after: int) -> tuple[TraceEvent, ...]:
-        return Invisible(self, process, before).path(after)
+        return InvisibleClosure(self, process, before).path(after)
 
     def ends(self, process: int, process_state: int) -> list[int]:
         """Return the process states at rest that invisible transitions lead to."""
-        process_states = Invisible(self, process, process_state).process_states
+        process_states = InvisibleClosure(self, process, process_state).process_states
         return [
             end
             for reached in process_states
             for end in super(ReducedProcessStates, self).ends(process, reached)
         ]
 
-    def alike(self, process: int, process_state: int, transition: Transition) -> list[Transition]:
+    def with_same_events(
+        self, process: int, process_state: int, transition: Transition
+    ) -> list[Transition]:
         """Return the transitions from a process state with the same events as `transition`."""
-        known = self._alike.get((process, process_state))
+        known = self._by_events.get((process, process_state))
         if known is None:
-            known = self._alike[process, process_state] = {}
+            known = self._by_events[process, process_state] = {}
             for candidate in self.local_transitions(process, process_state):
                 known.setdefault(candidate.trace_events, []).append(candidate)
         return known.get(transition.trace_events, [])
 
     def _to_take(self, process: int, process_state: int) -> Iterable[Transition]:
         found: dict[tuple[Any, ...], Transition] = {}
-        for transition in Invisible(self, process, process_state).followed():
+        for transition in InvisibleClosure(self, process, process_state).visible_transitions():
             found.setdefault(transition[:3], transition)
         return found.values()
 
     def _transition(self, process: int, process_state: int, inbox: Any, move: Move) -> Transition:
         transition = super()._transition(process, process_state, inbox, move)
         local = self.local(process, process_state)
-        self._reduction.saw(process, local, move.local)
+        self._reduction.record_transition(process, local, move.local)
         # Only a transition that commutes with those of all other processes may be postponed. One
         # that sends, crashes or informs an observer changes another column of the state. In
         # lock-step, an undelivered message keeps the round from ending, and a node with a clock
@@ -193,11 +195,11 @@ class ReducedProcessStates(ProcessStates):
     ) -> ProcessState | None:
         after = super()._arrive(process, process_state, arrival)
         if after is not None and after[0] != process_state[0]:  # time has passed
-            self._reduction.saw(process, process_state[0], after[0])
+            self._reduction.record_transition(process, process_state[0], after[0])
         return after
 
 
-class Invisible:
+class InvisibleClosure:
     """The states that a process reaches from `start` by invisible transitions alone.
 
     `process_states` lists them, nearest first.
@@ -236,7 +238,7 @@ class Invisible:
             path.append(transition.trace_events)
         return tuple(chain.from_iterable(reversed(path)))
 
-    def followed(self) -> Iterator[Transition]:
+    def visible_transitions(self) -> Iterator[Transition]:
         """Yield each visible transition, joined with the invisible ones that must precede it."""
         for here in self.process_states[: self._expanded]:
             path = self.path(here)
@@ -264,7 +266,7 @@ class Invisible:
             first[1:] == then[1:]
             and any(
                 after.invisible and after.to == then.to
-                for after in self._all.alike(self._process, first.to, invisible)
+                for after in self._all.with_same_events(self._process, first.to, invisible)
             )
-            for first in self._all.alike(self._process, before, then)
+            for first in self._all.with_same_events(self._process, before, then)
         )

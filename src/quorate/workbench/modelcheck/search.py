@@ -185,7 +185,7 @@ class Search(ABC):
                 elif limits.depth_max and depth >= limits.depth_max:
                     stop_reason = f"depth {depth}"
                 else:
-                    stop_reason = self._level(first, end, depth, limits, progress)
+                    stop_reason = self._expand_level(first, end, depth, limits, progress)
                     depth += len(self) > end
                     first = end
         except CapacityExceeded as full:
@@ -217,7 +217,7 @@ class Search(ABC):
         if element is not None and self._orbits is not None:
             rows = self._orbits.run_through(rows, element)
         path = list(self.initials[rows[0]])
-        path += [self._between(before, after) for before, after in pairwise(rows)]
+        path += [self._transition_between(before, after) for before, after in pairwise(rows)]
         if element is None:
             path += self._invisible(rows[-1], reached.row)
         return path
@@ -237,7 +237,7 @@ class Search(ABC):
                     self.process_states.invisible_path(process, before[process], after[process]),
                 )
 
-    def _level(
+    def _expand_level(
         self, first: int, end: int, depth: int, limits: Limits, progress: Progress | None
     ) -> str | None:
         """Expand one level, and return the reason to end the search, or None to continue."""
@@ -296,7 +296,7 @@ class Search(ABC):
         field, the result names the fields that timers alone make grow. That second test follows one
         node alone, so it is skipped if there is a bound, which applies only to global states.
         """
-        rising = rising_across(map(self._locals, self.latest()), sizes_of_locals)
+        rising = rising_across(map(self._locals, self.sample_recent_levels()), sizes_of_locals)
         names = tuple(dict.fromkeys(rising))
         if names or self.has_bound():
             return names
@@ -305,7 +305,7 @@ class Search(ABC):
         except CapacityExceeded:  # the limit that ended the search also forbids further steps
             return ()
 
-    def latest(self) -> Iterator[list[int]]:
+    def sample_recent_levels(self) -> Iterator[list[int]]:
         """Yield a sample of the states of each recent level, unless there are too few levels."""
         levels = [*pairwise(self._levels)][-PARTS:]
         for first, end in levels if len(levels) >= LEVELS_MIN else ():
@@ -326,7 +326,7 @@ class Search(ABC):
     def _stopped(self) -> bool:
         return bool(self.evaluator.violations) and not self._keep_going
 
-    def _between(self, before: Row, after: Row) -> tuple[int, tuple[TraceEvent, ...]]:
+    def _transition_between(self, before: Row, after: Row) -> tuple[int, tuple[TraceEvent, ...]]:
         for number, successor in self.process_states.successors(before):
             if successor == after:
                 process, transition = self.process_states.taken[number]

@@ -24,10 +24,10 @@ class StateBound:
         """
         if (locals, observers) not in self._results:
             orbit = self._orbit(locals, observers)
-            self._results |= dict.fromkeys(orbit, any(self._asked(*member) for member in orbit))
+            self._results |= dict.fromkeys(orbit, any(self._is_within(*member) for member in orbit))
         return self._results[locals, observers]
 
-    def _asked(self, locals: Locals, observers: int) -> bool:
+    def _is_within(self, locals: Locals, observers: int) -> bool:
         within = self._model.world.within
         assert within is not None
         return truth("within", within(global_state_of(self._model, locals, observers)))
@@ -39,7 +39,8 @@ class StateBound:
             seen = set(orbit)
             for member in orbit:
                 images = {
-                    symmetry.at(generator).states(*member) for generator in symmetry.generators
+                    symmetry.permutation(generator).states(*member)
+                    for generator in symmetry.generators
                 }
                 orbit += images - seen
                 seen |= images

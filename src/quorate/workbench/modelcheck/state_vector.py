@@ -239,7 +239,7 @@ class ProcessStates:
         """Yield the ticks, deliveries, timers, choices, lies and crashes, always in this order."""
         model = self.model
         if process in model.timed[:1]:  # the first process with a clock ticks for all of them
-            yield from self._later(process, process_state)
+            yield from self._tick_transitions(process, process_state)
 
         local, inbox = self.columns[process].values[process_state]
         transition = partial(self._transition, process, process_state)
@@ -293,7 +293,7 @@ class ProcessStates:
             to, tuple(actions), not move.crashes, stutters, False, move.trace_events, sent=move.sent
         )
 
-    def _later(self, process: int, process_state: int) -> Iterator[Transition]:
+    def _tick_transitions(self, process: int, process_state: int) -> Iterator[Transition]:
         """Yield the transition in which all clocks advance by a tick, unless time has ended."""
         to = self._arrive(process, self.columns[process].values[process_state], TIME_PASSES)
         if to is not None:

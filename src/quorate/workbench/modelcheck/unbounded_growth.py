@@ -37,7 +37,7 @@ def growing_fields(process_states: ProcessStates) -> tuple[str, ...]:
     for process, column in enumerate(process_states.columns[: process_states.processes]):
         name = f"the messages on their way to {model.initials[process].me}"
         if model.reliable and any(
-            rising_along(column.values, partial(_flight, process_states, name))
+            rising_along(column.values, partial(_size_of_inbox, process_states, name))
         ):
             found.append(name)
     return tuple(dict.fromkeys(found))
@@ -63,7 +63,7 @@ def growing_by_timers(model: Model) -> tuple[str, ...]:
     return tuple(found)
 
 
-def _flight(
+def _size_of_inbox(
     process_states: ProcessStates, name: str, process_state: ProcessState
 ) -> Iterator[Measure]:
     yield (name, 0), sum(1 for _ in process_states.inbox.in_flight(process_state[1]))

@@ -204,7 +204,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
             The run and its trace.
         """
         world = self.build()
-        with watch_shared_state(world), _naming_command(self, seed):
+        with watch_shared_state(world), _adding_command_to_errors(self, seed):
             run = self.run(seed, world, self.header())
         assert run.trace is not None  # because it has a header
         return run, run.trace
@@ -302,7 +302,7 @@ def run_seeds(task: Task, seeds: Iterable[int], stop_at_failure: bool = False) -
     runs = []
     with watch_shared_state(world):
         for seed in seeds:
-            with _naming_command(task, seed):
+            with _adding_command_to_errors(task, seed):
                 runs.append(task.run(seed, world))
             if stop_at_failure and runs[-1].violated:
                 break
@@ -310,7 +310,7 @@ def run_seeds(task: Task, seeds: Iterable[int], stop_at_failure: bool = False) -
 
 
 @contextmanager
-def _naming_command(task: Task, seed: int) -> Iterator[None]:
+def _adding_command_to_errors(task: Task, seed: int) -> Iterator[None]:
     """Add the command that repeats a run as a note to any exception that ends the run."""
     try:
         yield

@@ -26,7 +26,7 @@ from quorate.workbench.sim.campaigns import Task
 HASH_SEEDS = ("1", "2")
 SEEDS = 2
 STEPS_MAX = 300
-AGAIN_MAX = 20
+REPETITIONS_MAX = 20
 LIMIT_S = 5.0  # of CPU time
 _CODE = "from quorate.workbench.sim.determinism import main; main()"
 
@@ -58,7 +58,7 @@ def comparing_processes(task: Task, seed: int = 0) -> Iterator[Callable[[], Dive
     """
     with ExitStack() as others:
         started = [
-            others.enter_context(_started(task, seed, hash_seed)) for hash_seed in HASH_SEEDS
+            others.enter_context(_start_process(task, seed, hash_seed)) for hash_seed in HASH_SEEDS
         ]
         for other in started:
             others.callback(other.kill)  # the caller may never ask for the result
@@ -70,7 +70,7 @@ def comparing_processes(task: Task, seed: int = 0) -> Iterator[Callable[[], Dive
             return
 
         steps = _summaries(records)
-        for _ in range(AGAIN_MAX):
+        for _ in range(REPETITIONS_MAX):
             drawn = random.getstate()
             if different := _first_difference(steps, _steps(task, seed)):
                 usual = "use ctx.set_timer and ctx.choose instead of clocks and randomness"
@@ -91,10 +91,12 @@ def _divergence(task: Task, steps: Steps, other: subprocess.Popen[bytes]) -> Div
     if other.returncode or not lines:
         return None
     different = _first_difference(steps, msgspec.json.decode(lines[-1], type=prepared(Steps)))
-    return different and Divergence(different[0][2], different[1][2], _sets(task, different[0][0]))
+    return different and Divergence(
+        different[0][2], different[1][2], _fields_with_sets(task, different[0][0])
+    )
 
 
-def _sets(task: Task, node: str) -> tuple[str, ...]:
+def _fields_with_sets(task: Task, node: str) -> tuple[str, ...]:
     """Return the fields of a node's roles that may hold sets."""
     roles = [
         role
@@ -118,7 +120,7 @@ def main() -> None:
     sys.stdout.write("\n" + msgspec.json.encode(_steps(task, seed)).decode())
 
 
-def _started(task: Task, seed: int, hash_seed: str) -> subprocess.Popen[bytes]:
+def _start_process(task: Task, seed: int, hash_seed: str) -> subprocess.Popen[bytes]:
     other = subprocess.Popen(
         [sys.executable, "-c", _CODE],
         env=os.environ | {"PYTHONHASHSEED": hash_seed},

@@ -27,7 +27,7 @@ class SimDisk:
     """One node's disk: the image that its log starts from, and every write since."""
 
     def __init__(self, initial: Actor, faults: Faults, draw: random.Random) -> None:
-        self._boot = initial
+        self._initial = initial
         self._faults = faults
         self._draw = draw
         self._image: Actor | None = None
@@ -36,7 +36,7 @@ class SimDisk:
     def note(self, effects: tuple[Effect, ...]) -> None:
         """Record a step of the node if it changed durable state."""
         written = bytearray()
-        if encode_step(self._boot.me, effects, written):
+        if encode_step(self._initial.me, effects, written):
             self._steps.append((forces(effects), bytes(written)))
 
     def recover(self, undone: int, unforced: int, may_be_lost: bool) -> Actor:
@@ -54,8 +54,8 @@ class SimDisk:
         kept = self._steps[: last + unforced]
         rest = self._steps[last + unforced : cut + 1]
 
-        log = _Log(self._boot, self._draw, self._image)
-        for steps in _by_force(kept):
+        log = _Log(self._initial, self._draw, self._image)
+        for steps in _grouped_into_records(kept):
             log.append(steps)
 
         if undone and self._draw.random() < self._faults.torn:
@@ -71,7 +71,7 @@ class SimDisk:
         return actor
 
 
-def _by_force(steps: list[tuple[bool, bytes]]) -> Iterator[list[bytes]]:
+def _grouped_into_records(steps: list[tuple[bool, bytes]]) -> Iterator[list[bytes]]:
     """Group steps into log records, and yield the steps of each record.
 
     A record ends with a forced step, whose fsync also covers the unforced steps before it.
@@ -90,7 +90,7 @@ class _Log:
     """One segment of a write-ahead log, held in memory so that faults can damage its bytes."""
 
     def __init__(self, initial: Actor, draw: random.Random, image: Actor | None) -> None:
-        self._boot = initial
+        self._initial = initial
         self._draw = draw
         self._salt = draw.randbytes(16)
         header = wal_segment.SegmentHeader(
@@ -146,10 +146,10 @@ class _Log:
     def read(self, checksums: bool) -> Actor:
         """Recover the state from the log. Raises StorageError if that is impossible."""
         data = bytes(self._data + self._torn + bytes(AHEAD_BYTES))
-        image = Image(self._boot)
+        image = Image(self._initial)
         if not checksums:
             try:
-                for body in self._unchecked(data):
+                for body in self._unchecked_bodies(data):
                     image.apply(body)
             except UsageError as error:  # without checksums, damage shows up here
                 raise StorageError(str(error)) from error
@@ -162,7 +162,7 @@ class _Log:
         wal_segment.is_torn(data, header.salt, end)
         return image.restore()
 
-    def _unchecked(self, data: bytes) -> Iterator[bytes]:
+    def _unchecked_bodies(self, data: bytes) -> Iterator[bytes]:
         """Yield the body of each record without verifying its checksum."""
         for start, stop in pairwise((*self._starts, len(self._data))):
             yield data[start + wal_segment.BODY_AT : stop - 1]

@@ -90,7 +90,7 @@ class CausalRun:
         """Perform an entry, adapted to the current state, if that is possible."""
         node = entry.node
         process = self.execution.processes.get(entry.node)
-        event = None if process is None else self._fit(entry, process)
+        event = None if process is None else self._adapted_event(entry, process)
         if event is None:
             return
 
@@ -127,22 +127,24 @@ class CausalRun:
                 sent[envelope[:2]].append(envelope)
         return True
 
-    def _fit(self, entry: CausalEntry, process: ExecutedNode) -> TraceEvent | None:
+    def _adapted_event(self, entry: CausalEntry, process: ExecutedNode) -> TraceEvent | None:
         """Return the event of an entry, adapted to the current state; None if it is impossible."""
         event = entry.event
         if isinstance(event, Crash):
-            return self._crash(entry, event, process)
+            return self._adapted_crash(entry, event, process)
         inner = core(event)
         if isinstance(inner, Start):
-            return _with(event, Start(process.started))
+            return _rewrapped(event, Start(process.started))
         if isinstance(inner, Choice):
             role = role_of(event, entry.node)
             options = process.choices.get((role, inner.key), ())
             return event if inner.value in options else None
-        return self._message(entry, event)
+        return self._adapted_arrival(entry, event)
 
-    def _crash(self, entry: CausalEntry, crash: Crash, process: ExecutedNode) -> Crash | None:
-        during = None if crash.during is None else self._message(entry, crash.during)
+    def _adapted_crash(
+        self, entry: CausalEntry, crash: Crash, process: ExecutedNode
+    ) -> Crash | None:
+        during = None if crash.during is None else self._adapted_arrival(entry, crash.during)
         if during is None and crash.during is not None:
             return None
         undone = min(crash.undone, self._forced[entry.node])
@@ -154,7 +156,7 @@ class CausalRun:
         unheard = self._silent[entry.node]
         return Crash(during, crash.sent, forgets, undone, unheard)
 
-    def _message(self, entry: CausalEntry, event: Event) -> Event | None:
+    def _adapted_arrival(self, entry: CausalEntry, event: Event) -> Event | None:
         """Return the arrival of what the entry's cause sent, or else of a similar message."""
         asked = arrival_of(event, entry.node)
         if asked is None or entry.cause is None:
@@ -162,7 +164,7 @@ class CausalRun:
         found = self.refs.get(entry.cause)
         if found is None:
             found = asked if asked in self.execution.sent else self._latest.get(entry.cause[1:4])
-        return None if found is None else _with(event, Receive(found[0], found[2]))
+        return None if found is None else _rewrapped(event, Receive(found[0], found[2]))
 
 
 def refs_of(number: int, me: NodeId, left: Sequence[Effect]) -> dict[Ref, Envelope]:
@@ -218,14 +220,14 @@ def _origin(record: Record, waiting: list[Ref], latest: Ref | None) -> Ref:
 def perform(world: World, entries: Sequence[CausalEntry], violates: str) -> CausalRun:
     """Perform a causal trace as far as possible, up to the step that violates a property."""
     run = CausalRun(world)
-    for entry in _audible(entries):
+    for entry in _with_heard_steps_restored(entries):
         run.take(entry)
         if violates in map(violation_kind, run.execution.monitor.broken):
             break
     return run
 
 
-def _audible(entries: Sequence[CausalEntry]) -> list[CausalEntry]:
+def _with_heard_steps_restored(entries: Sequence[CausalEntry]) -> list[CausalEntry]:
     """Mark steps as heard if the crash that silenced them has been removed from the trace.
 
     A step stays unheard only if its node crashes before taking a step that is heard.
@@ -281,10 +283,10 @@ def _losable(node: NodeState, undone: int, during: Event | None) -> int:
     return trial.losable()
 
 
-def _with(event: Any, inner: Event) -> Event:
+def _rewrapped(event: Any, inner: Event) -> Event:
     """Return `inner` with the same clock reading and role as `event`, if `event` has them."""
     if isinstance(event, At):
-        return At(event.at_ms, _with(event.event, inner))
+        return At(event.at_ms, _rewrapped(event.event, inner))
     if isinstance(event, For):
-        return For(event.role, _with(event.event, inner))
+        return For(event.role, _rewrapped(event.event, inner))
     return inner

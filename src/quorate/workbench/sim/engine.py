@@ -106,14 +106,14 @@ class Simulation:
         self.links = (Links if faults.topology == FULL else ForwardingLinks)(self, self.draw)
         self._set_network(faults)
 
-        self._crashes = faults.crashes or faults.damages or tracing  # a scenario may crash nodes
+        self._may_crash = faults.crashes or faults.damages or tracing  # a scenario may crash nodes
         # Without crashes or slow disks, a step needs no record of what it wrote.
-        self._plain = not (faults.disk_us or self._crashes)
+        self._skips_write_tracking = not (faults.disk_us or self._may_crash)
         verified = round_trips(world)
         for node in self.nodes:
             if node.me in verified:
                 node.verify_values(verified[node.me])
-            elif self._plain:
+            elif self._skips_write_tracking:
                 node.log_nothing()
             if faults.damages:
                 node.disk = SimDisk(node.initial, faults, self._disk_draw)
@@ -232,7 +232,7 @@ class Simulation:
         self._set_network(self.faults.healed())
         latest_us = self.queue.now_us + self.faults.delay_us[1]
         self.queue.end_faults(latest_us)
-        self.links.hastened(latest_us)
+        self.links.cap_arrival_times(latest_us)
         self.nemesis.heal()
 
     # Steps.
@@ -272,7 +272,7 @@ class Simulation:
             )
             return
 
-        if self._plain:
+        if self._skips_write_tracking:
             if effects:
                 self._emit(node, effects)
         else:
@@ -287,8 +287,8 @@ class Simulation:
         self, node: SimNode, before: Actor, event: Event, effects: tuple[Effect, ...]
     ) -> None:
         """Finish a step that is recorded, that a crash may undo, or that the disk delays."""
-        forced = node.write(before, effects) if self._crashes else forces(effects)
-        if forced and self._crashes:
+        forced = node.write(before, effects) if self._may_crash else forces(effects)
+        if forced and self._may_crash:
             node.durable_us.append(self.queue.now_us)
         if effects and node.disk is not None:
             node.disk.note(effects)
@@ -310,7 +310,7 @@ class Simulation:
 
         if forced and self.faults.disk_us:
             node.held_until = max(node.held_until, self.queue.now_us) + self.faults.disk_us
-            if self._crashes:
+            if self._may_crash:
                 node.durable_us[-1] = node.held_until
         elif forced:
             node.settle(self.queue.now_us)
@@ -337,7 +337,7 @@ class Simulation:
             if kind is Send:
                 target = self.hosts.get(effect.to)
                 if target is None:
-                    self.do(node, src, effect)
+                    self.apply_local_effect(node, src, effect)
                     continue
                 if effect.msg is not msg:  # all receivers of a broadcast share one value
                     msg = effect.msg
@@ -356,9 +356,9 @@ class Simulation:
             elif kind is By:
                 self._emit(node, (effect.effect,), effect.role)
             elif kind is not Persist and kind is not Ignore:
-                self.do(node, src, effect)
+                self.apply_local_effect(node, src, effect)
 
-    def do(self, node: SimNode, role: NodeId, effect: Effect) -> None:
+    def apply_local_effect(self, node: SimNode, role: NodeId, effect: Effect) -> None:
         """Carry out an effect that does not leave the node, such as setting a timer."""
         if type(effect) is SetTimer:
             least, most = effect.after_ms
@@ -400,7 +400,7 @@ class Simulation:
             node.crash_pending = False
             sooner_us = int(self._disk_draw.random() * wait_us)
             self.queue.after(
-                sooner_us, lambda: self.nemesis.crash_if(node, incarnation), fault=True
+                sooner_us, lambda: self.nemesis.crash_incarnation(node, incarnation), fault=True
             )
             return False
 

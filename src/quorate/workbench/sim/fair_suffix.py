@@ -48,7 +48,7 @@ def comes_to_hold(
     keep running, and pending messages arrive, except for the nodes and messages in `lost`. The
     second result is the number of steps that the continuation took.
     """
-    simulation = _continue(world, performed, lost, tracing=False)
+    simulation = _continuation(world, performed, lost, tracing=False)
 
     def unmet() -> str | None:
         return None if prop.holds_in(simulation.monitor.global_state()) else prop.name
@@ -64,7 +64,7 @@ def fair_suffix(
 
     If the run reaches a state that can recur forever under a fair schedule, the steps end there.
     """
-    simulation = _continue(world, performed, lost, tracing=True)
+    simulation = _continuation(world, performed, lost, tracing=True)
     records = simulation.recorder.records
     failing = 0
     seen: dict[Hashable, int] = {}
@@ -89,7 +89,7 @@ def fair_suffix(
     return tuple(msgspec.structs.replace(record, cause=None) for record in kept)
 
 
-def _continue(world: World, performed: CausalRun, lost: Lost, tracing: bool) -> Simulation:
+def _continuation(world: World, performed: CausalRun, lost: Lost, tracing: bool) -> Simulation:
     """Return a simulation without faults that starts in the final state of `performed`."""
     execution = performed.execution
     simulation = Simulation(with_traitors(world), 0, FAULTS, tracing=tracing)
@@ -104,9 +104,9 @@ def _continue(world: World, performed: CausalRun, lost: Lost, tracing: bool) -> 
         node.visible = process.visible
         node.gone = node.me in lost.nodes
         for (role, timer), after_ms in process.timers.items():
-            simulation.do(node, role, SetTimer(timer, after_ms))
+            simulation.apply_local_effect(node, role, SetTimer(timer, after_ms))
         for (role, key), options in process.choices.items():
-            simulation.do(node, role, Choose(key, options))
+            simulation.apply_local_effect(node, role, Choose(key, options))
 
     by_name = {node.me: node for node in simulation.nodes}
     missing = {performed.refs[ref] for ref in lost.messages if ref in performed.refs}

@@ -26,7 +26,7 @@ class FaultBudget:
     def __init__(self, world: World, faults: Faults) -> None:
         self._roles = {process.me: roles_of(process) for process in world.processes}
         roles = [role for roles in self._roles.values() for role in roles]
-        self._quorums = {system for role in roles for system in _systems(role)}
+        self._quorums = {system for role in roles for system in _quorum_systems_in(role)}
         self._traitors = {role.me for role in roles if isinstance(role, Traitor)}
         # Adversaries count as lost when deciding on another loss, but not when a run is judged.
         self._unfaithful = frozenset(
@@ -36,9 +36,9 @@ class FaultBudget:
             for role in roles_of(process)
         )
         self._lost: frozenset[NodeId] = frozenset()
-        self._bounded = faults.survivable
+        self._must_survive = faults.survivable
         # Unless all nodes are linked directly, a node may be on the only route between two others.
-        self._sparing = self._bounded and faults.topology != FULL
+        self._needs_every_node = self._must_survive and faults.topology != FULL
 
     @property
     def recoverable(self) -> bool:
@@ -51,9 +51,9 @@ class FaultBudget:
         Unless the faults need not be survivable, every quorum system must keep a quorum, and each
         kind of role on this node must remain on another one.
         """
-        if not node.may_fail or node.gone or self._sparing:
+        if not node.may_fail or node.gone or self._needs_every_node:
             return False
-        return not self._bounded or self._survives(self._lost | {node.me}, self._unfaithful)
+        return not self._must_survive or self._survives(self._lost | {node.me}, self._unfaithful)
 
     def lose(self, node: SimNode) -> None:
         """Record that this node will never restart once it goes down."""
@@ -74,13 +74,13 @@ class FaultBudget:
         )
 
 
-def _systems(value: object) -> Iterator[QuorumSystem]:
+def _quorum_systems_in(value: object) -> Iterator[QuorumSystem]:
     """Yield every quorum system in an actor's fields, at any depth."""
     if isinstance(value, QuorumSystem):
         yield value
     elif names := field_names(value):
         for name in names:
-            yield from _systems(getattr(value, name))
+            yield from _quorum_systems_in(getattr(value, name))
     elif isinstance(value, tuple):
         for item in value:
-            yield from _systems(item)
+            yield from _quorum_systems_in(item)

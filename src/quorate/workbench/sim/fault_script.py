@@ -174,7 +174,7 @@ def run_scripted(
 
     run = _Run(world, tuple(faults))
     run.run(until_ms)
-    idle = [fault for fault in run.faults if fault not in run.struck]
+    idle = [fault for fault in run.faults if fault not in run.triggered]
     if idle:
         raise UsageError(f"fault was never triggered: {idle[0]}")
 
@@ -194,7 +194,7 @@ class _Run:
     def __init__(self, world: World, faults: tuple[Fault, ...]) -> None:
         self.execution = Execution(world)
         self.faults = faults
-        self.struck: set[Fault] = set()
+        self.triggered: set[Fault] = set()
         self.records: list[Record] = []
         self.steps: list[tuple[Moment, int]] = []
         self.messages: list[Delivery] = []
@@ -204,7 +204,7 @@ class _Run:
         self._number = count().__next__
         self._due: dict[tuple[NodeId, NodeId, Timer], int] = {}  # node, role, timer: its entry
         self._taken: Counter[Moment] = Counter()
-        self._fitted: Counter[Delivery] = Counter()
+        self._match_counts: Counter[Delivery] = Counter()
         self._sent: Counter[tuple[str, NodeId, NodeId]] = Counter()
         self._held_ms: dict[tuple[NodeId, NodeId], int] = {}  # until when a link delivers nothing
         self._paused_until_ms: dict[NodeId, int] = {}
@@ -248,13 +248,13 @@ class _Run:
         return process.up or isinstance(inner, Start)
 
     def _take(self, node: NodeId, event: Event, cause: int | None) -> None:
-        same = Moment(node=node, event=_name(event), nth=0)
+        same = Moment(node=node, event=_event_name(event), nth=0)
         self._taken[same] += 1
         moment = msgspec.structs.replace(same, nth=self._taken[same])
-        struck = [f for f in self.faults if isinstance(f, Crash | Pause) and f.at == moment]
-        self.struck.update(struck)
+        triggered = [f for f in self.faults if isinstance(f, Crash | Pause) and f.at == moment]
+        self.triggered.update(triggered)
 
-        fault = next((fault for fault in struck if isinstance(fault, Crash)), None)
+        fault = next((fault for fault in triggered if isinstance(fault, Crash)), None)
         if fault is None or (fault.sent is None and not fault.before):
             step = self._happen(node, event, cause)
             sends = sum(isinstance(unwrapped(effect), Send) for effect in step.effects)
@@ -267,9 +267,9 @@ class _Run:
                 node, fault, events.Crash(during, fault.sent or 0), cause if during else None
             )
 
-        for triggered in struck:
-            if isinstance(triggered, Pause):
-                self._paused_until_ms[node] = self._now_ms + triggered.pause_ms
+        for pause in triggered:
+            if isinstance(pause, Pause):
+                self._paused_until_ms[node] = self._now_ms + pause.pause_ms
 
     def _crash(self, node: NodeId, fault: Crash, crash: events.Crash, cause: int | None) -> None:
         if fault.restart_ms is None:
@@ -334,20 +334,20 @@ class _Run:
 
         cuts = [f for f in self.faults if isinstance(f, Partition) and self._is_cut(f, src, to)]
         if cuts:
-            self.struck.update(cuts)
+            self.triggered.update(cuts)
             return ()
 
         for fault in self.faults:
-            if isinstance(fault, Delivery) and _fits(fault, kind, src, to):
-                self._fitted[fault] += 1
-                if fault.nth in (0, self._fitted[fault]):
-                    self.struck.add(fault)
+            if isinstance(fault, Delivery) and _matches(fault, kind, src, to):
+                self._match_counts[fault] += 1
+                if fault.nth in (0, self._match_counts[fault]):
+                    self.triggered.add(fault)
                     if fault.in_order:
                         self._held_ms[src, to] = self._now_ms + max(fault.arrives_ms, default=0)
                     return fault.arrives_ms
 
         growing = [fault for fault in self.faults if isinstance(fault, GrowingDelay)]
-        self.struck.update(growing)
+        self.triggered.update(growing)
         return (DELAY_MS + int(self._now_ms * sum(fault.times for fault in growing)),)
 
     def _is_cut(self, partition: Partition, src: NodeId, to: NodeId) -> bool:
@@ -358,11 +358,11 @@ class _Run:
         return lasts and crosses
 
 
-def _fits(delivery: Delivery, kind: str, src: NodeId, to: NodeId) -> bool:
+def _matches(delivery: Delivery, kind: str, src: NodeId, to: NodeId) -> bool:
     return delivery.message in ("", kind) and delivery.src in ("", src) and delivery.to in ("", to)
 
 
-def _name(event: Event) -> Timer:
+def _event_name(event: Event) -> Timer:
     """Return the name that a Moment uses for `event`."""
     match core(event):
         case Receive(_, msg):

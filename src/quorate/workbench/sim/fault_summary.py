@@ -45,7 +45,7 @@ def faults_in(world: World, trace: Trace) -> tuple[str, ...]:
     missed = [
         message
         for message in _undelivered(entries, sent)
-        if _matters(world, trace, entries, message)
+        if _needs_loss(world, trace, entries, message)
     ]
     return (*_crashes(entries), *_dropped(missed, sent), *_delayed(sent), *_duplicated(sent))
 
@@ -92,7 +92,7 @@ def _undelivered(entries: CausalTrace, sent: list[Sent]) -> list[Sent]:
     ]
 
 
-def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bool:
+def _needs_loss(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bool:
     """Return whether the violation disappears if the message `lost` arrives after all.
 
     For an Eventually property the result is always True, because the shrinker has already tried to
@@ -107,7 +107,7 @@ def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bo
     node, event = performed.execution.arrival(performed.refs[lost.ref])
     later = range(lost.step, len(entries))
     at = next(i for i in later if entries[i].node == lost.target)
-    event = _on_its_clock(event, lost.target, (*entries[at:], *reversed(entries[:at])))
+    event = _with_clock_reading(event, lost.target, (*entries[at:], *reversed(entries[:at])))
     arrival = CausalEntry(len(entries), entries[at].at_us, node.initial.me, event, lost.ref)
 
     again = perform(world, (*entries[:at], arrival, *entries[at:]), violation_kind(name))
@@ -116,7 +116,7 @@ def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bo
     return violation_kind(name) not in map(violation_kind, again.execution.monitor.broken)
 
 
-def _on_its_clock(event: Event, node: NodeId, near: CausalTrace) -> Event:
+def _with_clock_reading(event: Event, node: NodeId, near: CausalTrace) -> Event:
     """Add the nearest known reading of the node's clock to `event`, if the node has a clock."""
     events = (entry.event for entry in near if entry.node == node)
     known = next((timed.at_ms for timed in events if isinstance(timed, At)), None)

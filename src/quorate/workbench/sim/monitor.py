@@ -60,9 +60,9 @@ class Monitor:
     """
 
     def __init__(self, world: World, actors: Callable[[], Mapping[NodeId, Actor]]) -> None:
-        of: dict[Kind, list[Property]] = {kind: [] for kind in Kind}
+        by_kind: dict[Kind, list[Property]] = {kind: [] for kind in Kind}
         for prop in guard_predicates(world.properties):
-            of[prop.kind].append(prop)
+            by_kind[prop.kind].append(prop)
 
         self._world = world
         self._actors = actors
@@ -71,17 +71,17 @@ class Monitor:
         self._outputs_tuple: tuple[Emitted, ...] = ()
         self._emitters: dict[Output, tuple[NodeId, ...]] = {}  # the nodes that emitted each output
 
-        by_outputs = [prop for prop in of[Kind.ALWAYS] if not prop.reads_actors]
+        by_outputs = [prop for prop in by_kind[Kind.ALWAYS] if not prop.reads_actors]
         self._by_node = [_grouped(prop) for prop in by_outputs if prop.nodes]
         self._by_output = [_grouped(prop) for prop in by_outputs if not prop.nodes]
-        self._always = [p for p in of[Kind.ALWAYS] if p.reads_actors]
+        self._always = [p for p in by_kind[Kind.ALWAYS] if p.reads_actors]
         self._suspects: list[Property] = []  # invariants that were false in the middle of a step
 
-        self._unreached = of[Kind.SOMETIMES]
+        self._unreached = by_kind[Kind.SOMETIMES]
         self._readers = {prop.name for prop in self._unreached if prop.reads_actors}
         self.reads_states = bool(self._always or self._readers)
-        self._at_rest = of[Kind.AT_REST]
-        self._eventually = of[Kind.EVENTUALLY]
+        self._at_rest = by_kind[Kind.AT_REST]
+        self._eventually = by_kind[Kind.EVENTUALLY]
         # The last state in which all of `_eventually` held.
         self._settled: GlobalState | None = None
         self._check_sometimes_at = 0
@@ -153,15 +153,15 @@ class Monitor:
                 group = (emitted,) if group is None else (*group, emitted)
                 groups[about] = group
                 try:
-                    said = holds(GlobalState(NO_ACTORS, group))
+                    result = holds(GlobalState(NO_ACTORS, group))
                 except ActorsRead:
-                    self._reads(prop)
+                    self._mark_as_reading_actors(prop)
                     continue
-                if said is not True and not truth(prop.name, said):
+                if result is not True and not truth(prop.name, result):
                     self._suspects.append(prop)
                     self.due = True
 
-    def _reads(self, prop: Property) -> None:
+    def _mark_as_reading_actors(self, prop: Property) -> None:
         """Note that an Always property reads actors; so far it was judged on outputs alone."""
         self._by_node = [watched for watched in self._by_node if watched[0] is not prop]
         self._by_output = [watched for watched in self._by_output if watched[0] is not prop]
@@ -177,7 +177,7 @@ class Monitor:
                     if not prop.holds_in(GlobalState(NO_ACTORS, ())):
                         self._suspects.append(prop)
                 except ActorsRead:
-                    self._reads(prop)
+                    self._mark_as_reading_actors(prop)
         self.check_state()
         self.check_sometimes()
 

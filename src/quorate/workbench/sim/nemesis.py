@@ -155,7 +155,7 @@ class Nemesis:
             self._simulation.fault_budget.lose(node)
             node.crash_pending = self._faults.mid_step > 0
             if not node.crash_pending:
-                self._queue.fault_first(partial(self.crash_if, node, node.incarnation))
+                self._queue.fault_first(partial(self.crash_incarnation, node, node.incarnation))
 
     def _crash_as_planned(self, node: SimNode) -> None:
         """Crash a node within this step or right after it, and perhaps plan its next crash."""
@@ -165,9 +165,9 @@ class Nemesis:
         if self._draw.random() < self._faults.mid_step:
             node.crash_pending = True
         else:
-            self._queue.fault_first(partial(self.crash_if, node, node.incarnation))
+            self._queue.fault_first(partial(self.crash_incarnation, node, node.incarnation))
 
-    def crash_if(self, node: SimNode, incarnation: int) -> None:
+    def crash_incarnation(self, node: SimNode, incarnation: int) -> None:
         """Crash a node if it is awake and still in the given incarnation."""
         if node.awake and node.incarnation == incarnation:
             self._simulation.crash(node)

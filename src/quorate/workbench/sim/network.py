@@ -54,7 +54,7 @@ class Links:
         for delay_us in delays_us:
             self._queue.deliver(target, event, self._in_order(target, event, delay_us))
 
-    def hastened(self, latest_us: int) -> None:
+    def cap_arrival_times(self, latest_us: int) -> None:
         """Cap the recorded arrival times at `latest_us`, as the queue does when faults end."""
         for link, at_us in self._arrivals_us.items():
             self._arrivals_us[link] = min(at_us, latest_us)
@@ -68,9 +68,9 @@ class Links:
         if not self._simulation.fifo:
             return delay_us
         link = (core(event).src, event.role if type(event) is For else target.me)
-        return self._behind(self._arrivals_us, link, delay_us)
+        return self._fifo_delay(self._arrivals_us, link, delay_us)
 
-    def _behind(self, arrivals_us: dict[Hashable, int], link: Hashable, delay_us: int) -> int:
+    def _fifo_delay(self, arrivals_us: dict[Hashable, int], link: Hashable, delay_us: int) -> int:
         """Lengthen a delay so that the message does not arrive before the last one on its link."""
         # Entries for the same time leave the queue in the order in which they were added.
         now_us = self._queue.now_us

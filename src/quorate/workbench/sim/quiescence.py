@@ -28,7 +28,7 @@ from quorate.kernel import (
 )
 from quorate.workbench.traces.step_descriptions import role_of
 
-AGAIN_MAX = 1_000  # if more distinct messages than this follow, the run is not at rest
+MESSAGES_MAX = 1_000  # if more distinct messages than this follow, the run is not at rest
 Envelope = tuple[NodeId, NodeId, Any]
 """A sender, a receiver and a message."""
 
@@ -65,22 +65,22 @@ def changes_nothing(
     The pending events are those in `ahead`, and the timers of `nodes`.
     """
     todo = [*ahead]
-    again = set[Envelope]()
+    seen = set[Envelope]()
     for node in nodes:
         todo += [(node, address(node.initial, role, Timeout(t))) for role, t in node.timers]
-    while todo and len(again) <= AGAIN_MAX:
+    while todo and len(seen) <= MESSAGES_MAX:
         node, event = todo.pop()
         if not node.up:
             continue
-        repeated = _repeats(node, event, hosts, emitted)
+        repeated = _repeated_messages(node, event, hosts, emitted)
         if repeated is None:
             return False
-        todo += [arrival(hosts, envelope) for envelope in repeated - again]
-        again |= repeated
+        todo += [arrival(hosts, envelope) for envelope in repeated - seen]
+        seen |= repeated
     return not todo
 
 
-def _repeats(
+def _repeated_messages(
     node: Node,
     event: Event,
     hosts: Mapping[NodeId, Node],
@@ -96,14 +96,14 @@ def _repeats(
     inner = core(event)
     here = role_of(event, node.initial.me)
 
-    rung = {(here, inner.timer)} if isinstance(inner, Timeout) else set()
+    expired = {(here, inner.timer)} if isinstance(inner, Timeout) else set()
     repeated: set[Envelope] = set()
     for role, effect in by_role(node.initial.me, effects):
         match effect:
             case Send(to, msg):
                 repeated |= {(role, to, msg)} if to in hosts else set()
             case SetTimer(timer) if (role, timer) in node.timers:
-                rung.discard((role, timer))
+                expired.discard((role, timer))
             case CancelTimer(timer) if (role, timer) not in node.timers:
                 pass
             case Emit(output) if (role, output) in emitted:
@@ -112,4 +112,4 @@ def _repeats(
                 pass
             case _:
                 return None
-    return None if rung or after != node.actor else repeated
+    return None if expired or after != node.actor else repeated

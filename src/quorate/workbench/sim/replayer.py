@@ -43,7 +43,7 @@ class Replay(msgspec.Struct, frozen=True):
         return "differs" if self.difference else "violated" if self.violated else "holds"
 
 
-def _again(execution: Execution, record: Record, heard: bool) -> str:
+def _replay_step(execution: Execution, record: Record, heard: bool) -> str:
     """Repeat a recorded step, and return its line. Raises Impossible if the step differs."""
     step = execution.happen(record.node, record.event, heard)
     again = step.record(record.at_us, record.cause)
@@ -53,7 +53,7 @@ def _again(execution: Execution, record: Record, heard: bool) -> str:
     return again.line
 
 
-def _end(world: World, execution: Execution, header: Header) -> str | None:
+def _check_end(world: World, execution: Execution, header: Header) -> str | None:
     """Judge the end of the run. Returns how it differs from the header, if it does.
 
     If several properties broke, the one that the header names counts.
@@ -109,24 +109,24 @@ def replay(world: World, trace: Trace) -> Replay:
         ('violated', 'dark')
     """
     loop = -1 if trace.header.loop is None else trace.header.loop
-    begun: Any = None
+    loop_state: Any = None
     execution = Execution(world)
     silent = unheard_steps(trace.records)
     stops = final_crashes(trace.records)
     lines: list[str] = []
 
     for index, record in enumerate(trace.records):
-        begun = execution.state() if index == loop else begun
+        loop_state = execution.state() if index == loop else loop_state
         if index in stops:
             execution.gone.add(record.node)
         try:
-            lines.append(_again(execution, record, index not in silent))
+            lines.append(_replay_step(execution, record, index not in silent))
         except (Impossible, UsageError) as problem:
             where = f"record {index + 1}, {record.node}: {problem}"
             return Replay(execution.monitor.violated, index + 1, where, tuple(lines))
 
-    difference = _end(world, execution, trace.header)
-    if begun is not None and not repeats(begun, execution.state(), world.rounds):
+    difference = _check_end(world, execution, trace.header)
+    if loop_state is not None and not repeats(loop_state, execution.state(), world.rounds):
         difference = difference or f"the end: it is not as it was before record {loop + 1}"
     return Replay(execution.monitor.violated, len(lines), difference, tuple(lines))
 

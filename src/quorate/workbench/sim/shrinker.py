@@ -155,7 +155,7 @@ class _Search:
         self._build = build
         self._trace = trace
         self._progress = progress
-        self._left = dict(numbers)
+        self._integer_settings = dict(numbers)
         self._changed: dict[str, int] = {}
         self._world = build({})
         self._name = violation_kind(name)
@@ -197,12 +197,18 @@ class _Search:
 
         self._is_shrinking = True
         with suppress(KeyboardInterrupt, _OutOfSteps):  # the best result so far counts
-            self._nodes()
-            self._chunks()
-            ways = (self._singles, self._crashes, self._delays, self._numbers, self._pairs)
+            self._drop_nodes()
+            self._drop_chunks()
+            ways = (
+                self._drop_single_steps,
+                self._simplify_crashes,
+                self._remove_delays,
+                self._lower_settings,
+                self._drop_pairs,
+            )
             while any(way() for way in ways):
                 pass
-            self._losses()
+            self._remove_losses()
             self._is_minimal = True
             self._reorder()
         return self._result()
@@ -213,8 +219,10 @@ class _Search:
         records = recorded(self._best, self._timed, lost)
         kept = len(records)
         if self._kind is Kind.EVENTUALLY:
-            tail = fair_suffix(self._world, self._best, self._lost, self._awaited(self._world))
-            records += _following(records, tail, self._timed)
+            tail = fair_suffix(
+                self._world, self._best, self._lost, self._eventually_property(self._world)
+            )
+            records += _with_continued_times(records, tail, self._timed)
 
         header = self._trace.header
         named = msgspec.structs.replace(
@@ -286,7 +294,9 @@ class _Search:
     def _fails(self, performed: CausalRun, world: World) -> bool:
         execution = performed.execution
         if self._kind is Kind.EVENTUALLY:
-            holds, steps = comes_to_hold(world, performed, self._lost, self._awaited(world))
+            holds, steps = comes_to_hold(
+                world, performed, self._lost, self._eventually_property(world)
+            )
             self._steps += steps
             return not holds
         if self._kind is Kind.AT_REST and execution.at_rest():
@@ -295,7 +305,7 @@ class _Search:
             execution.monitor.check_all()
         return self._name in map(violation_kind, execution.monitor.broken)
 
-    def _awaited(self, world: World) -> Property:
+    def _eventually_property(self, world: World) -> Property:
         """Return the property that never comes to hold."""
         return next(prop for prop in world.properties if prop.name == self._name)
 
@@ -305,12 +315,12 @@ class _Search:
     def _entries(self) -> list[CausalEntry]:
         return self._best.entries
 
-    def _nodes(self) -> None:
+    def _drop_nodes(self) -> None:
         """Try to drop all steps of each node in turn."""
         for node in sorted({entry.node for entry in self._entries}):
             self._try(entry for entry in self._entries if entry.node != node)
 
-    def _chunks(self) -> None:
+    def _drop_chunks(self) -> None:
         """Try to drop runs of consecutive steps, and halve their length after each pass."""
         size = len(self._entries) // 2
         while size > 1:
@@ -320,7 +330,7 @@ class _Search:
                 end = min(end - size, len(self._entries))
             size //= 2
 
-    def _singles(self) -> bool:
+    def _drop_single_steps(self) -> bool:
         """Drop steps one by one, the last first."""
         before = len(self._entries)
         end = len(self._entries)
@@ -329,7 +339,7 @@ class _Search:
             end = len(self._entries) if kept else end - 1
         return len(self._entries) < before
 
-    def _pairs(self) -> bool:
+    def _drop_pairs(self) -> bool:
         """Drop two steps of which neither can be dropped alone, such as a detour."""
         if not SHORT < len(self._entries) <= PAIRS_MAX:
             return False
@@ -348,10 +358,10 @@ class _Search:
             at += 1
         return changed
 
-    def _crashes(self) -> bool:
+    def _simplify_crashes(self) -> bool:
         return self._at_each_step(self._simplify_crash)
 
-    def _delays(self) -> bool:
+    def _remove_delays(self) -> bool:
         return self._at_each_step(self._deliver_in_order)
 
     def _simplify_crash(self, at: int) -> bool:
@@ -382,7 +392,7 @@ class _Search:
         timely = late._replace(at_us=entries[first].at_us, event=event)
         return self._try((*entries[:first], timely, *entries[first:at], *entries[at + 1 :]))
 
-    def _losses(self) -> None:
+    def _remove_losses(self) -> None:
         """Try to deliver each lost message after the faults end, so that fewer losses remain."""
         if self._kind is not Kind.EVENTUALLY:
             return
@@ -394,17 +404,17 @@ class _Search:
             finally:  # the search may end within the attempt
                 self._lost = lost
 
-    def _numbers(self) -> bool:
+    def _lower_settings(self) -> bool:
         """Lower the numbers among the settings."""
         changed = False
-        for name, value in sorted(self._left.items()):
+        for name, value in sorted(self._integer_settings.items()):
             for lower in sorted({*range(1, min(value, 4)), value // 2, value - 1}):
-                if 0 < lower < value and self._lower(name, lower):
+                if 0 < lower < value and self._try_setting(name, lower):
                     changed = True
                     break
         return changed
 
-    def _lower(self, name: str, value: int) -> bool:
+    def _try_setting(self, name: str, value: int) -> bool:
         changed = {**self._changed, name: value}
         try:
             world = self._build(changed)
@@ -412,7 +422,7 @@ class _Search:
             return False
         if not self._try(self._entries, world, changed):
             return False
-        self._left[name] = value
+        self._integer_settings[name] = value
         return True
 
     # The most readable order: causes first, each close to its effects.
@@ -467,7 +477,7 @@ def _first_to_overtake(entries: list[CausalEntry], at: int) -> int | None:
     return None
 
 
-def _following(
+def _with_continued_times(
     records: tuple[Record, ...], tail: tuple[Record, ...], timed: bool
 ) -> tuple[Record, ...]:
     """Return `tail`, with times that continue those of `records`."""

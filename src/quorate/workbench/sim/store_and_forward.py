@@ -55,9 +55,9 @@ class ForwardingLinks(Links):
     def set(self, faults: Faults) -> None:
         super().set(faults)
         self.open = False
-        self._room = faults.link_buffer
+        self._capacity = faults.link_buffer
         self._drops = faults.link_full is WhenFull.DROP
-        if not self._room:
+        if not self._capacity:
             for waiter in self._waits:
                 self._queue.after(0, partial(self._retry, waiter))
 
@@ -76,7 +76,7 @@ class ForwardingLinks(Links):
         self._waits.pop(node.index, None)
         while self._outbox[node.index]:
             self._record_loss(self._outbox[node.index].popleft())
-        self._freed(node.index)
+        self._wake_waiters(node.index)
 
     def _record_loss(self, packet: Packet) -> None:
         target, event = packet
@@ -88,9 +88,9 @@ class ForwardingLinks(Links):
     def _forward(self, at: int, packet: Packet) -> bool:
         """Put a message on the next link of its route. Returns False if that is full."""
         link = self._next_link(at, packet)
-        if not self._room and not (self._simulation.fifo and link.queue):
+        if not self._capacity and not (self._simulation.fifo and link.queue):
             self._hop(link, packet)
-        elif not self._room or len(link.queue) < self._room:
+        elif not self._capacity or len(link.queue) < self._capacity:
             link.queue.append(packet)
             if len(link.queue) == 1:
                 self._carry(link)
@@ -108,7 +108,7 @@ class ForwardingLinks(Links):
             self._record_loss(packet)
         for delay_us in delays_us:
             if self._simulation.fifo:  # routes are fixed, so the order is kept from end to end
-                delay_us = self._behind(self._hop_arrivals_us, link, delay_us)
+                delay_us = self._fifo_delay(self._hop_arrivals_us, link, delay_us)
             self._queue.after(delay_us, partial(self._reach, link.end, packet))
 
     def _carry(self, link: Hop) -> None:
@@ -118,7 +118,7 @@ class ForwardingLinks(Links):
             if delays:
                 return self._queue.after(delays[0], partial(self._arrive, link))
             self._record_loss(link.queue.popleft())
-            self._freed(link)
+            self._wake_waiters(link)
 
     def _arrive(self, link: Hop) -> None:
         link.arrived = True
@@ -129,7 +129,7 @@ class ForwardingLinks(Links):
         if self._reach(link.end, link.queue[0]):
             self._waits.pop(link, None)
             link.arrived = False
-            self._done(link)
+            self._advance_queue(link)
         elif link.queue[0][0] == link.end:
             self._wait(link, link.end)
         else:
@@ -148,12 +148,12 @@ class ForwardingLinks(Links):
             return True
         return self._forward(at, packet)
 
-    def _done(self, link: Hop) -> None:
+    def _advance_queue(self, link: Hop) -> None:
         link.queue.popleft()
         self._carry(link)
-        self._freed(link)
+        self._wake_waiters(link)
 
-    def _freed(self, what: Hop | int) -> None:
+    def _wake_waiters(self, what: Hop | int) -> None:
         """Let everything that waited for this link or node retry, one after the other."""
         for waiter in [blocked for blocked, on in self._waits.items() if on == what]:
             self._queue.after(0, partial(self._retry, waiter))
@@ -176,27 +176,27 @@ class ForwardingLinks(Links):
         if node.blocked:
             node.blocked = False
             self._simulation.resume(node)
-            self._freed(at)
+            self._wake_waiters(at)
 
     def _wait(self, waiter: Hop | int, on: Hop | int) -> None:
         """Record that a link or node waits for another, and report a cycle as a deadlock."""
         self._waits[waiter] = on
         cycle = [waiter]
-        while on in self._waits and on not in cycle and self._is_taken(on):
+        while on in self._waits and on not in cycle and self._is_full_or_blocked(on):
             cycle.append(on)
             on = self._waits[on]
-        if on == waiter and self._is_taken(on):
+        if on == waiter and self._is_full_or_blocked(on):
             self._simulation.monitor.deadlock(
                 " waits for ".join(map(self._name_of, [*cycle, waiter]))
             )
 
-    def _is_taken(self, what: Hop | int) -> bool:
+    def _is_full_or_blocked(self, what: Hop | int) -> bool:
         """Return whether this link or node really is full or blocked.
 
         If it is not, those who wait for it will soon continue.
         """
         if isinstance(what, Hop):
-            return len(what.queue) >= self._room
+            return len(what.queue) >= self._capacity
         return self._simulation.nodes[what].blocked
 
     def _name_of(self, what: Hop | int) -> str:

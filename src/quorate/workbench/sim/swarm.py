@@ -46,9 +46,9 @@ def draw_settings(
     """Return the settings of `Faults` for a seed. `Faults.swarm` describes the arguments."""
     draw = random.Random(f"{seed}/swarm")
     if world is not None and world.synchronous:
-        return _synchronous(draw, world.returning) | compatible_with(fixed, True) | fixed
+        return _draw_synchronous(draw, world.returning) | compatible_with(fixed, True) | fixed
     if world is not None and has_reliable_links(world, as_declared=as_declared):
-        return _reliable(draw, world) | fixed
+        return _draw_reliable(draw, world) | fixed
 
     def maybe(most: float) -> float:
         return most * draw.random() ** 2 if draw.random() < 0.7 else 0.0
@@ -79,11 +79,11 @@ def draw_settings(
     if (drawn | fixed)["topology"] != FULL:
         drawn["link_buffer"] = draw.choice((0, 0, 4, 16))
         drawn["link_full"] = WhenFull.DROP  # blocking can last forever
-    drawn |= _losses(draw, maybe)
+    drawn |= _draw_node_faults(draw, maybe)
     if world is not None and as_declared:
-        drawn |= _lossy(draw, world)
+        drawn |= _draw_lossy(draw, world)
 
-    return _fewer(draw, drawn) | compatible_with(fixed) | fixed
+    return _without_some_groups(draw, drawn) | compatible_with(fixed) | fixed
 
 
 def has_reliable_links(world: World, *, as_declared: bool = False) -> bool:
@@ -98,7 +98,7 @@ def has_reliable_links(world: World, *, as_declared: bool = False) -> bool:
     return has_no_failures and any(prop.kind is Kind.EVENTUALLY for prop in world.properties)
 
 
-def _losses(draw: random.Random, maybe: Callable[[float], float]) -> dict[str, Any]:
+def _draw_node_faults(draw: random.Random, maybe: Callable[[float], float]) -> dict[str, Any]:
     """Draw the settings of the faults that take nodes down or damage their disks."""
     return {
         "disk_full_rate": maybe(0.5),
@@ -112,7 +112,7 @@ def _losses(draw: random.Random, maybe: Callable[[float], float]) -> dict[str, A
     }
 
 
-def _crashes(draw: random.Random, world: World) -> dict[str, Any]:
+def _draw_crashes(draw: random.Random, world: World) -> dict[str, Any]:
     """Draw settings for at most as many crashes as the world allows.
 
     If the world has an AtRest property, the crashes are permanent in half of the seeds.
@@ -126,16 +126,16 @@ def _crashes(draw: random.Random, world: World) -> dict[str, Any]:
     return {"crash_points": points, "crash_again": False}
 
 
-def _lossy(draw: random.Random, world: World) -> dict[str, Any]:
+def _draw_lossy(draw: random.Random, world: World) -> dict[str, Any]:
     """Draw settings for lossy links, and for at most as many crashes as the world allows."""
     often = {name: draw.choice((0.0, 0.1, 0.5)) for name in ("drop", "duplicate")}
-    return often | dict.fromkeys(CRASHES, 0) | _crashes(draw, world)
+    return often | dict.fromkeys(CRASHES, 0) | _draw_crashes(draw, world)
 
 
-def _reliable(draw: random.Random, world: World) -> dict[str, Any]:
+def _draw_reliable(draw: random.Random, world: World) -> dict[str, Any]:
     """Draw the settings for a world whose links lose no messages."""
     least, most = draw.choice(((500, 2_000), (500, 50_000), (500, 2_000_000)))
-    crashes = _crashes(draw, world)
+    crashes = _draw_crashes(draw, world)
     drawn = {
         "crash_within": draw.choice((4, 12)),
         "mid_step": draw.random(),
@@ -155,7 +155,7 @@ def _reliable(draw: random.Random, world: World) -> dict[str, Any]:
     }
 
 
-def _fewer(draw: random.Random, drawn: dict[str, Any]) -> dict[str, Any]:
+def _without_some_groups(draw: random.Random, drawn: dict[str, Any]) -> dict[str, Any]:
     """Return the drawn settings, from which most seeds remove some groups of faults.
 
     With all faults at once, a protocol rarely gets to a state in which one of them would matter.
@@ -166,7 +166,7 @@ def _fewer(draw: random.Random, drawn: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in drawn.items() if name not in gone}
 
 
-def _synchronous(draw: random.Random, returning: bool) -> dict[str, Any]:
+def _draw_synchronous(draw: random.Random, returning: bool) -> dict[str, Any]:
     """Draw the settings for a synchronous world, in which nodes may stop.
 
     If `returning` is true, nodes crash and restart instead in half of the seeds.

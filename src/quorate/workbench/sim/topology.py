@@ -84,11 +84,11 @@ def neighbours(topology: str, names: Sequence[NodeId]) -> tuple[tuple[int, ...],
             linked[b].add(a)
     graph = tuple(tuple(sorted(neighbours)) for neighbours in linked)
 
-    away = [names[node] for node, hop in enumerate(_ways(graph, 0)) if hop is None]
-    if away:
+    unreachable = [names[node] for node, hop in enumerate(_next_hops(graph, 0)) if hop is None]
+    if unreachable:
         raise UsageError(
-            f"topology must connect all nodes, but {topology} has no route from {', '.join(away)} "
-            f"to {names[0]}"
+            f"topology must connect all nodes, but {topology} has no route from "
+            f"{', '.join(unreachable)} to {names[0]}"
         )
     return graph
 
@@ -98,24 +98,24 @@ def routes(graph: tuple[tuple[int, ...], ...]) -> tuple[tuple[int, ...], ...]:
 
     Messages take a shortest route; among several, the next node has the lowest number.
     """
-    return tuple(tuple(hop or 0 for hop in _ways(graph, to)) for to in range(len(graph)))
+    return tuple(tuple(hop or 0 for hop in _next_hops(graph, to)) for to in range(len(graph)))
 
 
-def _ways(graph: tuple[tuple[int, ...], ...], to: int) -> list[int | None]:
+def _next_hops(graph: tuple[tuple[int, ...], ...], to: int) -> list[int | None]:
     """Return each node's next hop towards `to`, or None for a node that has no route."""
-    far: list[int | None] = [None] * len(graph)
-    far[to] = 0
+    distances: list[int | None] = [None] * len(graph)
+    distances[to] = 0
     reached = [to]
     for node in reached:
         for other in graph[node]:
-            if far[other] is None:
-                far[other] = (far[node] or 0) + 1
+            if distances[other] is None:
+                distances[other] = (distances[node] or 0) + 1
                 reached.append(other)
 
     def hop(node: int) -> int | None:
-        if node == to or far[node] is None:
-            return far[node]
-        return min(graph[node], key=lambda other: (far[other] or 0, other))
+        if node == to or distances[node] is None:
+            return distances[node]
+        return min(graph[node], key=lambda other: (distances[other] or 0, other))
 
     return [hop(node) for node in range(len(graph))]
 

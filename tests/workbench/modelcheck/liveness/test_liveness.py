@@ -92,7 +92,7 @@ def may_stay(graph: Drawn, states: frozenset[int]) -> bool:
 def test_a_component_is_fair_if_and_only_if_a_fair_run_stays_in_it(graph: Drawn) -> None:
     components = Components(graph)
     for number in range(components.count):
-        members = [at for at in range(len(graph)) if components.of[at] == number]
+        members = [at for at in range(len(graph)) if components.component_of[at] == number]
         subsets = (
             frozenset(chosen)
             for size in range(1, len(members) + 1)
@@ -108,7 +108,7 @@ def test_a_component_is_fair_if_and_only_if_a_fair_run_stays_in_it(graph: Drawn)
 def test_a_cycle_returns_and_takes_every_step_that_is_always_enabled(graph: Drawn) -> None:
     components = Components(graph)
     for start in range(len(graph)):
-        if not components.fair[components.of[start]]:
+        if not components.fair[components.component_of[start]]:
             continue
         lasso = components.lasso(start)
         assert lasso is not None
@@ -450,5 +450,5 @@ def test_a_node_that_keeps_making_choices_still_receives_messages() -> None:
     """Messages wait for each choice, but must arrive eventually."""
     greeted = eventually("greeted", lambda state: bool(state.outputs(Greeted)))
     nodes = (Gossip("a"), Gossip("b"))
-    of = World(processes=nodes, properties=(greeted,), network=Network.FIFO)
-    assert verdict_of(of).verdict == "holds"
+    greeting = World(processes=nodes, properties=(greeted,), network=Network.FIFO)
+    assert verdict_of(greeting).verdict == "holds"

@@ -71,11 +71,11 @@ def explore(model: Model, limits: Limits, progress: Progress | None = None) -> F
     return FairRuns(StateGraph(search, found.stop_reason))
 
 
-def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[FairRuns]:
+def explore_folded(original: Model, progress: Progress | None = None) -> Iterator[FairRuns]:
     """Yield the runs of a model whose ballots grow forever, in larger and larger searches."""
     for states_max, flights in FOLDED:
         for flight_max in flights:
-            model = Model(of.world, of.network, of.crashes)
+            model = Model(original.world, original.network, original.crashes)
             model.queues = True  # consume messages that change nothing, or they would pile up
             process_states = ProcessStates(model, by_event=True)
             search = PythonSearch(
@@ -107,7 +107,7 @@ class FairRuns:
 
     def judge(self, prop: Property, header: Header) -> Verdict:
         """Return the verdict on one Eventually property."""
-        fair = np.flatnonzero(self.all_running & self.components.fair[self.components.of])
+        fair = np.flatnonzero(self.all_running & self.components.fair[self.components.component_of])
         try:
             holds = self.graph.where(prop.holds_in, prop.reads_actors, fair)
         except ActorsRead:
@@ -151,14 +151,14 @@ class FairRuns:
 
         Also returns whether there are runs that may be due to a bound.
         """
-        of = self.components.of
-        starts = states[self.components.fair[of[states]]]
+        component_of = self.components.component_of
+        starts = states[self.components.fair[component_of[states]]]
         free = starts[self._unbounded(starts)]
         tried: set[int] = set()
         for start in free.tolist():
             # The first state of a component is the nearest; without folding, it is sufficient.
-            if of[start] not in tried:
-                tried.add(int(of[start]))
+            if component_of[start] not in tried:
+                tried.add(int(component_of[start]))
                 lasso = self.components.lasso(start)
                 if lasso is not None:
                     return lasso, False
@@ -170,17 +170,17 @@ class FairRuns:
         Such a component has a state in which no bound stops any role.
         """
         world = self.graph.model.world
-        of = self.components.of
+        component_of = self.components.component_of
         if not (world.bounds or world.bounded) or not starts.size:
             return slice(None)
         free = np.zeros(self.components.count, dtype=bool)
         if world.bounded:
-            free[of[starts]] = True
-            members = np.flatnonzero(free[of])
+            free[component_of[starts]] = True
+            members = np.flatnonzero(free[component_of])
             bounded = self.graph.where(world.bounded, among=members)
             free[:] = False
-            free[of[members[~bounded]]] = True
-        return np.flatnonzero(free[of[starts]])
+            free[component_of[members[~bounded]]] = True
+        return np.flatnonzero(free[component_of[starts]])
 
     def trace(self, lasso: Lasso, header: Header) -> Trace:
         """Return an infinite run as a trace: the steps that lead to its loop, and one lap of it."""

@@ -46,9 +46,11 @@ class Components:
     def __init__(self, graph: StateGraph, ballots: BallotFolding | None = None) -> None:
         self.graph = graph
         self._ballots = ballots
-        self.of, self.count = _components(graph)
+        self.component_of, self.count = _components(graph)
         self.fair: Mask = np.ones(self.count, dtype=bool)
-        self._resent = graph.sent_within(self.of) if graph.losable.any() else np.empty(0, np.int64)
+        self._resent = (
+            graph.sent_within(self.component_of) if graph.losable.any() else np.empty(0, np.int64)
+        )
         if ballots is None:
             self._mark_unfair()
         self._enabled: dict[int, frozenset[int]] = {}
@@ -68,9 +70,9 @@ class Components:
         """Clear `fair` for each component in which some class of events is starved."""
         graph = self.graph
         classes = len(self.graph.classes) or 1
-        size = np.bincount(self.of, minlength=self.count)
+        size = np.bincount(self.component_of, minlength=self.count)
         states, labels = graph.waiting
-        required_here = self._is_required(self.of.take(states), labels)
+        required_here = self._is_required(self.component_of.take(states), labels)
         able = [states[required_here] * classes + labels[required_here]]
         served = [np.empty(0, np.int64)]
 
@@ -78,14 +80,14 @@ class Components:
             first = graph.first[start : start + BLOCK + 1]
             part = slice(first[0], first[-1])
             place = np.repeat(np.arange(first.size - 1), np.diff(first))
-            here = self.of.take(start + place)
+            here = self.component_of.take(start + place)
             target = graph.target[part]
             label = graph.label[part]
             required = self._is_required(here, label)
-            stays = required & (target >= 0) & (self.of.take(target) == here)
+            stays = required & (target >= 0) & (self.component_of.take(target) == here)
 
             # Most components are single states that some event must leave; handle these first.
-            alone = size.take(self.of[start : start + BLOCK]) == 1
+            alone = size.take(self.component_of[start : start + BLOCK]) == 1
             leaves = required & ~stays & alone.take(place) & graph.is_single.take(label)
             self.fair[here[leaves]] = False
             settled = np.zeros(alone.size, bool)
@@ -98,7 +100,7 @@ class Components:
 
         enabled = np.concatenate(able)
         pair, states = np.unique(
-            self.of[enabled // classes].astype(np.int64) * classes + enabled % classes,
+            self.component_of[enabled // classes].astype(np.int64) * classes + enabled % classes,
             return_counts=True,
         )
         # A component is discarded only if some event is enabled in all of its states and happens on
@@ -128,7 +130,7 @@ class Components:
                 return None
             part, at, obligations = found
             lap += part
-        back = self._back(at, start)
+        back = self._path_back(at, start)
         return None if back is None else (*lap, *back)
 
     def _path_to_obligation(
@@ -143,8 +145,8 @@ class Components:
         seen = {(at, obligations)}
         while queue and (self._ballots is None or len(seen) < FOLDED_SEARCH_MAX):
             here = queue.popleft()
-            for number, target, label in self._within(here[0]):
-                there = target, self._left(number, target, label, here[1])
+            for number, target, label in self._transitions_in_component(here[0]):
+                there = target, self._remaining_obligations(number, target, label, here[1])
                 if len(there[1]) < len(here[1]):
                     return [*_path_from_parents(parents, here), number], *there
                 if there not in seen:
@@ -153,7 +155,7 @@ class Components:
                     queue.append(there)
         return None
 
-    def _back(self, at: int, start: int) -> list[int] | None:
+    def _path_back(self, at: int, start: int) -> list[int] | None:
         """Return a shortest path from `at` to `start` within their component, or None."""
         parents: dict[Any, tuple[Any, int]] = {}
         queue = deque([at])
@@ -162,19 +164,23 @@ class Components:
             here = queue.popleft()
             if here == start:
                 return _path_from_parents(parents, here)
-            for number, target, _ in self._within(here):
+            for number, target, _ in self._transitions_in_component(here):
                 if target not in seen:
                     seen.add(target)
                     parents[target] = here, number
                     queue.append(target)
         return None
 
-    def _within(self, at: int) -> list[tuple[int, int, int]]:
+    def _transitions_in_component(self, at: int) -> list[tuple[int, int, int]]:
         """Return the transitions of a state that stay in its component."""
-        of = self.of
-        return [edge for edge in self.graph.leaving(at) if edge[1] >= 0 and of[edge[1]] == of[at]]
+        component_of = self.component_of
+        return [
+            edge
+            for edge in self.graph.leaving(at)
+            if edge[1] >= 0 and component_of[edge[1]] == component_of[at]
+        ]
 
-    def _left(
+    def _remaining_obligations(
         self, number: int, target: int, label: int, obligations: frozenset[int]
     ) -> frozenset[int]:
         """Return the obligations that remain after a transition."""
@@ -192,7 +198,7 @@ class Components:
             leaves = [label for _, _, label in self.graph.leaving(at)]
             labels = np.array(leaves + waits, np.int32)
             required_here = labels[
-                self._is_required(np.full(labels.size, self.of[at], np.int32), labels)
+                self._is_required(np.full(labels.size, self.component_of[at], np.int32), labels)
             ]
             known = self._enabled[at] = frozenset(required_here.tolist())
         return known
@@ -209,8 +215,8 @@ def _components(graph: StateGraph) -> tuple[Int32s, int]:
         (np.ones(target.size, bool), target, first.astype(np.int32)), shape=(len(graph),) * 2
     )
     links.sum_duplicates()  # with duplicates, scipy 1.17 never returns
-    count, of = connected_components(links, connection="strong")
-    return of, int(count)
+    count, component_of = connected_components(links, connection="strong")
+    return component_of, int(count)
 
 
 def sorted_distinct(numbers: Numbers) -> Numbers:

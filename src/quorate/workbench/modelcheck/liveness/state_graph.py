@@ -205,7 +205,7 @@ class StateGraph:
             by_state = self._search.columns(np.arange(len(self)))[process]
             process_states: dict[int, list[int]] = {}
             for process_state in range(len(self.process_states.columns[process].values)):
-                for label in self._behind_choice(process, process_state):
+                for label in self._waiting_for_choice(process, process_state):
                     process_states.setdefault(label, []).append(process_state)
             for label, some in process_states.items():
                 states.append(np.flatnonzero(np.isin(by_state, some)))
@@ -213,7 +213,7 @@ class StateGraph:
         order = np.argsort(np.concatenate(states), kind="stable")
         return np.concatenate(states)[order], np.concatenate(labels)[order]
 
-    def _behind_choice(self, process: int, process_state: int) -> list[int]:
+    def _waiting_for_choice(self, process: int, process_state: int) -> list[int]:
         """Return the classes of messages and timers that wait for a choice of a process."""
         local, inbox = self.process_states.columns[process].values[process_state]
         before = self.model.locals[process][local]
@@ -229,7 +229,7 @@ class StateGraph:
             self._classes[event_class] for event_class in classes if event_class in self._classes
         ]
 
-    def sent_within(self, of: Int32s) -> Numbers:
+    def sent_within(self, component_of: Int32s) -> Numbers:
         """Return the messages that are sent over and over by runs that stay in one component.
 
         `component_of` holds the component of each state. The result is sorted, and each of its
@@ -240,10 +240,10 @@ class StateGraph:
         for start in range(0, len(self), BLOCK):
             first = self.first[start : start + BLOCK + 1]
             part = slice(first[0], first[-1])
-            here = of[start + np.repeat(np.arange(first.size - 1), np.diff(first))]
+            here = component_of[start + np.repeat(np.arange(first.size - 1), np.diff(first))]
             target = self.target[part]
             taken = self._taken[part]
-            stays = (target >= 0) & (of.take(target) == here) & sends.take(taken)
+            stays = (target >= 0) & (component_of.take(target) == here) & sends.take(taken)
             pairs = np.unique(here[stays].astype(np.int64) * len(sends) + taken[stays])
             for component, number in (divmod(pair, len(sends)) for pair in pairs.tolist()):
                 base = component * len(self._classes)

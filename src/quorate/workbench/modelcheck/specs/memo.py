@@ -150,7 +150,7 @@ class DenseMemo:
         self.reads: dict[int, None] = {}
         self._sizes: list[int] | None = None
 
-    def of(self, rows: Rows, ask: Callable[[Rows], Numbers]) -> Numbers | None:
+    def of(self, rows: Rows, compute: Callable[[Rows], Numbers]) -> Numbers | None:
         """Return the result for each row, or None if there are too many combinations to cache.
 
         `compute` is called for the rows whose results are unknown, and may add columns to `reads`.
@@ -169,7 +169,7 @@ class DenseMemo:
 
             known = len(self.reads)
             keys, first = np.unique(key.take(unknown), return_index=True)
-            results = ask(rows.some(unknown.take(first)))
+            results = compute(rows.some(unknown.take(first)))
             # The key stands for a state only if it covers every column that the function has read.
             # If these calls read a further column, two states with one key may have different
             # results, so nothing is stored, and the keys are computed again.
@@ -207,10 +207,10 @@ class MemoTable:
     `name` identifies the function in error messages.
     """
 
-    def __init__(self, variables: Variables, name: str, ask: Callable[[Any], int]) -> None:
+    def __init__(self, variables: Variables, name: str, compute: Callable[[Any], int]) -> None:
         self._variables = variables
         self.name = name
-        self.ask = ask
+        self.compute = compute
         self.budget = Budget(variables.reserve)
         self._forget()
 
@@ -287,7 +287,7 @@ class MemoTable:
             self._check_fresh()
             for row in rows:
                 known = self._result_for(row, None)
-                if known != self.ask(self._variables.tracked_state(row)):
+                if known != self.compute(self._variables.tracked_state(row)):
                     raise UsageError(NONDETERMINISTIC.format(self.name))
 
     def _look_up(self, rows: Rows) -> Numbers:
@@ -383,7 +383,7 @@ class MemoTable:
         # `require_deterministic` test for that, but cannot rule it out.
         state = self._variables.tracked_state(row)
         try:
-            result = self.ask(state)
+            result = self.compute(state)
         except Exception:
             with calling(self.name, self._variables, row):  # too slow to enter for every call
                 raise
@@ -428,7 +428,7 @@ def call_plainly(variables: Variables, tables: list[MemoTable], rows: Rows) -> l
         for table, results in zip(tables, found, strict=True):
             some: list[int] = []
             try:
-                some.extend(map(table.ask, states))
+                some.extend(map(table.compute, states))
             except Exception:
                 (row,) = rows.rows(np.array([start + len(some)]))
                 with calling(table.name, variables, row):

@@ -145,7 +145,7 @@ class Monitor:
         first = len(self.steps) - 1 if loop is None else loop - 1
         states = [step.state for step in self.steps]
         is_complete = not self.is_cut and NO_FAILURE not in self.violations
-        if not is_complete or _neglected(states[first:], self._moves_at[first:]):
+        if not is_complete or _violated_fairness(states[first:], self._moves_at[first:]):
             return
 
         how: dict[str, Any] = {"loop": loop, "stutters": loop is None}
@@ -157,7 +157,7 @@ class Monitor:
                 abstract = self._rules.abstract[prop.name]
                 images = [self._image(prop, state) for state in states[first:]]
                 moves = [_changing(image, abstract.moves(image)) for image in images]
-                if condition := _neglected(images, moves):
+                if condition := _violated_fairness(images, moves):
                     reason = f"it is not fair to {condition.name} of {abstract.spec.__name__}"
                     self._violate_refinement(prop, reason, **how)
 
@@ -244,7 +244,9 @@ def _changing(state: Spec, moves: list[Move]) -> list[Move]:
     return [(label, after) for label, after in moves if after != state]
 
 
-def _neglected(lap: Sequence[Spec], moves: Sequence[list[Move]]) -> FairnessCondition | None:
+def _violated_fairness(
+    lap: Sequence[Spec], moves: Sequence[list[Move]]
+) -> FairnessCondition | None:
     """Return a fairness condition that repeating `lap` forever would violate, or None.
 
     `moves` holds the possible steps from each state of the lap.

@@ -23,7 +23,7 @@ def plain_states(variables: Variables, table: Numbers) -> list[Spec]:
     names = tuple(variables.bases)
     states = []
     for values in zip(*(_values_of(variables, name, table) for name in names), strict=True):
-        state = object.__new__(variables.plain_kind)
+        state = object.__new__(variables.plain_class)
         state.__dict__.update(zip(names, values, strict=True))
         states.append(state)
     return states

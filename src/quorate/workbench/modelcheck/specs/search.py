@@ -215,17 +215,23 @@ class SpecSearch(NumpySearch):
         New columns weigh more than new values, because each of them slows down every state.
         """
         columns = self.spec_states.columns
-        met = len(columns) - self._columns_at_first
-        return sum(len(column.values) for column in columns) + 2 * met * met
+        new_columns = len(columns) - self._columns_at_first
+        return sum(len(column.values) for column in columns) + 2 * new_columns * new_columns
 
     def growing_fields(self) -> tuple[str, ...]:
-        states = self._found([*range(0, len(self), max(1, len(self) // SAMPLED))])
+        states = self._decoded_states([*range(0, len(self), max(1, len(self) // SAMPLED))])
         return tuple(dict.fromkeys(rising_along(states, sizes_of_fields)))
 
     def growing_by_level(self) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(rising_across(map(self._found, self.latest()), sizes_of_fields)))
+        return tuple(
+            dict.fromkeys(
+                rising_across(
+                    map(self._decoded_states, self.sample_recent_levels()), sizes_of_fields
+                )
+            )
+        )
 
-    def _found(self, numbers: list[int]) -> list[Spec]:
+    def _decoded_states(self, numbers: list[int]) -> list[Spec]:
         rows = self.rows(numbers)
         return [self.spec_states.variables.state(self.spec_states.spec, row) for row in rows]
 

@@ -82,19 +82,19 @@ class Actions:
         self._outcome_ids: dict[tuple[int, Writes], int] = {}
         self._label_ids: dict[Label, int] = {}
         self._result_ids: dict[tuple[int, ...], int] = {(): NO_OUTCOMES}
-        self._asks: list[tuple[str, Callable[[Any], int]]] = [
-            (action.name, partial(self._ask, action, given, action.label(given)))
+        self._functions: list[tuple[str, Callable[[Any], int]]] = [
+            (action.name, partial(self._evaluate, action, given, action.label(given)))
             for action in declared(variables.spec, Action)
             for given in action.choices(self.constants())
         ]
         if variables.spec.next is not Spec.next:
-            self._asks.append(("next", self._ask_next))
-        if not self._asks:
+            self._functions.append(("next", self._evaluate_next))
+        if not self._functions:
             raise UsageError(
                 f"{variables.spec.__name__} must have at least one @action whose arguments all "
                 "have values, or override `next`"
             )
-        self.tables = [MemoTable(variables, *ask) for ask in self._asks]
+        self.tables = [MemoTable(variables, *function) for function in self._functions]
 
     def constants(self) -> Any:
         """Return a state from which to read constants.
@@ -127,13 +127,13 @@ class Actions:
                     "the state in the method"
                 )
 
-    def _ask(self, action: Action, given: dict[str, Any], label: Label, state: Any) -> int:
+    def _evaluate(self, action: Action, given: dict[str, Any], label: Label, state: Any) -> int:
         outcomes = [
             self._outcome(label, state, successor) for successor in action.successors(state, given)
         ]
         return self._result(outcomes) if outcomes else NO_OUTCOMES
 
-    def _ask_next(self, state: Any) -> int:
+    def _evaluate_next(self, state: Any) -> int:
         steps = named_steps(self.variables.spec, state)
         return self._result(self._outcome(label, state, successor) for label, successor in steps)
 
@@ -142,7 +142,7 @@ class Actions:
             raise UsageError(
                 f"{label.name} must return a state, got {state!r}: use self.replace(…)"
             )
-        is_plain = type(before) is self.variables.plain_kind
+        is_plain = type(before) is self.variables.plain_class
         if not is_plain and "_read_set" not in vars(state):  # it was not made by `replace`
             state = replace_tracked(before, **variables_of(state))
 
@@ -177,8 +177,8 @@ class Actions:
 
     def after(self, row: Row) -> Iterator[tuple[Label, Row]]:
         """Yield each successor of one state, with the label of the step to it."""
-        for _, ask in self._asks:
-            for outcome in self.results[ask(self.variables.tracked_state(row))]:
+        for _, function in self._functions:
+            for outcome in self.results[function(self.variables.tracked_state(row))]:
                 yield self.labels[self.label_of[outcome]], self.applied(row, outcome)
 
     def applied(self, row: Row, outcome: int) -> Row:
@@ -200,7 +200,7 @@ class ActionGroup:
         self._dense = DenseMemo(actions.variables, GROUP_MAX)
         self.tables: list[MemoTable] = []
 
-    def shares(self, table: MemoTable) -> int:
+    def count_shared_columns(self, table: MemoTable) -> int:
         """Count the columns that both a table and this group read; -1 if the table does not fit."""
         both = self._dense.reads | table.reads
         if prod(self._dense.sizes(both)) > GROUP_MAX:
@@ -215,7 +215,7 @@ class ActionGroup:
     def of(self, rows: Rows) -> Numbers | None:
         """Return each row's joint result, or None if the tables must be used one by one."""
         try:
-            found = self._dense.of(rows, self._ask) if len(self.tables) > 1 else None
+            found = self._dense.of(rows, self._evaluate) if len(self.tables) > 1 else None
         except Unprofitable:
             return None
         if found is not None:
@@ -223,7 +223,7 @@ class ActionGroup:
                 table.budget.record(len(rows))
         return found
 
-    def _ask(self, rows: Rows) -> Numbers:
+    def _evaluate(self, rows: Rows) -> Numbers:
         results = [table.look_up(rows).tolist() for table in self.tables]
         for table in self.tables:
             self._dense.reads |= table.reads
@@ -284,7 +284,7 @@ class Successors:
         places = np.flatnonzero(np.bincount(self.moves.source, minlength=rows.shape[1]) == 0)
         return rows.take(places, axis=1), places
 
-    def _ask(self, rows: Rows) -> list[Numbers]:
+    def _evaluate(self, rows: Rows) -> list[Numbers]:
         """Evaluate all actions on some rows, and return an array of results per table or group."""
         results = []
         single = self.actions.tables
@@ -320,18 +320,22 @@ class Successors:
 
     def _add_to_group(self, table: MemoTable) -> None:
         """Put a table into the group that reads most of the same columns, or into a new one."""
-        fits = [joint for joint in self._groups[-GROUPS_TRIED:] if joint.shares(table) >= 0]
+        fits = [
+            joint
+            for joint in self._groups[-GROUPS_TRIED:]
+            if joint.count_shared_columns(table) >= 0
+        ]
         if not fits:
             fits = [ActionGroup(self.actions)]
             self._groups += fits
-        max(fits, key=lambda joint: joint.shares(table)).add(table)
+        max(fits, key=lambda joint: joint.count_shared_columns(table)).add(table)
 
     def of(self, rows: Words) -> tuple[Words, Numbers, Numbers]:
         """Return the successors that differ from their source, with source indices and labels.
 
         Raises ColumnOverflow if a new value does not fit its column.
         """
-        results = self._pending or self._ask(self.rows(rows))
+        results = self._pending or self._evaluate(self.rows(rows))
         self._pending = results  # after an overflow, the same rows come again
         self._learn()
         self._pending = []

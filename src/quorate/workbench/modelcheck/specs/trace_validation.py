@@ -215,39 +215,39 @@ class _Reader:
     def differences(self, line: Line, state: Spec) -> Iterator[str]:
         """Yield the differences between a line and a state."""
         action = self.actions.get(str(line.get("action")))
-        for name, said in line.items():
+        for name, logged in line.items():
             if name in ("action", "before") or (action and name in action.domains):
                 continue
             if self._has(name):
-                yield from mismatches(name, said, getattr(state, name))
+                yield from mismatches(name, logged, getattr(state, name))
 
 
 def _agree(line: Line, given: dict[str, Any]) -> bool:
     return all(not any(mismatches("", line[k], value)) for k, value in given.items() if k in line)
 
 
-def mismatches(name: str, said: Any, value: Any) -> Iterator[str]:
+def mismatches(name: str, logged: Any, value: Any) -> Iterator[str]:
     """Yield the differences between a value from the log and a value of the specification.
 
     For a Map or record, only the entries named in the data count. A set is a list in any order.
     """
-    if isinstance(said, Mapping):
-        for key, inner in said.items():
+    if isinstance(logged, Mapping):
+        for key, inner in logged.items():
             yield from mismatches(f"{name}[{key}]", inner, _entry(value, key))
-    elif isinstance(value, frozenset) and isinstance(said, list | tuple):
-        alike = [[not any(mismatches("", item, member)) for member in value] for item in said]
-        if len(said) != len(value) or not all(map(any, [*alike, *zip(*alike, strict=True)])):
-            yield f"{name} {brief(value)}; the log has {brief(said)}"
-    elif isinstance(value, tuple) and isinstance(said, list | tuple):
-        if len(said) != len(value):
-            yield f"{name} {brief(value)}; the log has {brief(said)}"
+    elif isinstance(value, frozenset) and isinstance(logged, list | tuple):
+        alike = [[not any(mismatches("", item, member)) for member in value] for item in logged]
+        if len(logged) != len(value) or not all(map(any, [*alike, *zip(*alike, strict=True)])):
+            yield f"{name} {brief(value)}; the log has {brief(logged)}"
+    elif isinstance(value, tuple) and isinstance(logged, list | tuple):
+        if len(logged) != len(value):
+            yield f"{name} {brief(value)}; the log has {brief(logged)}"
         else:
-            for place, pair in enumerate(zip(said, value, strict=True)):
+            for place, pair in enumerate(zip(logged, value, strict=True)):
                 yield from mismatches(f"{name}[{place}]", *pair)
     else:
         plain = value.value if isinstance(value, Enum) else value
-        if said != plain or isinstance(said, bool) != isinstance(plain, bool):
-            shown = repr(said) if brief(said) == brief(value) else brief(said)
+        if logged != plain or isinstance(logged, bool) != isinstance(plain, bool):
+            shown = repr(logged) if brief(logged) == brief(value) else brief(logged)
             yield f"{name} {brief(value)}; the log has {shown}"
 
 

@@ -119,13 +119,13 @@ class Variables:
         self._sort_keys: dict[int, Any] = {}  # by column
 
         own = {"__new__": lambda _, /, **values: spec(**values)}
-        self._kind: Any = type(spec.__name__, (spec,), own)
+        self._tracked_class: Any = type(spec.__name__, (spec,), own)
         # The properties are added only now, because `Spec.__init_subclass__` would mistake them for
         # the initial values of the variables.
         fields = {name: property(partial(_get, name=name)) for name in spec.__variables__}
         for name, value in {"replace": replace_tracked, **fields}.items():
-            setattr(self._kind, name, value)
-        self.plain_kind = _plain_kind(spec)
+            setattr(self._tracked_class, name, value)
+        self.plain_class = _plain_class(spec)
 
     def _add(self, name: str, key: Any) -> int:
         self.columns.append(Values() if key is ABSENT else Values(ABSENT))
@@ -180,7 +180,7 @@ class Variables:
 
     def tracked_state(self, row: Row) -> Any:
         """Return a state for a row that records in `_read_set` which columns are read."""
-        state = object.__new__(self._kind)
+        state = object.__new__(self._tracked_class)
         state.__dict__.update(_read_set=ReadSet(self, row), _changed={})
         return state
 
@@ -204,7 +204,7 @@ class Variables:
         found: dict[int, int] = {}
         reading: ReadSet = state._read_set
         for name, value in state._changed.items():
-            if isinstance(value, TrackedEntries) and value.is_of(reading, name):
+            if isinstance(value, TrackedEntries) and value.derives_from(reading, name):
                 entries = value.changed
             else:
                 entries, rest = self.split(name, untracked(value))
@@ -266,7 +266,7 @@ class TrackedEntries:
         self._name = name
         self.changed = changed
 
-    def is_of(self, reading: ReadSet, name: str) -> bool:
+    def derives_from(self, reading: ReadSet, name: str) -> bool:
         """Return whether this value derives from the variable `name` of the row in `reading`."""
         return self._read_set is reading and self._name == name
 
@@ -392,7 +392,7 @@ def _get(state: Any, name: str) -> Any:
     return state._changed[name] if name in state._changed else state._read_set.get(name)
 
 
-def _plain_kind(spec: type[Spec]) -> Any:
+def _plain_class(spec: type[Spec]) -> Any:
     """Return the class of the ordinary states that are made from rows."""
     kind: Any = type(spec.__name__, (spec,), {"__new__": lambda _, /, **values: spec(**values)})
     kind.replace = _replace_plain

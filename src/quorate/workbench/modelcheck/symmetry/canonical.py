@@ -42,6 +42,6 @@ class Canonicalizer:
         process_states = self._orbits.process_states
         values = CellFunction(partial(self._orbits.value, swap))
         # A swap is its own inverse, so the target of a column is also its source.
-        process = self._orbits.symmetry.at(swap).process
+        process = self._orbits.symmetry.permutation(swap).process
         sources = [*process, *range(len(process), len(process_states.columns))]
         return lambda table: values.of(table, process_states.sizes())[:, :, 0].take(sources, axis=1)

@@ -58,7 +58,7 @@ class Permutation:
         self._locals: list[dict[int, int]] = [{} for _ in model.initials]
         self._envelopes: dict[int, int] = {}
         self._observers: dict[int, int] = {}
-        self._stated: dict[int, int] = {}
+        self._emitted: dict[int, int] = {}
 
     def __str__(self) -> str:
         pairs = (f"{old}→{new}" for old, new in sorted(self.renaming.names.items()))
@@ -95,10 +95,10 @@ class Permutation:
 
     def emitted(self, emitted: int) -> int:
         """Return the number of a sequence of outputs after its nodes have been renamed."""
-        if emitted not in self._stated:
+        if emitted not in self._emitted:
             known = self._model.observers
-            self._stated[emitted] = known.number(self.renaming.emitted(known.emitted[emitted]))
-        return self._stated[emitted]
+            self._emitted[emitted] = known.number(self.renaming.emitted(known.emitted[emitted]))
+        return self._emitted[emitted]
 
     def states(self, locals: Locals, observers: int) -> tuple[Locals, int]:
         """Apply the permutation to the local states of all processes, and to the observers."""
@@ -133,9 +133,9 @@ class Symmetry:
         self._weights: dict[Component, tuple[int, ...]] = {}
         self._orbits = 0
         for element in self.generators:
-            self._require_symmetric_start(self.at(element))
+            self._require_symmetric_start(self.permutation(element))
 
-    def at(self, element: Element) -> Permutation:
+    def permutation(self, element: Element) -> Permutation:
         """Return the `Permutation` that applies a group element to states and messages."""
         found = self._known.get(element)
         if found is None:
@@ -156,7 +156,7 @@ class Symmetry:
             found = self._weights[component]
         return found
 
-    def sorting(
+    def sorting_elements(
         self, signatures: Sequence[int], is_fixed_by: Callable[[Element], bool]
     ) -> Iterator[Element]:
         """Yield the permutations that put the signatures of a state in ascending order.
@@ -173,7 +173,7 @@ class Symmetry:
             for block in range(len(group)):
                 classes.setdefault(mine[block], []).append(block)
             ways = [self._class_orders(number, classes[s], is_fixed_by) for s in sorted(classes)]
-            per_group.append([_placed(sum(parts, ())) for parts in product(*ways)])
+            per_group.append([_inverted(sum(parts, ())) for parts in product(*ways)])
         yield from product(*per_group)
 
     def exchange(self, group: int, one: int, other: int) -> Element:
@@ -222,7 +222,10 @@ class Symmetry:
             while todo:
                 part, (group, block) = todo.pop()
                 for element in self.generators:
-                    pair = (self.at(element).component(part), (group, element[group][block]))
+                    pair = (
+                        self.permutation(element).component(part),
+                        (group, element[group][block]),
+                    )
                     if pair not in orbits:
                         orbits[pair] = self._orbits
                         members.add(pair[0])
@@ -293,7 +296,7 @@ def _arrangements(twins: list[list[int]]) -> Iterator[tuple[int, ...]]:
                 yield (alike[0], *order)
 
 
-def _placed(order: tuple[int, ...]) -> tuple[int, ...]:
+def _inverted(order: tuple[int, ...]) -> tuple[int, ...]:
     """Invert an order of blocks, so that the result holds the position of each block."""
     places = [0] * len(order)
     for place, block in enumerate(order):

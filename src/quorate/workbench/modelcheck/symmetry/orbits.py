@@ -41,8 +41,8 @@ class Orbits:
         for element in self.symmetry.generators:
             if any(self.image(element, row) not in initials for row in initials):
                 raise UsageError(
-                    f"{self.symmetry.at(element)}: the initial states must be symmetric, but are "
-                    f"not; {SYMMETRY_ADVICE}"
+                    f"{self.symmetry.permutation(element)}: the initial states must be symmetric, "
+                    f"but are not; {SYMMETRY_ADVICE}"
                 )
 
     def canonical(self, row: Row) -> Row:
@@ -57,8 +57,8 @@ class Orbits:
         # The result is always an image of the row, so two rows are merged only if a permutation
         # maps one to the other. Signatures only choose among the images. If two of them collide,
         # more permutations are tried, and no state is lost.
-        signatures = added(self.weights(column, value) for column, value in enumerate(row))
-        elements = self.symmetry.sorting(
+        signatures = sum_weights(self.weights(column, value) for column, value in enumerate(row))
+        elements = self.symmetry.sorting_elements(
             signatures, lambda element: self.image(element, row) == row
         )
         return min((self.image(element, row), element) for element in elements)
@@ -67,7 +67,7 @@ class Orbits:
         """Return the image of a row under a permutation."""
         if element == self.symmetry.identity:
             return row
-        process = self.symmetry.at(element).process
+        process = self.symmetry.permutation(element).process
         new = list(row)
         for column, value in enumerate(row):
             target = process[column] if column < len(process) else column
@@ -99,11 +99,11 @@ class Orbits:
         """
         states = [self.image(element, rows[-1])]
         for before, after in reversed(list(pairwise(rows))):
-            element = compose(element, self._turn(before, after))
+            element = compose(element, self._permutation_between(before, after))
             states.append(self.image(element, before))
         return states[::-1]
 
-    def _turn(self, before: Row, after: Row) -> Element:
+    def _permutation_between(self, before: Row, after: Row) -> Element:
         """Return a permutation that maps some successor of `before` to the row `after`."""
         for _, successor in self.process_states.successors(before):
             found, element = self.fold(successor)
@@ -112,7 +112,7 @@ class Orbits:
         raise AssertionError("no transition leads from a state's parent to the state")
 
     def _image_of(self, element: Element, column: int, number: int) -> int:
-        permutation = self.symmetry.at(element)
+        permutation = self.symmetry.permutation(element)
         process_states = self.process_states
         value = process_states.columns[column].values[number]
         if column == process_states.observers_at:
@@ -142,11 +142,11 @@ class Orbits:
         if known is None:
             flight = self.process_states.inbox.in_flight(inbox)
             parts = [self.symmetry.weights((ENVELOPE, envelope)) for envelope in flight]
-            known = added([(0,) * len(self.symmetry.blocks), *parts])
+            known = sum_weights([(0,) * len(self.symmetry.blocks), *parts])
             self._inbox_weights[inbox] = known
-        return added([known, self.symmetry.weights((column, local))])
+        return sum_weights([known, self.symmetry.weights((column, local))])
 
 
-def added(weights: Iterable[Weights]) -> Weights:
+def sum_weights(weights: Iterable[Weights]) -> Weights:
     """Add up weights block by block, modulo 2**64."""
     return tuple([sum(column) & _MASK for column in zip(*weights, strict=True)])

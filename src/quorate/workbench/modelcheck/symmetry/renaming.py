@@ -53,7 +53,7 @@ class ConfiguredLists:
         for image in (*world.processes, *world.observers):
             _collect(image, found, set())
         for lists in found.values():
-            lists -= {one for one in lists if not any(name in names for name in _texts(one))}
+            lists -= {one for one in lists if not any(name in names for name in _strings(one))}
         self._fields = {field: DeclaredLists(lists) for field, lists in found.items()}
         self._kinds = {kind for kind, _ in found}
         self.anywhere = DeclaredLists(set().union(*found.values()))
@@ -92,10 +92,13 @@ class Renaming:
 
     def local(self, local: LocalState) -> LocalState:
         """Rename the nodes in every part of a local state."""
-        offers = ((self(role), self._own(key), map(self, some)) for role, key, some in local.offers)
+        offers = (
+            (self(role), self._checked_name(key), map(self, some))
+            for role, key, some in local.offers
+        )
         return LocalState(
             actor=self(local.actor),
-            timers=frozenset((self(role), self._about(timer)) for role, timer in local.timers),
+            timers=frozenset((self(role), self._timer(timer)) for role, timer in local.timers),
             offers=_sorted_options(offers),
             outputs=self.emitted(local.outputs),
             unforced=tuple(self._lazy(local.actor, image) for image in local.unforced),
@@ -113,12 +116,12 @@ class Renaming:
         """Rename the nodes that a human-readable text mentions."""
         return self._pattern.sub(lambda match: self.names[match[0]], text)
 
-    def _about(self, timer: Timer) -> Timer:
+    def _timer(self, timer: Timer) -> Timer:
         if type(timer) is str:
-            return self._own(timer)
+            return self._checked_name(timer)
         return timer[0], *map(self, timer[1:])
 
-    def _own(self, name: str) -> str:
+    def _checked_name(self, name: str) -> str:
         """Return the name of a timer or choice unchanged.
 
         Raises UsageError if one of the renamed nodes has the same name, because it is then unclear
@@ -209,11 +212,11 @@ def _collect(
             _collect(part, found, here)
 
 
-def _texts(value: Any) -> Iterator[str]:
+def _strings(value: Any) -> Iterator[str]:
     if type(value) is str:
         yield value
     for part in _parts(value):
-        yield from _texts(part)
+        yield from _strings(part)
 
 
 def _parts(value: Any) -> Iterable[Any]:

@@ -34,7 +34,7 @@ class Query(enum.IntEnum):
     OBSERVE = enum.auto()
 
 
-Question = tuple[Query, int, int]
+Call = tuple[Query, int, int]
 """A call of one of the model's functions: which function, and its two arguments."""
 
 
@@ -48,7 +48,7 @@ class SymmetricModel(Model):
 
     def __init__(self, world: World, network: Network, crashes: int) -> None:
         super().__init__(world, network, crashes)
-        self._checked: set[Question] = set()
+        self._checked: set[Call] = set()
         self.observers = _VerifiedObservers(world, self)
         self.symmetry = Symmetry(self)
 
@@ -73,35 +73,35 @@ class SymmetricModel(Model):
     def intern(self, process: int, state: LocalState) -> int:
         return super().intern(process, with_sorted_options(state))
 
-    def _verified(self, question: Question) -> tuple[Move, ...]:
-        result = self._result(question)
-        self.verify(question)
+    def _verified(self, call: Call) -> tuple[Move, ...]:
+        result = self._result(call)
+        self.verify(call)
         return result
 
-    def verify(self, question: Question) -> None:
+    def verify(self, call: Call) -> None:
         """Raise UsageError unless the result commutes with every permutation."""
         # The search expands one state of each orbit, and takes the others' successors to be images
         # of its own. If a handler favours n1, say by `min(nodes)`, a state in which n2 plays the
         # part of n1 has other successors, which nothing would explore. Every permutation is a
         # product of generators, so it is enough to test the generators, provided that the renamed
         # steps are tested too, although the search may never take them.
-        todo = [question]
+        todo = [call]
         while todo:
-            asked = todo.pop()
-            if asked in self._checked:
+            original = todo.pop()
+            if original in self._checked:
                 continue
-            self._checked.add(asked)
+            self._checked.add(original)
             for element in self.symmetry.generators:
-                permutation = self.symmetry.at(element)
-                renamed = self._rename(asked, permutation)
-                if asked[0] == Query.OBSERVE:
-                    self._compare_observers(asked, renamed, permutation)
+                permutation = self.symmetry.permutation(element)
+                renamed = self._rename(original, permutation)
+                if original[0] == Query.OBSERVE:
+                    self._compare_observers(original, renamed, permutation)
                 else:
-                    self._compare(asked, renamed, permutation)
+                    self._compare(original, renamed, permutation)
                 todo.append(renamed)
 
-    def _result(self, question: Question) -> tuple[Move, ...]:
-        kind, first, second = question
+    def _result(self, call: Call) -> tuple[Move, ...]:
+        kind, first, second = call
         match kind:
             case Query.START:
                 return super().initial_moves(first)
@@ -116,8 +116,8 @@ class SymmetricModel(Model):
         move = super().delivery_move(first, second)
         return () if move is None else (move,)
 
-    def _rename(self, question: Question, permutation: Permutation) -> Question:
-        kind, first, second = question
+    def _rename(self, call: Call, permutation: Permutation) -> Call:
+        kind, first, second = call
         match kind:
             case Query.START:
                 return kind, permutation.process[first], second
@@ -128,21 +128,27 @@ class SymmetricModel(Model):
         process = self.target[first]
         return kind, permutation.envelope(first), permutation.local(process, second)
 
-    def _process(self, question: Question) -> int:
-        kind, first, _ = question
+    def _process(self, call: Call) -> int:
+        kind, first, _ = call
         is_envelope = kind in (Query.DELIVERY, Query.DELIVERY_CRASH)
         return self.target[first] if is_envelope else first
 
-    def _compare(self, asked: Question, renamed: Question, permutation: Permutation) -> None:
-        process = self._process(asked)
+    def _compare(self, original: Call, renamed: Call, permutation: Permutation) -> None:
+        process = self._process(original)
         expected = {}
-        for move in self._result(asked):
+        for move in self._result(original):
             local = permutation.local(process, move.local)
-            sent = self._in_any_order(map(permutation.envelope, move.sent))
+            sent = self._canonical_order(map(permutation.envelope, move.sent))
             emitted = permutation.emitted(move.emitted)
             expected[local, sent, emitted, move.crashes, move.idle] = move
         found = {
-            (move.local, self._in_any_order(move.sent), move.emitted, move.crashes, move.idle): move
+            (
+                move.local,
+                self._canonical_order(move.sent),
+                move.emitted,
+                move.crashes,
+                move.idle,
+            ): move
             for move in self._result(renamed)
         }
         if expected.keys() == found.keys():
@@ -150,37 +156,35 @@ class SymmetricModel(Model):
 
         missing = [move for key, move in expected.items() if key not in found]
         extra = [move for key, move in found.items() if key not in expected]
-        here = self._line(process, asked, missing)
-        there = self._line(self._process(renamed), renamed, extra)
+        here = self._describe_first(process, original, missing)
+        there = self._describe_first(self._process(renamed), renamed, extra)
         raise UsageError(
             f"{permutation}: the step “{here}” must have the counterpart "
             f"“{permutation.renaming.text(here)}”, got “{there}”; {SYMMETRY_ADVICE}"
         )
 
-    def _compare_observers(
-        self, asked: Question, renamed: Question, permutation: Permutation
-    ) -> None:
-        after = Observers.after(self.observers, *asked[1:])
+    def _compare_observers(self, original: Call, renamed: Call, permutation: Permutation) -> None:
+        after = Observers.after(self.observers, *original[1:])
         if permutation.observers(after) != Observers.after(self.observers, *renamed[1:]):
-            outputs = self.observers.emitted[asked[2]]
+            outputs = self.observers.emitted[original[2]]
             raise UsageError(
                 f"{permutation}: observers treat {brief(outputs)} differently from "
                 f"{brief(permutation.renaming.emitted(outputs))}; {SYMMETRY_ADVICE}"
             )
 
-    def _in_any_order(self, sent: Iterable[int]) -> tuple[int, ...]:
+    def _canonical_order(self, sent: Iterable[int]) -> tuple[int, ...]:
         """Sort messages by link. Within a link, their order is kept only if it is visible."""
         if self.queues:
             return tuple(sorted(sent, key=lambda envelope: self.envelopes[envelope][:2]))
         return tuple(sorted(sent))
 
-    def _line(self, process: int, question: Question, moves: list[Move]) -> str:
+    def _describe_first(self, process: int, call: Call, moves: list[Move]) -> str:
         """Describe the first of some moves for an error message."""
         if not moves:
             return "nothing"
         before = LocalState(self.initials[process])
-        if question[0] != Query.START:
-            before = self.locals[process][question[2]]
+        if call[0] != Query.START:
+            before = self.locals[process][call[2]]
         trace_event = moves[0].trace_events[0]
         after, effects, _ = self.apply(process, before, trace_event)
         return describe(before.actor, trace_event, after.actor, effects)
@@ -227,7 +231,7 @@ class OrbitEvaluator(Evaluator):
                 continue
             check((state, element), locals, observers)
             for generator in self._symmetry.generators:
-                image = self._symmetry.at(generator).states(locals, observers)
+                image = self._symmetry.permutation(generator).states(locals, observers)
                 todo.append((compose(generator, element), *image))
 
     def _is_new(self, rests: bool, locals: Locals, observers: int) -> bool:
