@@ -37,11 +37,13 @@ def _events(diagram: SpaceTime) -> Iterator[dict[str, Any]]:
             ("process_sort_index", {"sort_index": node}),
         ):
             yield {"ph": "M", "name": key, "pid": node + 1, "args": args}
-    starts = _starts(diagram)
+
+    starts = _start_times(diagram)
     stamps = zip(lamport_clocks(diagram), vector_clocks(diagram), strict=True)
     for step, start, (time, vector) in zip(diagram.steps, starts, stamps, strict=True):
         clocks = {"lamport": time, "vector": dict(zip(diagram.nodes, vector, strict=False))}
-        yield from _step(diagram, step, start, clocks)
+        yield from _step_events(diagram, step, start, clocks)
+
     for number, message in enumerate(diagram.messages):
         if message.sent is None or message.received is None or message.local:
             continue
@@ -58,30 +60,31 @@ def _events(diagram: SpaceTime) -> Iterator[dict[str, Any]]:
                 "ts": starts[index],
                 **more,
             }
+
     for note in diagram.notes:
         place = {"pid": 1, "tid": 1, "ts": note.at_us}
         yield {"ph": "i", "s": "g", "name": note.note, "cat": "fault", **place}
 
 
-def _starts(diagram: SpaceTime) -> list[int]:
+def _start_times(diagram: SpaceTime) -> list[int]:
     """Return the start of each step, in µs.
 
     A step starts after the previous one on its node, and after the step that sent its message,
     because some viewers reject flows that go back in time.
     """
     scale = 1 if diagram.timed else 1000
-    free = [0] * diagram.inside
+    free_at = [0] * diagram.inside
     starts: list[int] = []
     for step in diagram.steps:
-        start = max(step.at_us * scale, free[step.node])
+        start = max(step.at_us * scale, free_at[step.node])
         if (sent := diagram.cause(step)) is not None:
             start = max(start, starts[sent] + STEP_US)
         starts.append(start)
-        free[step.node] = start + STEP_US
+        free_at[step.node] = start + STEP_US
     return starts
 
 
-def _step(
+def _step_events(
     diagram: SpaceTime, step: Step, start: int, clocks: dict[str, Any]
 ) -> Iterator[dict[str, Any]]:
     place = {"pid": step.node + 1, "tid": 1, "ts": start}

@@ -12,25 +12,27 @@ from quorate.workbench.traces.logical_clocks import precedes, vector_clocks
 
 
 def measure(diagram: SpaceTime, counted: tuple[type[Message], ...] = ()) -> Cost:
-    """The cost of a run; `counted` as in Cost.
+    """Return the cost of a run. If `counted` is given, only those types of messages count.
 
-    Each step has the lengths of the longest chains of messages and of forced writes that lead to
-    it, and passes them on with its messages. These are Gray and Lamport's message delays and
+    For each step, this computes the longest chain of messages and the longest chain of forced
+    writes that lead to the step. Their lengths are Gray and Lamport's message delays and
     stable-write delays.
     """
     messages = _counted(diagram, counted)
     writes = _writes(diagram, counted)
-    here = [(0, 0)] * diagram.inside
+
+    latest_by_node = [(0, 0)] * diagram.inside
     chains: list[tuple[int, int]] = []
     longest = 0
     for index, step in enumerate(diagram.steps):
-        hops, forced = here[step.node]
+        hops, forced = latest_by_node[step.node]
         if (sent := diagram.cause(step)) is not None:
             hops = max(hops, chains[sent][0] + (step.received in messages))
             forced = max(forced, chains[sent][1])
             longest = max(longest, hops)
-        chain = here[step.node] = hops, forced + (index in writes)
+        chain = latest_by_node[step.node] = hops, forced + (index in writes)
         chains.append(chain)
+
     # Everything that a role sends to one node in one step counts as one message.
     envelopes = {_envelope(diagram, number) for number in messages}
     return Cost(
@@ -43,6 +45,7 @@ def measure(diagram: SpaceTime, counted: tuple[type[Message], ...] = ()) -> Cost
 
 
 def _counted(diagram: SpaceTime, counted: tuple[type[Message], ...]) -> set[int]:
+    """Return the indices of the messages that count. Local messages and duplicates never do."""
     return {
         number
         for number, message in enumerate(diagram.messages)
@@ -52,7 +55,10 @@ def _counted(diagram: SpaceTime, counted: tuple[type[Message], ...]) -> set[int]
 
 
 def loads(diagram: SpaceTime, counted: tuple[type[Message], ...] = ()) -> Counter[int]:
-    """How many messages each node, given by number, sent and received; `counted` as in Cost."""
+    """Return how many messages each node sent and received, by the index of the node.
+
+    If `counted` is given, only those types of messages count.
+    """
     load: Counter[int] = Counter()
     for sent, _, target in {_envelope(diagram, number) for number in _counted(diagram, counted)}:
         if sent is not None:
@@ -61,12 +67,13 @@ def loads(diagram: SpaceTime, counted: tuple[type[Message], ...] = ()) -> Counte
 
 
 def _envelope(diagram: SpaceTime, number: int) -> tuple[int | None, NodeId, int]:
+    """Return a key that is equal for all messages that a role sends to one node in one step."""
     message = diagram.messages[number]
     return message.sent, message.src, number if message.sent is None else message.target
 
 
 def _writes(diagram: SpaceTime, counted: tuple[type[Message], ...]) -> dict[int, int]:
-    """The steps whose forced writes count, each with the number of roles that wrote.
+    """Return the steps whose forced writes count, each with the number of roles that wrote.
 
     Writes count if a counted message of that node waits for them, and if they do not precede the
     first counted message (as those of an election do).
@@ -79,6 +86,7 @@ def _writes(diagram: SpaceTime, counted: tuple[type[Message], ...]) -> dict[int,
     ]
     if True not in sends:
         return {}
+
     clocks = vector_clocks(diagram)
     first = sends.index(True)
     waited_for = [False] * diagram.inside

@@ -8,7 +8,7 @@ from quorate.kernel import Crash, NodeId, Record
 
 
 def unheard_steps(records: tuple[Record, ...]) -> set[int]:
-    """The indices of steps whose sends and outputs never left the node, because of a crash."""
+    """Return the indices of the steps whose sends and outputs were lost in a crash of the node."""
     silent: set[int] = set()
     pending: Counter[NodeId] = Counter()
     for index in range(len(records) - 1, -1, -1):
@@ -23,6 +23,6 @@ def unheard_steps(records: tuple[Record, ...]) -> set[int]:
 
 
 def final_crashes(records: tuple[Record, ...]) -> set[int]:
-    """The indices of crashes after which the node never returns."""
+    """Return the indices of the crashes after which the node never restarts."""
     last = {record.node: index for index, record in enumerate(records)}
     return {index for index in last.values() if isinstance(records[index].event, Crash)}

@@ -55,11 +55,18 @@ OUTSIDE = "outside"
 
 
 class Step(msgspec.Struct, frozen=True, gc=False):
-    """One step. `node`: an index into the diagram's nodes. `role`: the role that took the step.
+    """One step of a node: an event, and what the node did in response.
 
-    `effects`: without those that a crash held back. `received` and `sent`: indices into the
-    diagram's messages. `before` and `after`: the state of the node. `failed`: whether the handler
-    raised an exception. `show` writes the values in the step's texts.
+    Attributes:
+        node: An index into the diagram's nodes.
+        role: The role that took the step.
+        effects: The effects of the step, except for those that a crash prevented.
+        received: The message that the step received, as an index into the diagram's messages.
+        sent: The indices of the messages that the step sent.
+        before: The state of the node before the step.
+        after: The state of the node after the step.
+        failed: Whether the handler raised an exception.
+        show: The function that formats the values in the step's texts.
     """
 
     at_us: int
@@ -95,7 +102,7 @@ class Step(msgspec.Struct, frozen=True, gc=False):
         return tuple(f"loses {change}" for change in reset)
 
     def as_byzantine(self) -> Step:
-        """Return this step as that of a role in `World.byzantine`.
+        """Return a copy of this step that is labelled as the step of a role in `World.byzantine`.
 
         Such a role has a timer for each message that it may send. The timers exist only so that
         executors can schedule those messages, and would mean nothing to a reader.
@@ -108,7 +115,7 @@ class Step(msgspec.Struct, frozen=True, gc=False):
         return msgspec.structs.replace(self, title=title, effects=effects, is_byzantine=True)
 
     def name_digests(self) -> None:
-        """Write the remaining texts once, so that digests are numbered in the order of the run."""
+        """Format `done` and `lost` now, so that digests are numbered in the order of the run."""
         _ = self.done, self.lost
 
     @property
@@ -123,7 +130,7 @@ class Fate(enum.Enum):
     RECEIVED = "received"
     LOST = "lost"
     IN_TRANSIT = "still in transit"
-    TRAITOR = "received by a traitor"  # whose steps in response are not modelled
+    TRAITOR = "received by a traitor"  # the traitor's reaction is not modelled
     UNKNOWN = "lost or still in transit"  # the trace does not say which
 
 
@@ -131,8 +138,9 @@ class Sent(msgspec.Struct, frozen=True, gc=False):
     """A message between nodes; `sent` and `received` are indices of steps.
 
     `sent` is None if the sender's steps are not in the trace. `received` is None if no step in the
-    trace received it, and `SpaceTime.fate` then says why. `lost`: the trace records its loss. A
-    message that arrived twice has two entries, the second with `again`.
+    trace received the message, and `SpaceTime.fate` then says why. `lost` is true if the trace
+    records the loss. A message that arrived twice has two entries, and `again` is true in the
+    second.
     """
 
     src: NodeId
@@ -157,13 +165,17 @@ class Sent(msgspec.Struct, frozen=True, gc=False):
 
 
 class SpaceTime(msgspec.Struct, frozen=True):
-    """The diagram.
+    """A space-time diagram: a lane for each node, with steps and the messages between them.
 
-    `nodes`: the names of the lanes. The first `inside` are the processes of the trace. The others
-    exchange messages with these, but have no steps in the trace. `notation` is set if the diagram
-    is for a reader and not for another program, and `explanation` if it also shows a violation.
-    `traitors`: the roles that have no steps for the messages that they get. `knows_losses`: whether
-    the trace records each loss, so that all other messages without a receiver are in transit.
+    Attributes:
+        nodes: The names of the lanes.
+        inside: The number of lanes that belong to processes of the trace. These lanes come first.
+            The other nodes exchange messages with them, but have no steps in the trace.
+        notation: The notation for values, if the diagram is meant for people and not for a program.
+        explanation: The explanation of the violation that the diagram shows, if any.
+        traitors: The Byzantine roles, which take no step when they receive a message.
+        knows_losses: Whether the trace records each loss. If so, a message that was neither
+            received nor lost is still in transit.
     """
 
     header: Header
@@ -190,20 +202,20 @@ class SpaceTime(msgspec.Struct, frozen=True):
         )
 
     def show(self, value: object) -> str:
-        """Write a value as the steps of this diagram do."""
+        """Format a value in the notation of this diagram."""
         return (self.notation or brief)(value)
 
     def compact(self, value: object) -> str:
-        """Write a value without the names of its fields."""
+        """Format a value without the names of its fields."""
         return (self.notation.compact if self.notation else brief)(value)
 
     def labels(self, message: Sent) -> tuple[str, str]:
-        """Return the labels for an arrow: with the names of the fields, and a shorter one."""
+        """Return two labels for a message's arrow: one with field names, and one without."""
         named, compact = self.show(message.msg), self.compact(message.msg)
         return named.removesuffix("()"), compact.removesuffix("()")
 
     def logs_after(self, step: Step) -> list[Slots]:
-        """Return the logs of a step's node after that step; none without a notation."""
+        """Return the logs of a step's node after that step, or [] if there is no notation."""
         if self.notation is None:
             return []
         return [row for role in roles_of(step.after) for row in self.notation.logs(role)]
@@ -214,23 +226,26 @@ class SpaceTime(msgspec.Struct, frozen=True):
         return self.header.executor not in ("check", "shrink", "walk")
 
     def remarks(self, steps: int) -> list[str]:
-        """Return the notes that follow so many steps of a trace without times."""
+        """Return the notes to show after the first `steps` steps, or [] if the trace is timed."""
         return [] if self.timed else [note.note for note in self.notes if note.at_us == steps]
 
     def cause(self, step: Step) -> int | None:
-        """Return the step that sent the message received by this one, if there is one."""
+        """Return the index of the step that sent the message that `step` received, if any."""
         return None if step.received is None else self.messages[step.received].sent
 
 
 def build_diagram(
     trace: Trace, processes: Iterable[Actor], notation: Notation | None = None
 ) -> SpaceTime:
-    """Return the diagram of a trace; every step is repeated from the initial states of its nodes.
+    """Build the diagram of a trace by replaying its steps from the initial states of its nodes.
 
-    Without causes, a trace does not say which of several equal messages on a link a step received.
-    It is then assumed to be the latest one sent that has not arrived yet or, if all have, a
-    duplicate of the latest. If `processes` has a node several times, the later ones are its states
-    after each crash: the recording of a killed process may lack the last steps that it wrote.
+    If a trace does not record causes, it does not say which of several equal messages on a link a
+    step received. The diagram then picks the latest one that has not arrived yet. If all of them
+    have arrived, it shows a duplicate of the latest.
+
+    If a node occurs in `processes` several times, the later entries are its states after each
+    crash. They are needed because the recording of a killed process may lack its last steps.
+
     Raises UsageError if a step differs from its record.
     """
     return _DiagramBuilder(trace, processes, notation).run()
@@ -266,15 +281,17 @@ class _DiagramBuilder:
             try:
                 event = record.event
                 before = node.actor
-                effects = self._take(node, event, record.digest, record.line)
+                effects = self._replay_step(node, event, record.digest, record.line)
             except UsageError as error:
                 raise UsageError(f"step {index + 1}, {record.node}: {error}") from error
+
             crashed = isinstance(event, Crash)
             if crashed and self.starts[record.node]:
                 node.actor = self.starts[record.node].pop(0)
             if effects and index in silent:  # a crash came before anything left the node
                 effects = tuple(e for e in effects if type(unwrapped(e)) not in LEAVING)
-            self._keep(record, before, node.actor, effects)
+            self._add_step(record, before, node.actor, effects)
+
         names = {lane: name for name, lane in self.lanes.items()}
         return SpaceTime(
             self.trace.header,
@@ -287,10 +304,10 @@ class _DiagramBuilder:
             knows_losses=self.trace.header.executor != "runtime",  # a sender cannot see a loss
         )
 
-    def _take(
-        self, node: NodeState, event: TraceEvent, digested: str, line: str
+    def _replay_step(
+        self, node: NodeState, event: TraceEvent, recorded_digest: str, line: str
     ) -> tuple[Effect, ...] | None:
-        """Return the effects of a step; None if it raised an error, as recorded."""
+        """Replay a step, and return its effects, or None if it raises an error as recorded."""
         if isinstance(event, Crash):
             effects = () if event.during is None else node.step(event.during)
             node.crash(event)
@@ -303,21 +320,23 @@ class _DiagramBuilder:
             if " raised " not in line:
                 raise
             return None
-        if digest(effects) != digested:
+        if digest(effects) != recorded_digest:
             raise UsageError("the step's effects differ from those recorded")
         return effects
 
-    def _keep(
+    def _add_step(
         self, record: Record, before: Actor, after: Actor, effects: tuple[Effect, ...] | None
     ) -> None:
         event = record.event
         title = record.line if effects is None else headline(event, record.node, self.show)
         changed = () if isinstance(event, Crash) else tuple(changes(before, after, self.show))
+
         lane = self.lanes[record.node]
         taken = handled(event)
         role = role_of(taken, record.node)
         arrival = arrival_of(taken, record.node)
         received = None if arrival is None else self._receive(arrival, record.cause)
+
         sent = []
         losses = list(record.lost)
         for src, effect in by_role(role, effects or ()):
@@ -326,6 +345,7 @@ class _DiagramBuilder:
                 if lost:
                     losses.remove(message_digest(effect.to, effect.msg))
                 sent.append(self._send((src, effect.to, effect.msg), lane, lost))
+
         step = Step(
             at_us=record.at_us,
             node=lane,
@@ -341,6 +361,7 @@ class _DiagramBuilder:
             failed=effects is None,
             show=self.show,
         )
+
         if self.notation is not None:
             step.name_digests()
         self.steps.append(step)
@@ -353,14 +374,16 @@ class _DiagramBuilder:
         return number
 
     def _receive(self, link: Link, cause: int | None) -> int:
+        """Record that the current step receives a message, and return the index of the message."""
         here = len(self.steps)
-        number = self._waiting(link, cause)
+        number = self._pop_waiting(link, cause)
         if number is not None:
             arrived = msgspec.structs.replace(self.messages[number], received=here)
             self.messages[number] = arrived
             return number
+
         number = len(self.messages)
-        first = self._of_step(link, cause)
+        first = self._sent_by_step(link, cause)
         if first is None:
             first = self.latest.get(link)
         if first is not None:
@@ -370,15 +393,16 @@ class _DiagramBuilder:
         self.messages.append(again)
         return number
 
-    def _waiting(self, link: Link, cause: int | None) -> int | None:
-        """Find the message among those that have not arrived yet, and remove it from them."""
+    def _pop_waiting(self, link: Link, cause: int | None) -> int | None:
+        """Remove a message from those that have not arrived yet, and return its index, if any."""
         waiting = self.waiting.get(link, [])
         if cause is not None:
             number = next((n for n in waiting if self.messages[n].sent == cause), None)
             if number is not None:
                 waiting.remove(number)
-            if number is not None or self._of_step(link, cause) is not None:
+            if number is not None or self._sent_by_step(link, cause) is not None:
                 return number
+
         if not waiting:
             return None
         last = len(waiting) - 1
@@ -386,7 +410,7 @@ class _DiagramBuilder:
             last -= 1  # sent at the same time, so assume that they arrived in order
         return waiting.pop(last)
 
-    def _of_step(self, link: Link, cause: int | None) -> int | None:
+    def _sent_by_step(self, link: Link, cause: int | None) -> int | None:
         """Return a message that step `cause` sent on that link, and that has arrived before."""
         if cause is None or cause >= len(self.steps):
             return None

@@ -21,7 +21,7 @@ from quorate.workbench.traces.text_explanation import explanation_text
 
 TEXT_WIDTH = 120
 REPLAYABLE_SUFFIXES = (".json", ".jsonl", ".trace", "")
-"""Quorate's own format, which can be replayed."""
+"""The suffixes of Quorate's own trace format, which can be replayed."""
 
 
 def _text(diagram: SpaceTime) -> str:
@@ -38,20 +38,23 @@ FORMATS: dict[str, Callable[[SpaceTime], str]] = {
     ".chrome.json": chrome,
     ".mmd": mermaid,
 }
-"""Other formats, by the end of the name."""
+"""The function that writes each of the other formats, by the suffix of the file name."""
 FOR_READERS = (".html", ".txt")
 """The formats that people read, as opposed to other programs."""
 
 
 def is_replayable(path: Path) -> bool:
-    """Return whether the name is for Quorate's own format."""
+    """Return whether the suffix of `path` selects Quorate's own format, which can be replayed."""
     return path.suffix in REPLAYABLE_SUFFIXES and not any(
         path.name.endswith(end) for end in FORMATS
     )
 
 
 def check_name(path: Path) -> Path:
-    """Return the path. Raises UsageError if the end of its name does not give a known format."""
+    """Check that the suffix of `path` selects a format, and return `path`.
+
+    Raises UsageError if the format is unknown.
+    """
     if not is_replayable(path) and not any(path.name.endswith(end) for end in FORMATS):
         known = ", ".join((*REPLAYABLE_SUFFIXES[:-1], *FORMATS))
         raise UsageError(f"unknown trace format for {path}; the name must end in one of: {known}")
@@ -66,8 +69,9 @@ def write_trace(
 ) -> None:
     """Write a trace to a file, in the format given by its name.
 
-    `processes`: the initial states of its nodes. `explain` builds the diagram for the formats that
-    people read. Raises UsageError for an unknown format, and if the file cannot be written.
+    `processes` holds the initial states of the trace's nodes. `explain` builds the diagram for the
+    formats that people read. Raises UsageError if the format is unknown, or if the file cannot be
+    written.
     """
     name = check_name(path).name
     processes = tuple(processes)

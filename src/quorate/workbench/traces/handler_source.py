@@ -1,4 +1,4 @@
-"""Finds the source code that took a step, by running the step again under `sys.settrace`.
+"""Finds the source code that a step executed, by running the step again under `sys.settrace`.
 
 Handlers are pure, so repeating a step is safe, and executors need not record anything.
 """
@@ -34,7 +34,7 @@ class Listing(msgspec.Struct, frozen=True):
 
 
 def handler_source(before: Actor, event: TraceEvent) -> tuple[Listing, ...]:
-    """Return the handler of an event, followed by the first methods of actors that it called.
+    """Return the source of an event's handler, and of the first few actor methods that it calls.
 
     The result is empty for a crash between steps, and for code whose source is not available.
     """
@@ -67,6 +67,7 @@ def handler_source(before: Actor, event: TraceEvent) -> tuple[Listing, ...]:
             before.step(event)
     finally:
         sys.settrace(previous)
+
     listings = []
     for code, numbers in list(executed.items())[:METHODS_MAX]:
         first, lines = source_lines(code)
@@ -79,7 +80,10 @@ def handler_source(before: Actor, event: TraceEvent) -> tuple[Listing, ...]:
 
 
 def source_lines(code: CodeType) -> tuple[int, tuple[str, ...]]:
-    """Return the number of a function's first line, and its dedented lines; none if unavailable."""
+    """Return the number of a function's first line, and its dedented lines.
+
+    The result is `(0, ())` if the source is not available.
+    """
     return _source_lines(code, code.co_filename)  # equal code objects can come from two files
 
 

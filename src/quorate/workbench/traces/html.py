@@ -1,8 +1,8 @@
 """Writes the space-time diagram as a self-contained HTML page.
 
 The page (viewer.html) draws only the visible part, on a canvas, so 100,000 steps open and scroll as
-fast as a hundred. It contains the diagram as compressed JSON: columns of numbers, and each text
-once.
+fast as a hundred. The diagram is embedded as compressed JSON, which consists of columns of numbers
+and a table that holds each distinct text once.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ def html(diagram: SpaceTime) -> str:
 
 
 class _Texts(dict[str, int]):
-    """The number of each distinct text."""
+    """A table that assigns the next free index to each text when it is first looked up."""
 
     def __missing__(self, text: str) -> int:
         self[text] = len(self)
@@ -75,7 +75,7 @@ def _data(diagram: SpaceTime) -> dict[str, Any]:
         "title": [texts[step.title] for step in steps],
         "received": [-1 if step.received is None else step.received for step in steps],
         "changes": [[texts[text] for text in (*step.changes, *step.lost)] for step in steps],
-        "done": [[texts[text] for text in _other(step)] for step in steps],
+        "done": [[texts[text] for text in _other_effects(step)] for step in steps],
         "outputs": [[texts[text] for text in _outputs(step)] for step in steps],
         "sent": [-1 if m.sent is None else m.sent for m in messages],
         "arrived": [-1 if m.received is None else m.received for m in messages],
@@ -87,7 +87,7 @@ def _data(diagram: SpaceTime) -> dict[str, Any]:
         "again": [number for number, m in enumerate(messages) if m.again],
         "name": [texts[m.name] for m in messages],
         "text": [texts[diagram.show(m.msg)] for m in messages],
-        "short": [texts[_short(diagram, step)] for step in steps],
+        "short": [texts[_short_label(diagram, step)] for step in steps],
         "texts": list(texts),
     }
 
@@ -97,6 +97,7 @@ def _details(diagram: SpaceTime, texts: _Texts) -> dict[int, Any]:
     indices = set(range(len(diagram.steps))[-DETAILED_STEPS:])
     if diagram.explanation is not None:
         indices |= diagram.explanation.fact_steps | diagram.explanation.departure_steps
+
     details = {}
     for index in sorted(indices):
         step = diagram.steps[index]
@@ -114,7 +115,7 @@ def _details(diagram: SpaceTime, texts: _Texts) -> dict[int, Any]:
     return details
 
 
-def _short(diagram: SpaceTime, step: Step) -> str:
+def _short_label(diagram: SpaceTime, step: Step) -> str:
     """Return the label of a step in a narrow lane: its outputs or message, without field names."""
     if step.outputs:
         return ", ".join(diagram.compact(output) for _, output in step.outputs)
@@ -145,7 +146,7 @@ def _outputs(step: Step) -> Iterator[str]:
         yield step.show(output) if role == step.role else f"{role}: {step.show(output)}"
 
 
-def _other(step: Step) -> Iterator[str]:
+def _other_effects(step: Step) -> Iterator[str]:
     """Yield what a step did besides sends and outputs."""
     for effect in step.effects:
         if not isinstance(unwrapped(effect), Send | Emit) and (

@@ -18,27 +18,30 @@ from quorate.properties.linearizable import Called
 from quorate.workbench.traces.diagram_model import SpaceTime, Step
 
 Operation = dict[str, Any]
-"""index, time (ns), type, process, f, value. In EDN, keys and each Keyword are keywords."""
+"""An entry of a history, with the keys index, time (in ns), type, process, f and value.
+
+In EDN, the keys and all values of type `Keyword` are written as keywords.
+"""
 
 
 class Keyword(str):
-    """A name, as opposed to text."""
+    """A string that is written as an EDN keyword, such as `:ok`, and not in quotes."""
 
     __slots__ = ()
 
 
 def history(diagram: SpaceTime) -> list[Operation]:
-    """The operations, numbered from 0, in the order of the steps."""
+    """Return the operations, numbered from 0, in the order of the steps."""
     return _History(diagram).operations
 
 
 def edn(diagram: SpaceTime) -> str:
-    """The history as EDN, one map per line."""
+    """Return the history as EDN, one map per line."""
     return "".join(f"{_edn(operation)}\n" for operation in history(diagram))
 
 
 def json_lines(diagram: SpaceTime) -> str:
-    """The history as JSON, one object per line, as `quorate check-history` reads it."""
+    """Return the history as JSON, one object per line, as `quorate check-history` reads it."""
     return "".join(
         f"{json.dumps(operation, ensure_ascii=False)}\n" for operation in history(diagram)
     )
@@ -51,6 +54,7 @@ class _History:
         self.process: dict[NodeId, int] = {}
         self.processes = 0
         self.open: dict[NodeId, tuple[int, Request]] = {}
+
         notes = list(diagram.notes)
         end_us = 0
         for step in diagram.steps:
@@ -58,6 +62,7 @@ class _History:
                 self._add(notes[0].at_us, "info", Keyword("nemesis"), "network", notes.pop(0).note)
             self._step(step)
             end_us = step.at_us
+
         for role in sorted(self.open):
             self._end_as_unknown(role, end_us)
 
@@ -65,7 +70,7 @@ class _History:
         event = core(step.event)
         if isinstance(event, Start) and event.recovered:
             self._nemesis(step, "restart")
-        for role, output in step.outputs:  # even of a step that a crash cut short
+        for role, output in step.outputs:  # a step that a crash interrupted can also have outputs
             self._output(step, role, output)
         if isinstance(event, Crash):
             self._nemesis(step, "crash")
@@ -76,7 +81,7 @@ class _History:
         _, asked = self.open.get(role, (0, None))
         if isinstance(output, Request):
             if output == asked:
-                return  # it repeats the same request
+                return  # the client is retrying its open request
             if asked is not None:
                 self._end_as_unknown(role, step.at_us)
             if role not in self.process:
@@ -84,17 +89,31 @@ class _History:
                 self.processes = self.processes + 1
             self.open[role] = step.node, output
             self._add(
-                step.at_us, "invoke", self.process[role], _f(output), _value(output), _key(output)
+                step.at_us,
+                "invoke",
+                self.process[role],
+                _function_name(output),
+                _value(output),
+                _key(output),
             )
         elif asked is not None:
             del self.open[role]
-            self._add(step.at_us, "ok", self.process[role], _f(asked), _value(output), _key(asked))
+            self._add(
+                step.at_us,
+                "ok",
+                self.process[role],
+                _function_name(asked),
+                _value(output),
+                _key(asked),
+            )
         else:
-            self._add(step.at_us, "info", Keyword(role), _f(output), _value(output))
+            self._add(step.at_us, "info", Keyword(role), _function_name(output), _value(output))
 
     def _end_as_unknown(self, role: NodeId, at_us: int) -> None:
         _, asked = self.open.pop(role)
-        self._add(at_us, "info", self.process.pop(role), _f(asked), _value(asked), _key(asked))
+        self._add(
+            at_us, "info", self.process.pop(role), _function_name(asked), _value(asked), _key(asked)
+        )
 
     def _nemesis(self, step: Step, f: str) -> None:
         node = self.diagram.nodes[step.node]
@@ -114,7 +133,7 @@ class _History:
         self.operations.append(operation if key is None else {**operation, "key": key})
 
 
-def _f(output: Output) -> str:
+def _function_name(output: Output) -> str:
     return output.name if isinstance(output, Called) else type(output).__name__.lower()
 
 
@@ -123,7 +142,7 @@ def _key(output: Output) -> Any:
 
 
 def _value(output: Output) -> Any:
-    """The argument of a call; for any other output, its field or a list of its fields."""
+    """Return the argument of a call or, for any other output, its field or a list of its fields."""
     if isinstance(output, Called):
         return _plain(output.argument)
     values = [_plain(getattr(output, name)) for name in output.__struct_fields__]
@@ -133,7 +152,8 @@ def _value(output: Output) -> Any:
 def _plain(value: Any) -> Any:
     if value is None or isinstance(value, bool | int | str):
         return value
-    if isinstance(value, bytes):  # in full, so that different values stay different
+    # Bytes are never abbreviated, so that different values stay different.
+    if isinstance(value, bytes):
         text = value.decode(errors="replace")
         return text if text.isprintable() and text.encode() == value else repr(value)
     if isinstance(value, tuple):

@@ -1,7 +1,7 @@
 """Logical clocks of a trace: Lamport clocks and vector clocks.
 
-A Lamport time is later than the times of all causes. Vectors show which steps can have influenced
-which others.
+The Lamport time of a step is greater than the times of all its causes. Vector clocks also show
+which steps can have influenced which others.
 
 Sources: Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, CACM 21(7) 1978;
 Mattern, Virtual Time and Global States of Distributed Systems, 1989; Fidge 1988.
@@ -12,36 +12,39 @@ from __future__ import annotations
 from quorate.workbench.traces.diagram_model import SpaceTime
 
 Clock = tuple[int, ...]
-"""For each node of the diagram, how many of its steps can have influenced this one."""
+"""The vector clock of a step: for each node, how many of its steps can have influenced the step."""
 
 
 def vector_clocks(diagram: SpaceTime) -> list[Clock]:
-    """A clock for each step; a message carries the clock of the step that sent it."""
-    here: list[Clock] = [(0,) * diagram.inside] * diagram.inside
+    """Return the vector clock of each step.
+
+    A message carries the clock of the step that sent it.
+    """
+    latest_by_node: list[Clock] = [(0,) * diagram.inside] * diagram.inside
     clocks: list[Clock] = []
     for step in diagram.steps:
-        clock = list(here[step.node])
+        clock = list(latest_by_node[step.node])
         if (sent := diagram.cause(step)) is not None:
             clock = list(map(max, clock, clocks[sent]))
         clock[step.node] += 1
-        here[step.node] = tuple(clock)
-        clocks.append(here[step.node])
+        latest_by_node[step.node] = tuple(clock)
+        clocks.append(latest_by_node[step.node])
     return clocks
 
 
 def lamport_clocks(diagram: SpaceTime) -> list[int]:
-    """A Lamport time for each step; a message carries the time of the step that sent it."""
-    here = [0] * diagram.inside
+    """Return the Lamport time of each step. A message carries the time of the step that sent it."""
+    latest_by_node = [0] * diagram.inside
     clocks = list[int]()
     for step in diagram.steps:
         sent = diagram.cause(step)
-        told = 0 if sent is None else clocks[sent]
-        here[step.node] = max(here[step.node], told) + 1
-        clocks.append(here[step.node])
+        message_time = 0 if sent is None else clocks[sent]
+        latest_by_node[step.node] = max(latest_by_node[step.node], message_time) + 1
+        clocks.append(latest_by_node[step.node])
     return clocks
 
 
 def precedes(diagram: SpaceTime, clocks: list[Clock], first: int, second: int) -> bool:
-    """Whether step `first` happened before step `second`, in Lamport's sense."""
+    """Return whether step `first` happened before step `second`, in Lamport's sense."""
     node = diagram.steps[first].node
     return first != second and clocks[first][node] <= clocks[second][node]

@@ -1,4 +1,4 @@
-"""Merges recordings of real nodes into one run, as long as each step is one their actors allow.
+"""Merges the recordings of real nodes into one run, and checks each step against the actors.
 
 An actor's state and the event determine its next step. So a recording can be followed step by step:
 each step must have been possible, and must have had the recorded effects.
@@ -37,7 +37,10 @@ from quorate.workbench.traces.step_descriptions import Link, arrival_of, describ
 class Departure(NamedTuple):
     """The first step that the actors do not allow.
 
-    `recording`: the index of its recording. `step`: its index there. `why`: the reason.
+    Attributes:
+        recording: The index of the recording that contains the step.
+        step: The index of the step in that recording.
+        why: The reason why the step is impossible.
     """
 
     recording: int
@@ -59,7 +62,7 @@ class _Impossible(Exception):
 class _Recording:
     """A node's recording, and how far it has been followed.
 
-    `previous`: the recording of the same node before this one, which ended with a crash or a stop.
+    `previous` is the preceding recording of the same node, which ended with a crash or a stop.
     """
 
     def __init__(self, number: int, initial: Actor, trace: Trace, first_us: int) -> None:
@@ -68,7 +71,7 @@ class _Recording:
         self.records = trace.records
         self.offset_us = _began_us(trace) - first_us
         first = core(trace.records[0].event) if trace.records else None
-        self.begins = isinstance(first, Start) and not first.recovered  # with its first start
+        self.has_first_start = isinstance(first, Start) and not first.recovered
         self.next = 0
         self.previous: _Recording | None = None
 
@@ -78,7 +81,7 @@ class _Recording:
 
     @property
     def is_running(self) -> bool:
-        """Whether steps are left, and the node's earlier recordings have none."""
+        """Whether this recording has steps left, and the node's earlier recordings are finished."""
         return not self.is_finished and (self.previous is None or self.previous.is_finished)
 
     @property
@@ -86,21 +89,24 @@ class _Recording:
         return self.offset_us + self.records[self.next].at_us
 
     def covers(self, at_us: int) -> bool:
-        """Whether everything that the node sent until then must be in the recording.
+        """Return whether everything that the node sent until `at_us` must be in the recording.
 
         This is so if the recording begins with the node's first start and continues past that time.
         The last steps of a killed process may be missing. A node without durable state may have run
         before without knowing it.
         """
-        return self.begins and 0 <= at_us - self.offset_us <= self.records[-1].at_us
+        return self.has_first_start and 0 <= at_us - self.offset_us <= self.records[-1].at_us
 
     def awaits(self) -> Link | None:
-        """The message that the next step receives, if any."""
+        """Return the message that the next step receives, if any."""
         record = self.records[self.next]
         return arrival_of(record.event, record.node)
 
     def take(self) -> list[Link]:
-        """Take the next step. Returns the messages that it sent. Raises _Impossible."""
+        """Replay the next step, and return the messages that it sent.
+
+        Raises _Impossible if the actor does not allow the step.
+        """
         record = self.records[self.next]
         event = core(record.event)
         role = role_of(record.event, record.node)
@@ -108,6 +114,7 @@ class _Recording:
             raise _Impossible("a recording must contain exactly one start, as its first event")
         if not self.node.use(role, event):
             raise _Impossible(f"the node was not waiting for {brief(event)}")
+
         try:
             effects = self.node.step(record.event)  # type: ignore[arg-type]
         except Exception as error:
@@ -115,6 +122,7 @@ class _Recording:
         if digest(effects) != record.digest:
             raise _Impossible("the step's effects differ from those recorded")
         self.next += 1
+
         sent = []
         for src, effect in by_role(role, effects):
             if isinstance(effect, Send):
@@ -125,7 +133,9 @@ class _Recording:
 
 
 def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
-    """One trace of several nodes, each given as it was when its recording began.
+    """Merge the recordings of several nodes into one trace.
+
+    Each recording is paired with the state that its node had when the recording began.
 
     Steps are ordered by the nodes' clocks. Because these clocks disagree, a step is moved after the
     one that sent its message if necessary. Times count from the start of the first node. Messages
@@ -136,12 +146,14 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
     """
     if not recordings:
         raise UsageError("at least one recording is required")
+
     first_us = min(_began_us(trace) for _, trace in recordings)
     parts = [
         _Recording(i, initial, trace, first_us) for i, (initial, trace) in enumerate(recordings)
     ]
     _chain_restarts(parts)
     hosts = {role.me: part for part in parts for role in roles_of(part.node.actor)}
+
     sent: defaultdict[Link, int] = defaultdict(int)
     merged: list[Record] = []
     departure = None
@@ -152,6 +164,7 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
         if not ready:
             departure = _unsent_message(waiting, hosts)
             break
+
         part = min(ready, key=lambda candidate: candidate.at_us)
         link = part.awaits()
         at_us = part.at_us
@@ -161,16 +174,19 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
         except _Impossible as error:
             departure = Departure(part.number, part.next, str(error))
             break
+
         if link is not None and sent.get(link):
             sent[link] -= 1
         for message in messages:
             sent[message] += 1
+
         at_us = max(at_us, merged[-1].at_us if merged else 0)
         if part.previous is not None and part.next == 1:
             actor = part.previous.node.actor
             line = describe(actor, Crash(), actor, ())
             merged.append(Record(at_us, record.node, Crash(), digest(()), line))
         merged.append(msgspec.structs.replace(record, at_us=at_us))
+
     header = msgspec.structs.replace(recordings[0][1].header, settings={"nodes": len(parts)})
     return Merged(Trace(header, tuple(merged)), departure)
 
@@ -189,6 +205,7 @@ def _unsent_message(waiting: list[_Recording], hosts: dict[NodeId, _Recording]) 
         with suppress(_Impossible):
             while not part.is_finished:
                 sent_later.update(part.take())
+
     *_, departure = min(
         (
             link in sent_later,
@@ -215,11 +232,11 @@ def _chain_restarts(parts: list[_Recording]) -> None:
                 "file only once"
             )
         later.previous = earlier
-        later.begins = False  # even without durable state, the node has run before
+        later.has_first_start = False  # even without durable state, the node has run before
 
 
 def starts_of(recordings: Sequence[tuple[Actor, Trace]]) -> list[Actor]:
-    """The nodes of a merged trace, for `build_diagram`: each start of each node, in order."""
+    """Return the state of each node at each of its starts, in order, for `build_diagram`."""
     names = [initial.me for initial, _ in recordings]
     recorded = {initial.me for initial, trace in recordings if trace.records}
     kept = [
@@ -232,24 +249,25 @@ def starts_of(recordings: Sequence[tuple[Actor, Trace]]) -> list[Actor]:
 
 
 def _is_enabled(part: _Recording, hosts: dict[NodeId, _Recording], sent: dict[Link, int]) -> bool:
-    """Whether the message of the next step, if any, was sent or has another explanation.
+    """Return whether a recording's next step can be replayed without waiting for another node.
 
-    It may come from a node that was not recorded, or from its sender before a restart. A message
-    from the node itself may come from the program that runs it.
+    This is so if the step receives no message, or if its message has been sent. A message also
+    needs no recorded send if its sender was not recorded, or may have sent it before a restart. A
+    message from the node itself may come from the program that runs the node.
     """
     link = part.awaits()
     if link is None or sent.get(link, 0) > 0:
         return True
     sender = hosts.get(link[0], part)
-    return sender is part or (not sender.begins and part.at_us < sender.offset_us)
+    return sender is part or (not sender.has_first_start and part.at_us < sender.offset_us)
 
 
 def _may_be_unrecorded(
     part: _Recording, hosts: dict[NodeId, _Recording], sent: dict[Link, int]
 ) -> bool:
-    """Whether the next step may receive a message that no recorded step had just sent.
+    """Return whether the next step may receive a message that no recorded step had just sent.
 
-    It may be a duplicate, or its sender's recording may be incomplete.
+    The message may be a duplicate, or its sender's recording may be incomplete.
     """
     link = part.awaits()
     return link is None or link in sent or not hosts[link[0]].covers(part.at_us)

@@ -33,6 +33,7 @@ def _step(diagram: SpaceTime, step: Step) -> Iterator[str]:
     received = None if step.received is None else diagram.messages[step.received]
     if received is not None and not received.local:
         yield _arrow(received, "-->>" if received.again else "->>")
+
     event = core(step.event)
     if isinstance(event, Crash):
         yield _note(step, step.title)
@@ -42,6 +43,7 @@ def _step(diagram: SpaceTime, step: Step) -> Iterator[str]:
         yield _note(step, f"timeout {brief(event.timer)}")
     for role, output in step.outputs:
         yield _note(step, brief(output) if role == step.role else f"{role}: {brief(output)}")
+
     for number in step.sent:
         message = diagram.messages[number]
         if message.received is None and not message.local:

@@ -1,4 +1,4 @@
-"""Writes the values of one run for a reader: fields with names, short digests, logs as slots.
+"""Formats the values of a run for people, with field names, short digests and logs as slots.
 
 The lines that are stored in a trace use `kernel.brief`, which needs no context. A `Notation`
 belongs to one run, because it numbers digests in the order in which they appear.
@@ -15,7 +15,7 @@ import msgspec
 from quorate.kernel import Actor, Authenticated, Map, NodeId, Output, Signed, brief
 
 Show = Callable[[Any], str]
-"""A function that writes a value: `brief`, or a `Notation`."""
+"""A function that formats a value: `brief`, or a `Notation`."""
 
 DIGEST_BYTES = range(16, 65)
 """The lengths of common digests, from MD5 to SHA-512."""
@@ -36,23 +36,23 @@ class Slots(msgspec.Struct, frozen=True):
 
 
 class Notation:
-    """Writes values with the names of their fields, and digests as d1, d2, and so on."""
+    """Formats values with the names of their fields, and digests as d1, d2, and so on."""
 
     def __init__(self) -> None:
         self._digests: dict[bytes | str, str] = {}
 
     def copy(self) -> Notation:
-        """Return a notation with the same names, whose later names do not affect this one."""
+        """Return an independent copy that starts with the same names for digests."""
         other = Notation()
         other._digests = dict(self._digests)
         return other
 
     def __call__(self, value: Any) -> str:
-        """Write a value, such as `Promise(ballot=1p1, vote=–)`."""
+        """Format a value, such as `Promise(ballot=1p1, vote=–)`."""
         return self._write(value, named=True)
 
     def compact(self, value: Any) -> str:
-        """Write a value without the names of fields, for places with little room."""
+        """Format a value without the names of fields, for places with little room."""
         return self._write(value, named=False)
 
     def _write(self, value: Any, named: bool) -> str:
@@ -75,7 +75,7 @@ class Notation:
         return brief(value)
 
     def fields(self, value: msgspec.Struct, named: bool = True) -> str:
-        """Write the fields of a struct. With names, unused optional fields are left out."""
+        """Format the fields of a struct. If `named` is true, unused optional fields are omitted."""
         names = value.__struct_fields__
         if not named or (isinstance(value, Output) and len(names) == 1):  # as in Decided(v1)
             return ", ".join(self._write(getattr(value, name), named) for name in names)

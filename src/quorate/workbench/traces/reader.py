@@ -75,6 +75,7 @@ def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
     """Return the trace in a file whose messages are of the given classes."""
     header = read_header(path)
     kinds = message_union(messages)
+
     records = []
     notes = []
     lines = path.read_bytes().split(b"\n")[:-1]  # a full disk may cut off the last line

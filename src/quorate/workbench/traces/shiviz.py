@@ -19,7 +19,10 @@ REGEX = r"(?<host>\S+) (?<clock>\{[^}]*\}) t=(?<time>\S+) kind=(?<kind>\S+) (?<e
 
 
 def shiviz(diagram: SpaceTime) -> str:
-    """The log; its second line is empty, which means that the file holds one execution."""
+    """Return the diagram as a ShiViz log.
+
+    The second line of the log is empty, which means that the file holds one execution.
+    """
     hosts = ["_".join(name.split()) for name in diagram.nodes]
     lines = [REGEX, ""]
     for step, clock in zip(diagram.steps, vector_clocks(diagram), strict=True):

@@ -1,6 +1,7 @@
 """Describes steps in words: what happened, what changed, and what was done.
 
-`show` writes the values: `brief` for the lines that a trace stores, or a `Notation` for a reader.
+The parameter `show` formats values. It is `brief` for the lines that a trace stores, and a
+`Notation` for text that people read.
 """
 
 from __future__ import annotations
@@ -43,13 +44,13 @@ from quorate.kernel.maps import delta_between
 from quorate.workbench.traces.notation import Show
 
 Link = tuple[NodeId, NodeId, Message]
-"""Sender, receiver, message."""
+"""A message with its endpoints, as (sender, receiver, message)."""
 WHOLE_MAX = 60
 """The longest change, in characters, that is shown as a whole and not by its parts."""
 
 
 def describe(before: Actor, event: TraceEvent, after: Actor, effects: Iterable[Effect]) -> str:
-    """One line for a step: what happened | what changed | what was done.
+    """Describe a step in one line: what happened | what changed | what was done.
 
     The fields that a crash changes are left out.
     """
@@ -59,7 +60,7 @@ def describe(before: Actor, event: TraceEvent, after: Actor, effects: Iterable[E
 
 def describe_effects(effects: Iterable[Effect], show: Show = brief) -> Iterator[str]:
     """Describe effects; a message to several nodes is mentioned once."""
-    for _, alike in groupby(effects, key=_broadcast):
+    for _, alike in groupby(effects, key=_broadcast_key):
         some = list(alike)
         line = describe_effect(some[0], show)
         if len(some) > 1 and isinstance(unwrapped(some[0]), Send):
@@ -71,8 +72,8 @@ def describe_effects(effects: Iterable[Effect], show: Show = brief) -> Iterator[
             yield line
 
 
-def _broadcast(effect: Effect) -> Effect:
-    """A key that is the same for all sends of one message by one role."""
+def _broadcast_key(effect: Effect) -> Effect:
+    """Return a key that is the same for all sends of one message by one role."""
     match effect:
         case Send(_, msg):
             return Send("", msg)
@@ -83,18 +84,18 @@ def _broadcast(effect: Effect) -> Effect:
 
 
 def role_of(event: TraceEvent, node: NodeId) -> NodeId:
-    """The role of `node` that an event is for."""
+    """Return the role of `node` that an event is for."""
     inner = event.event if isinstance(event, At) else event
     return inner.role if isinstance(inner, For) else node
 
 
 def handled(event: TraceEvent) -> TraceEvent:
-    """The event that a step handles; for a crash within a step, that step's event."""
+    """Return the event of the interrupted step if `event` is a crash in a step, or else `event`."""
     return event.during if isinstance(event, Crash) and event.during is not None else event
 
 
 def arrival_of(event: TraceEvent, node: NodeId) -> Link | None:
-    """The message that an event brings to `node`, if it does."""
+    """Return the message that an event delivers to `node`, or None if it delivers no message."""
     inner = core(event)
     return (inner.src, role_of(event, node), inner.msg) if isinstance(inner, Receive) else None
 
@@ -123,7 +124,10 @@ def headline(event: TraceEvent, node: NodeId, show: Show = brief) -> str:
 
 
 def changes(before: Actor, after: Actor, show: Show = brief) -> Iterable[str]:
-    """The fields that differ, with their old and new values; "log" marks forced writes."""
+    """Describe each changed field by its old and new value.
+
+    The prefix "log" marks a forced write.
+    """
     for old, new in zip(roles_of(before), roles_of(after), strict=True):
         plan = plan_of(type(new))
         for field in new.__struct_fields__:
@@ -132,7 +136,7 @@ def changes(before: Actor, after: Actor, show: Show = brief) -> Iterable[str]:
 
 
 def _describe_field(name: str, was: Any, now: Any, show: Show) -> Iterator[str]:
-    """Describe the change of a field, if any. Maps are described by entry, also inside a value."""
+    """Describe the change of a field, if any. A map is described entry by entry, even if nested."""
     if was is now:
         return
     if type(now) is Map and isinstance(was, Map):
@@ -165,11 +169,13 @@ def _describe_change(name: str, was: Any, now: Any, show: Show, sign: str = "→
         )
         yield from (f"{name} without {text}" for text in sorted(map(show, was - now)))
         return
+
     parts = _parts(was, now) if long else []
     changed = [part for part in parts if part[1] != part[2]]
     if not 0 < 2 * len(changed) <= len(parts) + 1:  # no part has changed, or most have
         yield whole()
         return
+
     for place, old, new in changed:
         part = f"{name}.{place}" if isinstance(place, str) else f"{name}[{place}]"
         if old is None:
@@ -185,7 +191,10 @@ def _whole(name: str, was: Any, now: Any, show: Show, sign: str) -> str:
 
 
 def _parts(was: Any, now: Any) -> list[tuple[str | int, Any, Any]]:
-    """The parts of two values of one type, each with its old and new value; None if missing."""
+    """Pair the items or fields of two values of one type, as (index or name, old, new).
+
+    An item that one of two tuples lacks is given as None.
+    """
     if isinstance(now, tuple):
         return [(place, old, new) for place, (old, new) in enumerate(zip_longest(was, now))]
     if isinstance(now, msgspec.Struct):
@@ -195,7 +204,7 @@ def _parts(was: Any, now: Any) -> list[tuple[str | int, Any, Any]]:
 
 
 def describe_effect(effect: Effect, show: Show = brief) -> str:
-    """Describe an effect in one line; "" if `changes` covers it."""
+    """Describe an effect in one line. Returns "" for a write, which `changes` describes."""
     match effect:
         case By(role, inner):
             line = describe_effect(inner, show)

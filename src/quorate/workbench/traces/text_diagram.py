@@ -21,20 +21,20 @@ from quorate.workbench.traces.diagram_model import Fate, Sent, SpaceTime, Step
 COLUMN_MAX = 18
 COLUMN_MIN = 4
 COLUMN_FOR_TIME = 11
-WHOLE_MAX = 48
-HEAD = 4
+LABEL_MAX = 48
+HEAD_LINES = 4
 FACT_MARK = "*"
 DEPARTURE_MARK = "≠"
 FATE_MARKS = {Fate.LOST: "✗", Fate.IN_TRANSIT: "○", Fate.TRAITOR: "◆", Fate.UNKNOWN: "?"}
-"""The end of a message that no step received. Such a message is drawn where it was sent."""
+"""The mark at the end of a message that no step received, which is drawn where it was sent."""
 
 
 def text_diagram(diagram: SpaceTime, width: int, lines_max: int = 0) -> str:
     """Return the diagram in lines of `width` columns.
 
-    With `lines_max`, only the first and the last lines are drawn, and the omitted steps counted.
-    Steps that the explanation refers to are always drawn. A legend explains the marks of the
-    messages that no step received.
+    If `lines_max` is given, only the first and the last lines are drawn, with a count of the
+    omitted steps between them. Steps that the explanation refers to are always drawn. A legend
+    explains the marks of the messages that no step received.
     """
     drawing = _Drawing(diagram, width)
     lines = drawing.lines(lines_max)
@@ -63,7 +63,8 @@ class _Drawing:
         self.column = self._column(self.gutter)
         self.down: set[int] = set()
         self.marks = step_marks(diagram)
-        self.fates: dict[str, Fate] = {}  # the fate that a line shows, by its drawn part
+        # The fate that each line shows, keyed by the text of the line without its gutter.
+        self.fates: dict[str, Fate] = {}
 
     def _gutter(self) -> int:
         return self.digits + (12 if self.times else 2)
@@ -77,13 +78,17 @@ class _Drawing:
         shown = sum(len(lines) for _, lines in blocks)
         if not lines_max or shown <= lines_max:
             return [self._heading(), *(line for _, lines in blocks for line in lines)]
+
         first = 0
         last = 0
-        while sum(len(lines) for _, lines in blocks[: first + 1]) <= min(HEAD, lines_max // 2):
+        while sum(len(lines) for _, lines in blocks[: first + 1]) <= min(
+            HEAD_LINES, lines_max // 2
+        ):
             first += 1
         room = lines_max - sum(len(lines) for _, lines in blocks[:first])
         while sum(len(lines) for _, lines in blocks[len(blocks) - last - 1 :]) <= room:
             last += 1
+
         rest = blocks[first : len(blocks) - last]
         head = blocks[:first]
         tail = blocks[len(blocks) - last :]
@@ -93,6 +98,7 @@ class _Drawing:
                 middle += (line for _, lines in some for line in lines)
             elif steps := [self.diagram.steps[index] for index, _ in some if index is not None]:
                 middle.append(self._left_out(steps))
+
         return [
             self._heading(),
             *(line for _, lines in head for line in lines),
@@ -101,13 +107,13 @@ class _Drawing:
         ]
 
     def legend(self, lines: list[str]) -> list[str]:
-        """Return lines that explain the marks of the messages in `lines`; none without marks."""
+        """Return a legend for the marks of the messages in `lines`, or [] if there are no marks."""
         shown = {self.fates.get(line[self.gutter :]) for line in lines}
         entries = [f"{mark} {fate.value}" for fate, mark in FATE_MARKS.items() if fate in shown]
         return textwrap.wrap(f"Messages: {', '.join(entries)}", self.width) if entries else []
 
     def _left_out(self, steps: list[Step]) -> str:
-        """Return the number of omitted steps, with as many of their kinds as fit into a line."""
+        """Return a line that counts the omitted steps, and lists as many of their kinds as fit."""
         kinds = Counter(
             type(inner.msg).__name__ if isinstance(inner, Receive) else type(inner).__name__.lower()
             for inner in (core(step.event) for step in steps)
@@ -126,7 +132,7 @@ class _Drawing:
         return (label.ljust(self.gutter) + "".join(names)).rstrip()
 
     def _blocks(self) -> Iterator[tuple[int | None, list[str]]]:
-        """Yield the index of each step with its lines; None for a note about the network."""
+        """Yield the index and the lines of each step. The index of a note is None."""
         notes = list(self.diagram.notes)
         for index, step in enumerate(self.diagram.steps):
             while notes and self.diagram.timed and notes[0].at_us <= step.at_us:
@@ -162,6 +168,7 @@ class _Drawing:
             yield (arrow := self._arrow(received))
             if is_marked:
                 yield from self._contents(received, arrow)
+
         if isinstance(event, Crash):
             yield self._note(step.node, "✖" + step.title.removeprefix(step.role))
         elif isinstance(event, Start) and event.recovered:
@@ -173,6 +180,7 @@ class _Drawing:
             yield self._note(step.node, f"{event.key}={brief(event.value)}")
         if step.failed:
             yield self._note(step.node, step.title)
+
         for role, output in step.outputs:
             by = "" if role == step.role else f"{role}: "
             full = f"● {by}{self.diagram.show(output)}"
@@ -199,6 +207,7 @@ class _Drawing:
             if message.received is None and inside and not message.local:
                 kind = (message.name, self.diagram.fate(message))
                 kinds.setdefault(kind, {})[message.target] = self.diagram.labels(message)
+
         for (name, fate), labels in kinds.items():
             for line in self._open_arrows(step.node, name, FATE_MARKS[fate], labels):
                 drawn = self._fit(" " * self.gutter + line)[self.gutter :]
@@ -208,10 +217,10 @@ class _Drawing:
     def _open_arrows(
         self, source: int, name: str, mark: str, labels: dict[int, tuple[str, ...]]
     ) -> Iterator[str]:
-        whole = min(labels.values()) if len(set(labels.values())) == 1 else ()
+        full_labels = min(labels.values()) if len(set(labels.values())) == 1 else ()
         for side in ({t for t in labels if t < source}, {t for t in labels if t > source}):
             if side:
-                yield self._shaft(source, side, name, "─", mark, whole)
+                yield self._shaft(source, side, name, "─", mark, full_labels)
 
     def _arrow(self, message: Sent) -> str:
         source = message.source
@@ -226,12 +235,12 @@ class _Drawing:
         name: str,
         stroke: str,
         mark: str,
-        whole: tuple[str, ...],
+        full_labels: tuple[str, ...],
     ) -> str:
         """Return a line from a node to others on one side of it, with the name of the message.
 
-        The name is in the widest gap or, if it does not fit, beyond the end of the line. The
-        first of the labels in `whole` that is short and fits into the gap is shown instead.
+        The name is placed in the widest gap or, if it does not fit, beyond the end of the line. If
+        one of `full_labels` is short enough for the gap, the first such label replaces the name.
         """
         cells = self._lifelines()
         far = max(targets, key=lambda target: abs(target - source))
@@ -240,6 +249,7 @@ class _Drawing:
         ends = targets if mark else ()
         for target in ends:
             cells[target * self.column] = mark
+
         stops = sorted({source, far, *ends})
         start, end = max(
             ((a * self.column + 1, b * self.column) for a, b in pairwise(stops)),
@@ -251,8 +261,9 @@ class _Drawing:
         elif not mark:
             cells[start] = "◀"
             start += 1
-        room = min(end - start - 3, WHOLE_MAX)
-        name = next((label for label in whole if len(label) <= room), name)
+
+        room = min(end - start - 3, LABEL_MAX)
+        name = next((label for label in full_labels if len(label) <= room), name)
         if len(name) + 2 < end - start:
             cells[start:end] = f" {name} ".center(end - start, stroke)
         else:
@@ -273,7 +284,8 @@ class _Drawing:
         cells = self._lifelines()
         at = node * self.column
         room = self.width - self.gutter - at
-        if len(text) > room and at > room:  # it does not fit to the right: put it to the left
+        # If the text does not fit to the right of the node, use the left side.
+        if len(text) > room and at > room:
             mark = f" {text[0]}" if text[1:2] == " " else ""
             text = text[2:] if mark else text
             if len(text) + len(mark) > at + 1:

@@ -16,14 +16,15 @@ METHODS_SHOWN = 2
 
 
 def explanation_text(diagram: SpaceTime, width: int, with_source: bool = True) -> str:
-    """Return the explanation of a diagram in lines of `width` columns; "" if it has none.
+    """Return the explanation of a diagram in lines of `width` columns, or "" if it has none.
 
-    It ends with the lines that a mutant changes or, `with_source`, with the handler of the last
-    step that violates the property.
+    For a mutant, the text ends with the lines that the mutant changes. Otherwise, if `with_source`
+    is true, it ends with the handler of the last step that violates the property.
     """
     why = diagram.explanation
     if why is None:
         return ""
+
     lines = _wrap(f"What went wrong: {why.name}", width, "  ")
     lines += _wrap(f"  Required: {why.statement}", width, "    ")
     if why.byzantine:
@@ -34,6 +35,7 @@ def explanation_text(diagram: SpaceTime, width: int, with_source: bool = True) -
         lines += _facts(why.context, " ", width)
     if why.logs:
         lines += ["", *_logs(why.logs, width)]
+
     if why.mutation is not None:
         lines += ["", *_wrap(f"Mutant {why.mutation.name}: {why.mutation.summary}", width, "  ")]
         lines += _facts(why.mutation.departures, DEPARTURE_MARK, width)
