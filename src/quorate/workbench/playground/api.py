@@ -1,4 +1,4 @@
-"""The one call behind the page: a request in JSON, and a response in JSON."""
+"""The API of the playground's page: a single call with a JSON request and a JSON response."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from quorate.workbench.trace_world import world_of
 FIRST_RUN = Playthrough(Header(protocol="paxos", executor=EXECUTOR))
 NODES_MAX = 24
 COUNT_MAX = 100
-"""The most nodes, requests or the like that a setting of the catalogue may ask for."""
+"""The largest count, such as of nodes or requests, that a built-in protocol's setting may have."""
 UNITS = ("_ms", "_ppm")
 
 
@@ -41,7 +41,11 @@ class Action(enum.Enum):
 
 
 class Request(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """An action on `run`, or on the run in the `fragment` of a link, or on the first run."""
+    """A request to perform an action on a run.
+
+    The run is `run` if that is given, or else the one in a link's `fragment`. Without either, it is
+    the run with which the playground was started.
+    """
 
     action: Action = Action.SHOW
     run: Playthrough | None = None
@@ -68,16 +72,20 @@ class Playground:
             response = self.respond(msgspec.json.decode(request, type=prepared(Request)))
         except (QuorateError, msgspec.DecodeError) as error:
             response = {"error": str(error)}
-        except Exception as error:  # a property or a world of the user's has failed
+        except Exception as error:  # the user's property or world has raised an exception
             response = {"error": f"{error!r}{error_location(error)}"}
         return msgspec.json.encode(response, enc_hook=encode_hook).decode()
 
     def respond(self, request: Request) -> Data:
-        """What the page shows. Raises UsageError for an unknown world or an impossible move."""
+        """Perform the action of a request, and return the data for the page.
+
+        Raises UsageError for an unknown world or an impossible move.
+        """
         run = request.run or (run_in(request.fragment) if request.fragment else self._first)
         header = replace(run.header, protocol=protocols.full_name(run.header.protocol))
         run = replace(run, header=header)
         self._admit(run.header)
+
         moves = run.moves
         if moves is None:
             moves = tuple(StartNode(process.me) for process in world_of(run.header).processes)
@@ -85,6 +93,7 @@ class Playground:
         session = self._session(run.header, moves[:at])
         latest = self._latest
         self._latest = None  # an action that fails leaves the session unusable
+
         notice = None
         if request.action in (Action.ADVANCE, Action.PLAY):
             if request.action is Action.PLAY:
@@ -100,6 +109,7 @@ class Playground:
                 session = self._session(run.header, moves[:at])
                 latest = self._latest
         self._latest = latest
+
         if len(session.moves) > at:
             run = Playthrough(run.header, tuple(session.moves), len(session.moves))
         else:
@@ -121,6 +131,7 @@ class Playground:
                     f"a link is not allowed to open a file; run: quorate play {header.protocol}"
                 )
             return
+
         if header.protocol not in self._protocols:
             raise protocols.unknown("protocol", header.protocol, self._protocols)
         defaults = protocols.settings_of(world_maker(header.protocol, header.world, header.mutant))
@@ -133,7 +144,10 @@ class Playground:
                     )
 
     def _session(self, header: Header, moves: Sequence[Move]) -> Session:
-        """The session after these moves. Most requests add one move to the latest session."""
+        """Return a session in which `moves` have been made.
+
+        Most requests add one move to the previous request, so its session is reused if possible.
+        """
         # A node that lies is a traitor from the start, so that its earlier outputs do not count.
         liars = {move.node for move in moves if isinstance(move, Lie)}
         key = (header, liars)
@@ -149,13 +163,14 @@ class Playground:
                     f"{len(world.processes)}"
                 )
             session = Session(world, liars)
+
         for move in moves[len(session.moves) :]:
             session.make(move)
         self._latest = (key, session)
         return session
 
     def _setup(self, header: Header) -> Data:
-        """What the page offers for choosing a world, and how it describes the chosen one."""
+        """Return the options for choosing a world, and the description of the chosen world."""
         name = header.protocol
         maker = world_maker(name, header.world, header.mutant)
         mutants = {mutant.name: mutant.summary for mutant in find_mutants(name)}
@@ -177,5 +192,5 @@ class Playground:
 
 
 def _as_typed(value: object) -> str:
-    """A setting as one would write it after --set."""
+    """Format a setting as a user would type it after --set."""
     return str(value.value if isinstance(value, enum.Enum) else value)

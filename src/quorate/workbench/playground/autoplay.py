@@ -11,14 +11,14 @@ from quorate.workbench.traces.diagram_model import Step
 from quorate.workbench.traces.step_descriptions import handled
 
 FRAME_MOVES_MAX = 50
-"""Ends a frame in a world whose events take no time."""
+"""The most moves in one frame. Without a limit, events that take no time could go on forever."""
 
 
 def play_frame(session: Session) -> None:
     """Make the next move, and the others that are due at the same time.
 
-    Play shows these moves together, so a broadcast takes as long as a single message. A frame ends
-    early at a move that violates an invariant.
+    The page shows these moves together as one frame, so a broadcast takes as long as a single
+    message. A frame ends early at a move that violates an invariant.
     """
     violations = len(session.violations)
     until_ms = math.inf
@@ -53,6 +53,7 @@ def next_move(session: Session, until_ms: float = math.inf) -> Move | None:
             return StartNode(node.initial.me)
         for (role, key), options in node.choices.items():
             return Pick(role, key, options[session.draw(len(options), key)])
+
     due: list[tuple[int, Move]] = []
     for number, pending in session.in_flight.items():
         if session.obstacle(number) is None:

@@ -19,7 +19,7 @@ from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.trace_world import open_trace
 
 PORT = 7300
-"""The same port each time, so that links to runs stay valid."""
+"""The default port. It is fixed, so that links to runs stay valid after a restart."""
 
 
 def play_command(
@@ -70,6 +70,7 @@ def play_command(
             "--world, --set and --mutant cannot be combined with a trace or --claim, which "
             "determine the world"
         )
+
     if claim:
         run = _run_of_claim(claim)
     elif is_trace:
@@ -84,6 +85,7 @@ def play_command(
             executor=EXECUTOR,
         )
         run = Playthrough(header)
+
     playground = Playground(run)
     playground.respond(Request())  # report a mistake here, not in the browser
     with _listen(playground, port) as server, contextlib.suppress(KeyboardInterrupt):

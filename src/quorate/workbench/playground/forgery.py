@@ -1,4 +1,4 @@
-"""What a traitor can say in place of a message."""
+"""Generates the forged messages that a traitor can send in place of a real one."""
 
 from __future__ import annotations
 
@@ -19,7 +19,10 @@ FORGERIES_MAX = 8
 
 
 class Liar(Strategy, gc=False):
-    """Runs the real code, while the player changes its messages. Properties leave it out."""
+    """A traitor that runs the real code, while the player changes its messages.
+
+    Properties ignore this node, as they ignore every traitor.
+    """
 
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
         return effects

@@ -1,4 +1,4 @@
-"""Runs, and the part of a link after "#" that reproduces one."""
+"""The description of a run, and its encoding in the fragment of a link (the part after "#")."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ class Playthrough(msgspec.Struct, frozen=True, omit_defaults=True):
     """Everything that determines what the page shows.
 
     Attributes:
-        header: The world.
+        header: The protocol, world, mutant and settings of the run.
         moves: The moves, including those that were taken back. None starts every node.
-        at: How many of them have been made. None means all.
+        at: How many of the moves have been made. None means all.
         title: What the run shows, in words.
     """
 
@@ -34,15 +34,16 @@ class Playthrough(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 def fragment_of(run: Playthrough) -> str:
-    """The run as the fragment of a link."""
+    """Encode a run as the fragment of a link."""
     packed = zlib.compress(msgspec.json.encode(run, enc_hook=encode_hook), 9)
     return "run=" + base64.urlsafe_b64encode(packed).decode().rstrip("=")
 
 
 def run_in(fragment: str) -> Playthrough:
-    """The run in a fragment: one from `fragment_of`, or "protocol=NAME&world=NAME&mutant=NAME".
+    """Decode the run in the fragment of a link.
 
-    Raises UsageError if it is neither.
+    The fragment comes from `fragment_of`, or has the form "protocol=NAME&world=NAME&mutant=NAME".
+    Raises UsageError if it is invalid.
     """
     fields = dict(parse_qsl(fragment))
     try:

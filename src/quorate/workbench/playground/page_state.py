@@ -1,4 +1,4 @@
-"""A session as plain data for the page. Every button is described here, with its move."""
+"""Converts a session to plain data for the page, including each button and the move it makes."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ Data = dict[str, Any]
 
 
 def page_state(session: Session, header: Header) -> Data:
-    """The nodes, the messages in flight, the properties and the space-time diagram."""
+    """Return the nodes, the messages in flight, the properties and the space-time diagram."""
     # Use a copy, so that the names of digests depend on the moves and not on earlier requests.
     show = session.notation.copy()
     properties = verdicts(session)
@@ -98,6 +98,7 @@ def _node(session: Session, node: ExecutedNode, show: Notation) -> Data:
     faults = list(_crash_buttons(node))
     if reachable:
         faults.append(_button("Cut off", Cut(me, tuple(reachable))))
+
     outputs = [out for role, out in session.execution.emitted if session.lanes[role] == lane]
     timers = [
         (pending.due_ms, pending.since_ms)
@@ -108,6 +109,7 @@ def _node(session: Session, node: ExecutedNode, show: Notation) -> Data:
     if timers:
         due_ms, since_ms = min(timers)
         time_left = max(0, due_ms - session.now_ms) / max(1, due_ms - since_ms)
+
     return {
         "name": me,
         "up": node.up,
@@ -132,19 +134,19 @@ def _crash_buttons(node: ExecutedNode) -> Iterator[Data]:
 
 
 def _event_buttons(session: Session, node: ExecutedNode, show: Notation) -> Iterator[Data]:
-    def of(role: str) -> str:
+    def prefix(role: str) -> str:
         return "" if role == node.initial.me else f"{role}: "
 
     for (role, key), options in node.choices.items():
         for value in options:
-            yield _button(f"{of(role)}Choose {key} = {brief(value)}", Pick(role, key, value))
+            yield _button(f"{prefix(role)}Choose {key} = {brief(value)}", Pick(role, key, value))
     obstacle = "it has a choice to make first" if node.choices else None
     for role, timer in node.timers:
         label = f"Fire {brief(timer)}"
         if role in session.world.byzantine:
             to, message = session.world.byzantine[role][int(str(timer))]
             label = f"Tell {to} {show(message)}"
-        yield _button(of(role) + label, Fire(role, timer), obstacle)
+        yield _button(prefix(role) + label, Fire(role, timer), obstacle)
 
 
 def _role(node: ExecutedNode, role: Actor, show: Notation) -> Data:
@@ -156,6 +158,7 @@ def _role(node: ExecutedNode, role: Actor, show: Notation) -> Data:
     required = role.__struct_fields__[: len(role.__struct_fields__) - defaults]
     durability = dict.fromkeys(plan.stable, "stable") | dict.fromkeys(plan.lazy, "lazy")
     logs = {row.field: row for row in show.logs(role)}
+
     fields = [
         {
             "name": name,
@@ -170,12 +173,13 @@ def _role(node: ExecutedNode, role: Actor, show: Notation) -> Data:
         for name in names
         if name not in hidden
     ]
+
     kind = next(base for base in type(role).__mro__ if not issubclass(base, Strategy))
     return {"name": role.me, "kind": kind.__name__, "fields": fields}
 
 
 def _field_text(value: object, show: Notation) -> str:
-    """A map gets a line for each entry."""
+    """Format the value of a field. A map gets one line for each entry."""
     if isinstance(value, Map) and value:
         return "\n".join(f"{show(key)}: {show(item)}" for key, item in value.sorted())
     return show(value)

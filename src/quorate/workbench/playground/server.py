@@ -1,4 +1,4 @@
-"""Serves the page and its one call on the loopback interface."""
+"""Serves the playground's page and API on the loopback interface."""
 
 from __future__ import annotations
 
@@ -66,4 +66,4 @@ class _Handler(BaseHTTPRequestHandler):
         self.wfile.write(body)
 
     def log_message(self, format: str, *args: object) -> None:
-        """Log nothing: every click is a request."""
+        """Suppress the request log, which would otherwise print a line for every click."""

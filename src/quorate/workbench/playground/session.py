@@ -1,4 +1,4 @@
-"""A world in which moves are made, one after the other.
+"""Applies a player's moves to a world, one after the other.
 
 The trace executor runs the actors, and its monitor judges them. A session adds what a player sees
 and a trace leaves out: the copies of messages that are in flight, cut links, and a clock. The clock
@@ -70,7 +70,10 @@ because its runs begin without a long wait: in Multi-Paxos, a client soon asks t
 
 
 class Pending(NamedTuple):
-    """A message in flight or an armed timer: the move that caused it, its start and its end."""
+    """The timing of a message in flight or of an armed timer.
+
+    `move` is the index of the move that sent the message or armed the timer, at `since_ms`.
+    """
 
     move: int
     since_ms: int
@@ -84,13 +87,13 @@ class Session:
         log: What each move did. The indices of steps in `messages` refer to this list.
         states: The state of nodes and network after each move.
         messages: Every copy of every message so far.
-        in_flight: The numbers of those that were neither delivered nor lost.
-        forged: The numbers of those that are lies.
+        in_flight: The numbers of the messages that were neither delivered nor lost.
+        forged: The numbers of the messages that are lies.
         cuts: The pairs of nodes that cannot reach each other.
-        stops: Whether properties may see a node stop for good, as in the checker.
+        stops: Whether properties may see a node stop permanently, as in the checker.
         is_lossy: Whether the world allows messages to be lost.
         broken_assumptions: What the player did although the world rules it out, in words.
-        notation: Writes the values in `log`.
+        notation: Formats the values in `log`.
         violations: For each violated invariant, the number of moves that led to the violation, and
             the roles after them.
     """
@@ -108,6 +111,7 @@ class Session:
         self.lanes = self.world.hosts()
         self.stops = any(prop.kind is Kind.AT_REST for prop in world.properties)
         self.is_lossy = world.network is Network.SET and not world.synchronous
+
         self.now_ms = 0
         self.moves: list[Move] = []
         self.log: list[Step | Note] = []
@@ -129,6 +133,7 @@ class Session:
             entry = self._carry_out(move)
         except Impossible as why:
             raise UsageError(f"move {len(self.moves) + 1} is impossible: {why}") from why
+
         self.moves.append(move)
         self.log.append(entry)
         for name in self.execution.monitor.broken - self.violations.keys():
@@ -137,19 +142,19 @@ class Session:
         self.execution.waiting = dict.fromkeys(flying)
         self.states.append((self.execution.state(), flying))
 
-    # What is possible now.
+    # Queries about the current state.
 
     def envelope(self, number: int) -> Link:
-        """The sender, receiver and content of a message."""
+        """Return the sender, receiver and content of a message."""
         message = self.messages[number]
         return message.src, message.to, message.msg
 
     def timers(self, node: ExecutedNode) -> dict[tuple[NodeId, Timer], Pending]:
-        """The armed timers of a node, by role and name."""
+        """Return the armed timers of a node, by role and name."""
         return {timer: self._armed[timer] for timer in node.timers}
 
     def obstacle(self, number: int) -> str | None:
-        """Why a message in flight cannot be delivered now; None if it can."""
+        """Return why a message in flight cannot be delivered now, or None if it can."""
         message = self.messages[number]
         receiver = self.nodes[message.target]
         if not receiver.up:
@@ -161,7 +166,7 @@ class Session:
         return None
 
     def forgeries(self, number: int) -> list[Message]:
-        """The lies that the sender could tell in place of a message."""
+        """Return the lies that the sender could tell in place of a message."""
         message = self.messages[number]
         if message.local or message.src in self.world.byzantine:
             return []
@@ -169,7 +174,7 @@ class Session:
         return self._forger.forgeries(message.msg, keys)
 
     def draw(self, count: int, purpose: object) -> int:
-        """A number below `count` that looks random, but is the same whenever a run is repeated."""
+        """Return a pseudorandom number below `count`, which is the same in every replay."""
         return zlib.crc32(f"{len(self.moves)} {purpose}".encode(), SEED) % count
 
     # The moves.
@@ -189,16 +194,16 @@ class Session:
                 event = address(node.initial, role, Choice(key, value))
                 return self._step(move, node, event, self.now_ms)
             case CrashNode(name, loss):
-                return self._happen(self._node(name), _crash(None, loss))
+                return self._apply_event(self._node(name), _crash(None, loss))
             case Drop(number):
-                self._take(number)
+                self._pop_in_flight(number)
                 self._assume(self.is_lossy, "no message is lost")
                 return self._note(f"lost: {self._described(number)}")
             case Duplicate(number):
                 if not 0 <= number < len(self.messages):
                     raise Impossible(f"message {number} has not been sent")
                 self._assume(self.world.network is Network.SET, "no message is duplicated")
-                self._launch(msgspec.structs.replace(self.messages[number], again=True))
+                self._put_in_flight(msgspec.structs.replace(self.messages[number], again=True))
                 return self._note(f"duplicated: {self._described(number)}")
             case Lie():
                 return self._lie(move)
@@ -212,13 +217,15 @@ class Session:
                 return self._note("all links work again")
 
     def _deliver(self, move: Deliver, number: int) -> Step:
-        pending = self._take(number)
+        pending = self._pop_in_flight(number)
         if why := self.obstacle(number):
             raise Impossible(why)
+
         message = self.messages[number]
         if self.world.network is Network.FIFO:
             earlier = (self.envelope(other)[:2] for other in self.in_flight if other < number)
             self._assume((message.src, message.to) not in earlier, "each link delivers in order")
+
         self.messages[number] = msgspec.structs.replace(message, received=len(self.log))
         node, event = self.execution.arrival(self.envelope(number))
         return msgspec.structs.replace(
@@ -229,7 +236,7 @@ class Session:
         node = self._host(role)
         if (role, timer) not in node.timers:
             raise Impossible(f"{role} has no timer {brief(timer)}")
-        # The timers of a traitor only stand for what it may say, which takes no time.
+        # A traitor's timers only represent the messages that it may send, so they fire at once.
         due_ms = self.now_ms if role in self.world.byzantine else self._armed[role, timer].due_ms
         if self.world.synchronous:
             for number, pending in self.in_flight.items():
@@ -240,15 +247,16 @@ class Session:
         return self._step(move, node, address(node.initial, role, Timeout(timer)), due_ms)
 
     def _lie(self, move: Lie) -> Note:
-        self._take(move.message)
+        self._pop_in_flight(move.message)
         honest = self.messages[move.message]
         forgeries = self.forgeries(move.message)
         sender = self.nodes[honest.source].initial.me
         if sender != move.node or not 0 <= move.forgery < len(forgeries):
             raise Impossible(f"{move.node} cannot forge the requested message")
+
         lie = forgeries[move.forgery]
         self._assume(False, f"{sender} does not lie")
-        number = self._launch(msgspec.structs.replace(honest, msg=lie))
+        number = self._put_in_flight(msgspec.structs.replace(honest, msg=lie))
         self.forged.add(number)
         show = self.notation
         self.execution.sent.add(self.envelope(number))
@@ -259,26 +267,29 @@ class Session:
         if reads_clock(node.initial):
             event = At(self.now_ms if move.at_ms is None else move.at_ms, event)
         happening = event if move.crash is None else _crash(event, move.crash)
-        return self._happen(node, happening, move.heard)
+        return self._apply_event(node, happening, move.heard)
 
-    def _happen(self, node: ExecutedNode, event: TraceEvent, heard: bool = True) -> Step:
+    def _apply_event(self, node: ExecutedNode, event: TraceEvent, heard: bool = True) -> Step:
+        """Apply an event to a node, and record the messages and timers that result."""
         me = node.initial.me
         lane = self.nodes.index(node)
         if isinstance(event, Crash):
             self._assume(self.world.may_crash(node.initial), f"{me} does not crash")
             if self.stops:
                 self.execution.gone.add(me)
+
         done = self.execution.happen(me, event, heard)
         sent = []
         for role, effect in by_role(me, done.left):
             if isinstance(effect, Send) and effect.to in self.lanes:
                 target = self.lanes[effect.to]
                 message = Sent(role, effect.to, effect.msg, lane, target, len(self.log))
-                sent.append(self._launch(message))
+                sent.append(self._put_in_flight(message))
             elif isinstance(effect, SetTimer):
                 least, most = effect.after_ms
                 due_ms = self.now_ms + least + self.draw(most - least + 1, (role, effect.timer))
                 self._armed[role, effect.timer] = Pending(len(self.log), self.now_ms, due_ms)
+
         show = self.notation
         step = Step(
             at_us=self.now_ms * 1000,
@@ -300,14 +311,14 @@ class Session:
         step.name_digests()
         return step.as_byzantine() if step.role in self.world.byzantine else step
 
-    def _launch(self, message: Sent) -> int:
+    def _put_in_flight(self, message: Sent) -> int:
         number = len(self.messages)
         self.messages.append(msgspec.structs.replace(message, received=None))
         due_ms = self.now_ms + (0 if message.local else LATENCY_MS)
         self.in_flight[number] = Pending(len(self.log), self.now_ms, due_ms)
         return number
 
-    def _take(self, number: int) -> Pending:
+    def _pop_in_flight(self, number: int) -> Pending:
         if number not in self.in_flight:
             raise Impossible(f"message {number} is not in flight")
         return self.in_flight.pop(number)
@@ -330,6 +341,7 @@ class Session:
         return Note(self.now_ms * 1000, text)
 
     def _assume(self, holds: bool, assumption: str) -> None:
+        """Record that the player has broken an assumption of the world, unless `holds` is true."""
         if not holds:
             self.broken_assumptions[assumption] = None
 

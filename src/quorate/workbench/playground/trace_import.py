@@ -39,9 +39,9 @@ from quorate.workbench.traces.step_descriptions import Link, handled, role_of
 
 
 def run_of(trace: Trace, title: str = "") -> Playthrough:
-    """Return the run of a trace.
+    """Convert a trace to a run for the playground.
 
-    It opens at the end, where the trace shows what it was recorded for.
+    The run opens at its last move, because the end of a trace shows its result.
     """
     session = Session(world_of(trace.header))
     follow(session, trace.records)
@@ -64,6 +64,7 @@ def follow(session: Session, records: Iterable[Record]) -> None:
             if event.during is None:
                 session.make(CrashNode(record.node, loss))
                 continue
+
         event = handled(event)
         at_ms = event.at_ms if isinstance(event, At) else None
         move = _move_for(session, record.node, event)
@@ -106,13 +107,14 @@ def _move_for(
 
 
 def _put_in_flight(session: Session, envelope: Link) -> int:
-    """Return the number of a copy in flight.
+    """Return the number of a copy of the message that is in flight.
 
-    If there is none, a traitor or the network makes one.
+    If there is no such copy, a traitor first sends the message, or the network duplicates it.
     """
     for number in session.in_flight:
         if session.envelope(number) == envelope:
             return number
+
     src, to, msg = envelope
     lies = session.world.byzantine.get(src, ())
     sent = [index for index in range(len(session.messages)) if session.envelope(index) == envelope]

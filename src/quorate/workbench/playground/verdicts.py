@@ -1,4 +1,4 @@
-"""How each property stands in the state of a session."""
+"""Evaluates each property in the current state of a session."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ CYCLE_MAX = 200
 
 
 class Status(enum.Enum):
-    """The colour of a property. It speaks of this run only."""
+    """The status of a property in this run, which says nothing about other runs."""
 
     HOLDS = "holds"
     OPEN = "open"
@@ -35,7 +35,7 @@ class Verdict(msgspec.Struct, frozen=True):
 
 
 def verdicts(session: Session) -> list[Verdict]:
-    """A verdict on each property, after one for each handler that has failed."""
+    """Return a verdict for each handler that has failed, followed by one for each property."""
     monitor = session.execution.monitor
     monitor.check_all()
     properties = session.world.properties
@@ -50,11 +50,13 @@ def _judge(session: Session, prop: Property) -> tuple[Status, str]:
     monitor = session.execution.monitor
     if prop.name in monitor.broken:
         return Status.VIOLATED, "violated"
+
     has_begun = all(node.started for node in session.nodes)
     # After a crash within a step, no state of that node matches its outputs.
     lacks_state = monitor.unsettled and monitor.reads_states and prop.kind is Kind.ALWAYS
     if lacks_state or not has_begun:
         return Status.OPEN, f"not judged until {min(monitor.unsettled)} is up"
+
     if prop.kind is Kind.ALWAYS:
         return Status.HOLDS, "so far"
     if prop.kind is Kind.SOMETIMES:
@@ -65,7 +67,7 @@ def _judge(session: Session, prop: Property) -> tuple[Status, str]:
 
 
 def _judge_ending(session: Session, prop: Property) -> tuple[Status, str]:
-    """Judge a property of how runs end, supposing that nodes which are down stay down."""
+    """Evaluate an `eventually` or `at_rest` property, assuming that crashed nodes stay down."""
     state = session.execution.monitor.global_state()
     down = {name for name, node in session.execution.hosts.items() if not node.up}
     running = {name: actor for name, actor in state.actors.items() if name not in down}
@@ -75,6 +77,7 @@ def _judge_ending(session: Session, prop: Property) -> tuple[Status, str]:
         if down.isdisjoint(error.args):
             raise
         return Status.OPEN, f"not judged while {error.args[0]} is down"
+
     if holds and prop.kind is Kind.EVENTUALLY:
         return Status.HOLDS, "for now"
     if session.execution.at_rest():
@@ -84,6 +87,7 @@ def _judge_ending(session: Session, prop: Property) -> tuple[Status, str]:
         return Status.VIOLATED, f"blocked: nothing more can change{unless}"
     if prop.kind is Kind.AT_REST:
         return Status.OPEN, "not at rest yet"
+
     first = _cycle_start(session)
     if first is not None:
         moves = f"moves {first + 1} to {len(session.moves)}"
@@ -92,17 +96,19 @@ def _judge_ending(session: Session, prop: Property) -> tuple[Status, str]:
 
 
 def _cycle_start(session: Session) -> int | None:
-    """The index of the first of the latest moves, if these can repeat forever.
+    """Return the index from which the latest moves can repeat forever, or None if they cannot.
 
-    They must lead back to the same state, apart from higher ballots. They must also be fair: they
-    contain no fault, and leave no message or timer waiting that is older than they are.
+    The moves must lead back to the same state, apart from higher ballots. They must also be fair:
+    they contain no fault, and leave no older message or timer waiting.
     """
     if any(reads_clock(node.initial) for node in session.nodes):
-        return None  # their state includes the time, which never repeats
+        return None  # the state of such a node includes the time, which never repeats
+
     timers = (pending for node in session.nodes for pending in session.timers(node).values())
     waiting = [pending.move for pending in (*session.in_flight.values(), *timers)]
     if not waiting or any(node.choices for node in session.nodes):
         return None
+
     end = len(session.moves)
     nodes, flying = session.states[-1]
     for first in range(end - 1, max(0, end - CYCLE_MAX), -1):

@@ -23,7 +23,7 @@ from quorate.workbench.playground.trace_import import follow
 from quorate.workbench.traces.diagram_model import Step
 from quorate.workbench.traces.step_descriptions import handled
 
-# Somebody waits for the response, perhaps in a browser: these limits allow a few seconds.
+# The player is waiting for the result, so these limits end a search after a few seconds.
 STATES_MAX = 300_000
 HANDLER_CALLS_MAX = 10_000
 
@@ -38,8 +38,8 @@ class SearchOutcome(msgspec.Struct, frozen=True):
 def find_violation(session: Session) -> SearchOutcome:
     """Search from the state of a session, and make the moves that lead to a violation, if any.
 
-    The checker knows no cut links, and no nodes that are down for a while. So the session's links
-    are repaired first, and its nodes are restarted unless the world lets them stop for good.
+    The checker models neither cut links nor nodes that are temporarily down. So the session's links
+    are repaired first, and its nodes are restarted unless the world lets them stop permanently.
 
     Raises UsageError if the world cannot be checked.
     """
@@ -49,6 +49,7 @@ def find_violation(session: Session) -> SearchOutcome:
     for node in session.nodes:
         if not node.up and not (node.started and session.stops):
             session.make(StartNode(node.initial.me))
+
     monitor = session.execution.monitor
     open_properties = tuple(
         prop
@@ -60,10 +61,12 @@ def find_violation(session: Session) -> SearchOutcome:
             "cannot search for a violation: no safety property holds in this state; go back to an "
             "earlier move"
         )
+
     actors = monitor.global_state().actors.values()
     observers = tuple(actor for actor in actors if isinstance(actor, Observer))
     world = msgspec.structs.replace(session.world, properties=open_properties, observers=observers)
     search, stats = _search(world, session)
+
     for name, state in search.evaluator.violations.items():
         path = search.path(state)
         nodes = [process.me for process in world.processes]
@@ -88,7 +91,7 @@ def _search(world: World, session: Session) -> tuple[Search, SearchStats]:
 
 
 def _coverage(model: Model, stats: SearchStats) -> str:
-    """What a search without a violation has shown, and what it has not."""
+    """Describe what a search that found no violation has covered, and what it has not."""
     if stats.stop_reason is None:
         result = f"No violation in any of the {stats.distinct:,} states that can follow."
     else:
@@ -142,6 +145,7 @@ class _SessionModel(Model):
         node = session.nodes[process]
         if process in self.traitors:
             return LocalState(node.initial, up=False)
+
         outputs = (
             emission
             for emission in session.execution.emitted

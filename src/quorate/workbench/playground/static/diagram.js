@@ -63,7 +63,7 @@ function label(row, number, at, marked, goTo) {
 function arrow({ source, target, sent, received, name, in_flight, forged }, x, y, at) {
   const arrived = received !== null;
   const from = { x: x(source), y: y(sent) };
-  // A message that has not arrived ends short of its lane: in a ring if it still may, else in a cross.
+  // A message that has not arrived ends short of its lane: in a ring if it is in flight, and in a cross if it was lost.
   const to = arrived ? { x: x(target), y: y(received) } : { x: x(target) - 7 * Math.sign(target - source || -1), y: from.y + 16 };
   const bend = source === target ? 14 : 0;
   const control = { x: (from.x + to.x) / 2 + bend, y: (from.y + to.y) / 2 };

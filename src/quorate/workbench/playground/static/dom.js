@@ -19,10 +19,10 @@ export function svg(tag, attributes = {}, ...children) {
   return fill(document.createElementNS("http://www.w3.org/2000/svg", tag), attributes, children);
 }
 
-/** The value of a class attribute, from the names that are not false. */
+/** Joins the names that are not false into the value of a class attribute. */
 export const classes = (...names) => names.filter(Boolean).join(" ");
 
-/** A button for a move that Python has offered. Clicking it sends a "move" event. */
+/** Creates a button for a move that Python has offered. Clicking it sends a "move" event. */
 export function moveButton({ label, move, obstacle }, style = "") {
   const onclick = () => document.dispatchEvent(new CustomEvent("move", { detail: move }));
   return html("button", { class: style, disabled: Boolean(obstacle), title: obstacle, onclick }, label);
@@ -44,7 +44,7 @@ const colours = new Map();
 
 export const nthColour = (index) => `colour-${index % COLOURS}`;
 
-/** The class that colours a kind of message. Kinds get colours in the order in which they appear. */
+/** Returns the class that colours a kind of message. Kinds get colours in the order in which they appear. */
 export function colourOf(kind) {
   if (!colours.has(kind)) colours.set(kind, nthColour(colours.size));
   return colours.get(kind);

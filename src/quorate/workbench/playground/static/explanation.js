@@ -5,13 +5,13 @@ import { $, classes, html } from "./dom.js";
 export const FACT_MARK = "✱";
 export const DEPARTURE_MARK = "≠";
 
-/** The moves that the first explanation refers to, as sets of indices. */
+/** Returns the moves that the first explanation refers to, as sets of indices. */
 export function markedMoves({ explanations: [first] }) {
   const moves = (facts = []) => new Set(facts.map(({ step }) => step));
   return { facts: moves(first?.facts), departures: moves(first?.mutation?.departures) };
 }
 
-/** One mistake often violates several properties. All but the first are folded. */
+/** Draws the explanations. One mistake often violates several properties, so all but the first are folded. */
 export function drawExplanations({ explanations: [first, ...others] }, goTo) {
   $("main").classList.toggle("explained", Boolean(first));
   $("#explanations").hidden = !first;
@@ -58,7 +58,7 @@ export function slots({ cells, omitted }) {
     cells.map(([number, text]) => html("span", { class: classes("slot", !text && "gap") }, html("i", {}, String(number)), text)));
 }
 
-/** A line that wraps below its own indentation. */
+/** Creates a line of code that wraps below its own indentation. */
 function codeLine(margin, text, style) {
   const code = html("code", {}, text.trimStart());
   code.style.setProperty("--indent", `${(text.length - text.trimStart().length) / 2}ch`);

@@ -17,7 +17,7 @@ let queue = Promise.resolve();
 let waiting = 0;
 let playing = null; // a token for the loop that is playing
 
-/** Sends a request after all earlier ones. It is given as a function, to see their results. */
+/** Sends a request after all earlier ones. `request` is a function, so that it can use their results. */
 function send(request, progress = "") {
   waiting += 1;
   document.body.ariaBusy = "true";
@@ -148,7 +148,7 @@ document.addEventListener("move", ({ detail: move }) => {
   $("#menu").hidePopover();
   send(() => ({ run: { header: state.run.header, moves: [...movesMade(state), move] } }));
 });
-// A run that plays on would take buttons away from under the pointer.
+// Pause on a click, or the next frame would remove the button under the pointer.
 $("main").addEventListener("pointerdown", pause);
 
 $("#protocol").onchange = ({ target }) => open({ protocol: target.value });

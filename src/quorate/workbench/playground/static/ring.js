@@ -5,7 +5,7 @@ import { openMessageMenu, openNodeMenu } from "./panels.js";
 
 const LABEL_MAX = 18; // characters; longer messages are shown by their kind
 const MESSAGES_MAX = 80; // the list beside the ring has all of them
-const LABELLED_MAX = 12; // of more messages than this, only the first of each kind has a label
+const LABELLED_MAX = 12; // if there are more messages than this, only the first of each kind has a label
 const STOPS = [0.42, 0.5, 0.34, 0.58, 0.26, 0.66, 0.18, 0.74, 0.82]; // where along its link a message may wait
 const SHIFTS = [12, 0, 36, -12, 60, -36]; // and how far to the right of it, in pixels
 const pills = new Map(); // by the number of the message
@@ -137,7 +137,7 @@ function launch(ring, message, hasLabel, centres, taken, duration) {
     spot = freeSpot();
   }
   if (!spot) {
-    label.remove(); // in a crowd, only the arrow
+    label.remove(); // there is no room for the label, so show only the arrow
     spot = freeSpot() ?? spots[0];
   }
   const box = place(pill, spot);
