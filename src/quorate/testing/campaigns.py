@@ -1,4 +1,4 @@
-"""Many runs of a scenario, one for each seed, and the report on the first that fails."""
+"""Runs a scenario once for each seed, and reports the first seed that fails."""
 
 from __future__ import annotations
 
@@ -87,6 +87,7 @@ def simulate(
         raise UsageError(
             f"{scenario.__name__} must be decorated with `@simulate()`, with parentheses"
         )
+
     runs = []
     with _frozen_heap():
         for seed, only in _seeds_to_run(range(seeds) if isinstance(seeds, int) else seeds):
@@ -104,9 +105,9 @@ def simulate(
 
 
 def _collects_tests(scenario: Program[T]) -> bool:
-    """Whether pytest looks for tests in the module of a scenario."""
-    is_there = "pytest" in sys.modules and "PYTEST_CURRENT_TEST" not in os.environ
-    return is_there and scenario.__module__ != "__main__"  # a script
+    """Return whether pytest is importing the scenario's module in order to collect its tests."""
+    is_collecting = "pytest" in sys.modules and "PYTEST_CURRENT_TEST" not in os.environ
+    return is_collecting and scenario.__module__ != "__main__"  # pytest never collects a script
 
 
 def _as_test(scenario: Program[T], **options: Any) -> Callable[..., None]:
@@ -126,7 +127,10 @@ def _as_test(scenario: Program[T], **options: Any) -> Callable[..., None]:
 
 
 def _seeds_to_run(seeds: Iterable[int]) -> Iterator[tuple[int, frozenset[int] | None]]:
-    """The seeds to run: those given, or the one in $QUORATE_SEED."""
+    """Yield each seed to run, with the numbers of the faults to inject, or None for all faults.
+
+    If $QUORATE_SEED is set, it replaces `seeds`. Its format is `SEED` or `SEED:FAULT,FAULT,…`.
+    """
     asked = os.environ.get(SEED_VARIABLE)
     if asked is None:
         yield from ((seed, None) for seed in seeds)
@@ -137,7 +141,7 @@ def _seeds_to_run(seeds: Iterable[int]) -> Iterator[tuple[int, frozenset[int] | 
 
 @contextlib.contextmanager
 def _frozen_heap() -> Iterator[None]:
-    """Speed up garbage collection between runs: it skips all objects that existed before."""
+    """Speed up garbage collection between runs, by excluding all objects that already exist."""
     gc.freeze()
     try:
         yield
@@ -150,13 +154,15 @@ def _report(run: SeedRun[T], kept: frozenset[int]) -> str:
     if kept:
         lines.append("the faults that cause it:")
     lines += [f"  {fault.at_s:.4f} s  {fault}" for fault in run.faults if fault.number in kept]
+
     # A run that is being repeated is shown in full.
     events = run.events if SEED_VARIABLE in os.environ else run.events[-EVENTS_SHOWN:]
     lines += ["what happened last:", *(f"  {event}" for event in events)]
+
     seed = f"{run.seed}:{','.join(map(str, sorted(kept)))}" if run.faults else str(run.seed)
     test = os.environ.get("PYTEST_CURRENT_TEST", "").rpartition(" ")[0]
     command = f"python -m pytest '{test}'" if test else "and the same command"
-    if sets := os.environ.get("PYTHONHASHSEED"):  # it decides the order of sets
+    if sets := os.environ.get("PYTHONHASHSEED"):  # the hash seed determines the order of sets
         command = f"PYTHONHASHSEED={sets} {command}"
     return "\n".join([*lines, f"to reproduce: {SEED_VARIABLE}={seed} {command}"])
 

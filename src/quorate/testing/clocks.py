@@ -59,11 +59,12 @@ class HostClocks:
             rate: How many seconds the clocks advance in each second of virtual time. A rate of 1
                 ends the drift.
         """
-        self._machine.now = max(self._machine.now, self._machine.queue.now)  # it may have slept
+        # The time of an idle host lags behind the time of the simulation.
+        self._machine.now = max(self._machine.now, self._machine.queue.now)
         self._monotonic = self.monotonic()
         self._since = self._machine.now
         self._rate = rate
-        self._wake()  # its timers are now due at other virtual times
+        self._wake()  # the host's timers are now due at other virtual times
 
     def jump(self, seconds: float) -> None:
         """Move the time of day. The monotonic clock does not jump.

@@ -30,7 +30,7 @@ T = TypeVar("T")
 
 
 class _ClientProxy(FaultProxy):
-    """The links between clients and replicas, and those by which replicas relay clients."""
+    """The proxy for connections to the client ports, both from clients and from other replicas."""
 
     def __init__(
         self, nodes: Collection[NodeId], processes: Mapping[NodeId, subprocess.Popen[bytes]]
@@ -46,13 +46,16 @@ class _ClientProxy(FaultProxy):
         await super()._connect(link, reader, writer)
 
     def _origin(self, port: int) -> NodeId:
-        """The node that connected from a port. Only Linux can tell replicas from clients."""
+        """Return the replica that connected from `port`, or CLIENTS if no replica did.
+
+        The owner of a port is known only on Linux. Elsewhere, the result is always CLIENTS.
+        """
         if not TCP_SOCKETS.exists():
             return CLIENTS
         rows = map(str.split, TCP_SOCKETS.read_text().splitlines())
         sockets = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
         for node, process in [*self._processes.items()]:
-            with contextlib.suppress(OSError):  # it has just ended
+            with contextlib.suppress(OSError):  # the process has just exited
                 files = Path(f"/proc/{process.pid}/fd").iterdir()
                 if any(os.readlink(file) in sockets for file in files):
                     return node
@@ -157,6 +160,7 @@ class FaultyCluster(LocalCluster):
         links = {(one, other) for other in others}
         if not one_way:
             links |= {(other, one) for other in others}
+
         held = frozenset(links)
         self._cuts.append(held)
         self._run(self._apply_cuts())
@@ -170,7 +174,8 @@ class FaultyCluster(LocalCluster):
         return node if node == CLIENTS else super()._resolve(node)
 
     def _leader_candidates(self) -> list[str]:
-        # Only replicas that reach a majority: one that does not may still believe that it leads.
+        # Consider only the replicas that can reach a majority. A replica that is cut off may still
+        # believe that it is the leader.
         pairs = {frozenset(link) for cut in self._cuts for link in cut}
         return [
             endpoint
@@ -193,6 +198,7 @@ class FaultyCluster(LocalCluster):
         """Create the proxies, and write their addresses into the configuration files."""
         if self._thread is not None:
             return
+
         self._loop = asyncio.new_event_loop()
         use_boot_clock(self._loop)
         self._thread = threading.Thread(
@@ -200,6 +206,7 @@ class FaultyCluster(LocalCluster):
         )
         self._thread.start()
         self._run(self._connect_proxies())
+
         clients = self._client_proxy.peers(CLIENTS)
         for config in self.configs:
             peers = self._peer_proxy.peers(config.node)

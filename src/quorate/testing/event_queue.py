@@ -40,16 +40,16 @@ class WorldEvent(NamedTuple):
 
 
 class EventQueue:
-    """Virtual time, and the events due in it. `seed` decides everything that is random."""
+    """The virtual clock, and the calls scheduled on it. `seed` determines all random choices."""
 
     def __init__(self, seed: int) -> None:
         self.seed = seed
         self.now = 0.0
         self.draw = random.Random(f"{seed} network")
         self.events: list[WorldEvent] = []
-        self.bypasses: dict[str, None] = {}  # in order
+        self.bypasses: dict[str, None] = {}  # used as an ordered set
         self.current: Any = None  # the process whose program is running
-        self.leftover_files: set[int] = set()  # of processes that ended
+        self.leftover_files: set[int] = set()  # the descriptors to close when the run ends
         self.error: SimulationError | None = None
         self._entries: list[tuple[float, int, Callable[..., object], tuple[Any, ...]]] = []
         self._order = itertools.count()
@@ -58,7 +58,7 @@ class EventQueue:
         self.limit_s = 0.0
 
     def note(self, host: str, what: str) -> None:
-        """Add to `events`."""
+        """Record an event of a host at the current time."""
         self.events.append(WorldEvent(self.now, host, what))
 
     def note_bypass(self, host: str, what: str) -> None:
@@ -68,20 +68,24 @@ class EventQueue:
             self.note(host, f"bypasses the simulation: {what}")
 
     def digest(self) -> str:
-        """A checksum of the run's steps, to tell whether two runs were the same."""
+        """Return a checksum of the run's steps, which shows whether two runs were the same."""
         text = f"{self.now!r} {self.trail} {self._data_sum} {next(self._order)} {len(self.events)}"
         return f"{zlib.crc32(text.encode()):08x}"
 
     def at(self, when: float, call: Callable[..., object], *args: Any) -> None:
-        """Call `call` at the time `when`."""
+        """Schedule `call(*args)` for the virtual time `when`."""
         heapq.heappush(self._entries, (when, next(self._order), call, args))
 
     def clear(self) -> None:
-        """Drop everything that is due."""
+        """Discard all scheduled calls."""
         self._entries.clear()
 
     def skip_to(self, when: float) -> bool:
-        """Move the time forward to `when`, unless something else is due before."""
+        """Advance the time to `when`, and return whether that was possible.
+
+        The time stays as it is if another call is due by then, if `when` is beyond the time limit,
+        or if the run has failed.
+        """
         if when > self.limit_s or self.error is not None:
             return False
         if self._entries and self._entries[0][0] <= when:
@@ -90,7 +94,7 @@ class EventQueue:
         return True
 
     def add_to_digest(self, data: bytes) -> None:
-        """Include sent data in the digest. Its order does not matter."""
+        """Add sent data to the digest. The order in which data is added does not matter."""
         self._data_sum += zlib.crc32(data)
 
     def fail(self, host: str, error: BaseException | None, message: str) -> None:
@@ -100,13 +104,17 @@ class EventQueue:
             self.error = SimulationError(f"{host} at {self.now:.4f} s: {message}{what}")
             self.error.__cause__ = error
 
-    def run_until(self, over: Callable[[], bool], limit_s: float) -> bool:
-        """Run what is due until `over()` is true. Returns False if that never happens, or not
-        within `limit_s`. Raises SimulationError."""
+    def run_until(self, is_done: Callable[[], bool], limit_s: float) -> bool:
+        """Run the scheduled calls in order until `is_done()` is true.
+
+        Returns False if no call is left before that, or if the time exceeds `limit_s`. Raises
+        SimulationError if a program fails.
+        """
         entries = self._entries
         pop = heapq.heappop
         self.limit_s = limit_s
-        while not over():
+
+        while not is_done():
             if not entries or self.now > limit_s:
                 return False
             when, _, call, args = pop(entries)

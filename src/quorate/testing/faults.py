@@ -137,6 +137,7 @@ class Nemesis:
         draw = random.Random(f"{self._queue.seed} faults {len(self.faults)}")
         now = self._queue.now
         end = now + for_s
+
         while (now := now + draw.uniform(0, 2 * pause_s)) < end:
             host = draw.choice(hosts)
             lasts = min(draw.choice(lasts_s) * draw.uniform(0.5, 1.5), end - now)
@@ -164,7 +165,7 @@ class Nemesis:
 
 
 def _possible_kinds(names: list[str], hosts: list[str]) -> list[FaultKind]:
-    """The named kinds, without those that these hosts cannot have."""
+    """Convert names to kinds of fault. Link faults are omitted if there is only one host."""
     if unknown := [name for name in names if name not in list(FaultKind)]:
         raise UsageError(f"unknown fault kind {unknown[0]!r}; choose from: {', '.join(FaultKind)}")
     kinds = [FaultKind(name) for name in names]

@@ -48,7 +48,7 @@ class _RawFile(io.FileIO):
 
 
 def flags_of(mode: str) -> int:
-    """The flags of `os.open` for a mode of `open()` that writes."""
+    """Return the flags of `os.open` for a mode of `open()` that writes."""
     creation = next(flags for letter, flags in _CREATION.items() if letter in mode)
     return creation | os.O_CLOEXEC | (os.O_RDWR if "+" in mode else os.O_WRONLY)
 
@@ -56,11 +56,15 @@ def flags_of(mode: str) -> int:
 def file_object(
     files: FileSystem, fd: int, name: Any, mode: str, buffering: int, closefd: bool, **text: Any
 ) -> Any:
-    """What `open()` returns for a descriptor of `files`. `text` has the encoding and the like."""
+    """Wrap a descriptor of `files` in a file object, as `open()` does.
+
+    `text` holds the options for text mode: `encoding`, `errors` and `newline`.
+    """
     raw = _RawFile(files, fd, mode.replace("t", ""), closefd)
     raw.name = name
     if buffering == 0:
         return raw
+
     buffer = io.BufferedRandom if "+" in mode else io.BufferedWriter
     file: Any = buffer(raw, buffering if buffering > 1 else io.DEFAULT_BUFFER_SIZE)
     if "b" not in mode:

@@ -42,8 +42,8 @@ class File:
     """The changes to one file that are not synced yet, in order, with the data they replaced."""
 
     def __init__(self, fd: int) -> None:
-        self.path = ""  # by which it was last opened
-        self.fd = fd  # our own: the program may close its own at any time
+        self.path = ""  # the path by which the file was last opened
+        self.fd = fd  # a separate descriptor, because the program may close its own at any time
         self.parked_at: str | None = None  # a hard link, while `fd` is closed
         self.unsynced: list[tuple[int, bytes, bytes, int]] = []  # offset, old, new, old size
 
@@ -59,6 +59,7 @@ class File:
         for offset, old, _, size in reversed(changes):
             _pwrite(self.fd, old, offset)
             _truncate(self.fd, size)
+
         for offset, old, new, _ in changes:
             kept = draw.choice((0.0, 0.5, 1.0))
             if kept and old and not offset and not new:  # the file was emptied, as by mode "w"
@@ -88,7 +89,7 @@ def _number(file: Any) -> int:
 
 
 def _is_open(fd: int, file: File | str) -> bool:
-    """Whether a descriptor is still that of this file: a file object may have closed it."""
+    """Return whether `fd` still refers to `file`. A file object may have closed the descriptor."""
     try:
         return isinstance(file, str) or os.path.samestat(_fstat(fd), _fstat(file.fd))
     except OSError:
@@ -106,8 +107,10 @@ class FileSystem:
         self._prefix = f"{directory}{os.sep}"
         self._files: dict[int, File] = {}
         self._locked: dict[int, os.stat_result] = {}
-        self.databases: weakref.WeakSet[Any] = weakref.WeakSet()  # of SQLite, with their own locks
-        # Unsynced changes of names: the directory, how to undo it, and where a removed file is.
+        # The open SQLite connections, which hold file locks of their own.
+        self.databases: weakref.WeakSet[Any] = weakref.WeakSet()
+        # The unsynced changes of file names. Each entry has the directory, a function that undoes
+        # the change, and the path at which a removed file is kept.
         self._names: list[tuple[str, Callable[[], None], str]] = []
         self._removed = 0
         self._trash = directory.with_name(f"{directory.name}.removed")
@@ -134,6 +137,7 @@ class FileSystem:
             file.lose(self._draw)
             if file.parked_at is not None:
                 close_file(file.fd)
+
         kept = self._draw.randint(0, len(self._names))
         for _, undo, _ in reversed(self._names[kept:]):
             with contextlib.suppress(FileNotFoundError):  # its directory is gone, too
@@ -142,7 +146,7 @@ class FileSystem:
         self._names = []
 
     def unsimulated(self, simulated_inodes: Collection[int]) -> list[str]:
-        """The files of programs that no fault of this disk can reach."""
+        """Return the files that programs wrote in a way that this disk's faults cannot affect."""
         paths = {path for path in self.bypassed if self.has(path) or os.path.isfile(path)}
         for path in self.directory.rglob("*"):
             status = path.lstat()
@@ -167,11 +171,13 @@ class FileSystem:
                 self._host.queue.leftover_files.add(fd)
         self.open_files.clear()
         self.file_objects.clear()
+
         for fd, status in self._locked.items():
-            with contextlib.suppress(OSError):  # it is closed, and so unlocked
+            with contextlib.suppress(OSError):  # the file is closed, and therefore unlocked
                 if os.path.samestat(_fstat(fd), status):
                     _flock(fd, fcntl.LOCK_UN)
         self._locked.clear()
+
         for database in self.databases:
             with contextlib.suppress(Exception):  # the connection is closed
                 if database.in_transaction:
@@ -181,7 +187,7 @@ class FileSystem:
     # These replace the functions of `os` for programs.
 
     def has(self, path: str) -> bool:
-        """Whether an absolute path is on this disk."""
+        """Return whether an absolute path is on this disk."""
         return f"{path}{os.sep}".startswith(self._prefix)
 
     def open(self, path: Any, flags: int, mode: int = 0o777, **options: Any) -> int:
@@ -195,9 +201,11 @@ class FileSystem:
         self._close_if_unused(self.open_files.pop(fd, ""))
         if new:
             self._names.append((os.path.dirname(text), lambda: _unlink(text), ""))
+
         if os.path.isdir(text):
             self.open_files[fd] = text
             return fd
+
         inode = _fstat(fd).st_ino
         file = self._files.get(inode)
         if file is None:
@@ -210,6 +218,7 @@ class FileSystem:
         file.path = text
         self._host.queue.leftover_files.add(file.fd)
         self.open_files[fd] = file
+
         if size:
             self.ftruncate(fd, 0)
         return fd
@@ -223,8 +232,9 @@ class FileSystem:
     def _close_if_unused(self, file: File | str) -> None:
         """Close our own descriptor of a file that no program has open.
 
-        A file that is not synced stays within reach by a hard link: a program that never syncs
-        would otherwise use up the descriptors of the real process.
+        If the file has unsynced changes, a hard link keeps it reachable for a later power loss.
+        Keeping the descriptor instead would let a program that never syncs use up the descriptors
+        of the real process.
         """
         if not isinstance(file, File) or file in self.open_files.values():
             return
@@ -234,7 +244,7 @@ class FileSystem:
             file.parked_at = self._trash_path()
             os.link(file.path, file.parked_at)
         else:
-            return  # it was renamed or removed while it was open
+            return  # the file was renamed or removed while it was open
         self._host.queue.leftover_files.discard(file.fd)
         close_file(file.fd)
 
@@ -284,7 +294,7 @@ class FileSystem:
             self._sync_names(last)
 
     def _sync_names(self, count: int) -> None:
-        """Make the first changes of names permanent, and delete the files that they removed."""
+        """Make the first `count` changes of names permanent, and delete the files they removed."""
         for *_, removed in self._names[:count]:
             with contextlib.suppress(FileNotFoundError):
                 _unlink(removed)
@@ -322,7 +332,7 @@ class FileSystem:
         self._names.append((os.path.dirname(text), lambda: _rename(kept, text), kept))
 
     def _trash_path(self) -> str:
-        """A new path at which to keep a removed file."""
+        """Return a new path at which to keep a removed file."""
         self._removed += 1
         return str(self._trash / str(self._removed))
 
@@ -349,12 +359,12 @@ class FileSystem:
             raise error_of(errno.ENOSPC)
 
     def usage(self) -> tuple[int, int, int]:
-        """The total, used and free bytes."""
+        """Return the total, used and free space of the disk, in bytes."""
         if self.capacity_bytes is None:
             return DISK_BYTES, 0, DISK_BYTES
         used = self.used_bytes()
         return self.capacity_bytes, used, max(self.capacity_bytes - used, 0)
 
     def used_bytes(self) -> int:
-        """The size of all files."""
+        """Return the total size of all files, in bytes."""
         return sum(path.stat().st_size for path in self.directory.rglob("*") if path.is_file())

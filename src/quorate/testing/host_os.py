@@ -15,13 +15,16 @@ SMALL_BYTES = 64 << 10  # the largest buffer that a process short of memory stil
 
 
 def error_of(code: int) -> OSError:
-    """The exception that the system raises for an error number."""
+    """Return the exception that the system raises for an error number."""
     return OSError(code, os.strerror(code))
 
 
 class Machine:
-    """A host as its own programs and other hosts see it. `now` is the time that its process has
-    reached, which is ahead of the queue while the process is busy."""
+    """The state of a host that its own programs and other hosts can observe.
+
+    `now` is the virtual time that the host's process has reached. It is ahead of the time of the
+    event queue while the process is busy.
+    """
 
     def __init__(self, queue: EventQueue, name: str, number: int) -> None:
         self.queue = queue
@@ -42,11 +45,11 @@ class Machine:
         self._fds = itertools.count(1_000_000)
 
     def spend(self, seconds: float) -> None:
-        """Block the running thread."""
+        """Block the running thread for `seconds` of virtual time."""
         self.now += seconds
 
     def next_port(self) -> int:
-        """A free port for a socket that did not choose one."""
+        """Return a free port for a socket that did not choose one."""
         return next(port for port in self._ports if port not in self.listening)
 
     @property
@@ -65,12 +68,12 @@ class Machine:
             raise MemoryError(f"cannot allocate {size} bytes")
 
     def open_socket(self, sock: Any) -> int:
-        """The number of a new socket."""
+        """Register a new socket, and return its descriptor."""
         self.refuse_too_many_files()
         fd = next(self._fds)
         self.sockets[fd] = sock
         return fd
 
     def close_socket(self, fd: int) -> None:
-        """Forget a socket."""
+        """Release the descriptor of a socket."""
         self.sockets.pop(fd, None)

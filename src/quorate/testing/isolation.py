@@ -1,4 +1,4 @@
-"""Gives each test an empty store, and keeps every client away from the store that it was given."""
+"""Gives each test an empty store, and keeps clients away from the store in their configuration."""
 
 from __future__ import annotations
 
@@ -29,7 +29,10 @@ from quorate.service.sql.two_phase.coordinator import reset_coordinators
 from quorate.service.transports.native.folder_launcher import module_command
 
 VARIABLES = (TEST_STORE_VARIABLE, "QUORATE")
-"""The first redirects clients. The second is for commands that need none, such as `status`."""
+"""The environment variables that name a test's store.
+
+The first redirects all clients. The second is for commands that use no client, such as `status`.
+"""
 
 
 class _StoreServer:
@@ -85,11 +88,13 @@ def _switch(variables: Mapping[str, str | None]) -> None:
         client.close()
     for async_client in asynchronous:
         _disconnect(async_client)
+
     for name, value in variables.items():
         if value is None:
             os.environ.pop(name, None)
         else:
             os.environ[name] = value
+
     for async_client in asynchronous:
         core_of(async_client).reset()
     for client in blocking:
@@ -98,7 +103,7 @@ def _switch(variables: Mapping[str, str | None]) -> None:
 
 
 def _disconnect(client: AsyncClient) -> None:
-    """Stop the jobs of a client and close it, on its own event loop if that can be waited for."""
+    """Stop the jobs of a client and close it, unless this thread cannot wait for its event loop."""
 
     async def close() -> None:
         await scheduler_of(client).stop(0)

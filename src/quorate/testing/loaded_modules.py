@@ -36,6 +36,7 @@ class LoadedModules:
         self.own: dict[str, ModuleType] = {}
         self.programs: dict[str, ModuleType] = {}
         self.libraries: list[ModuleType] = []
+
         for module in self.entries.values():
             if not issubclass(type(module), ModuleType):
                 continue
@@ -61,7 +62,7 @@ class LoadedModules:
 
 
 def are_identical(some: Collection[object], others: Collection[object]) -> bool:
-    """Whether two collections hold the same objects in the same order. Calls no `__eq__`."""
+    """Return whether two collections hold the same objects in the same order, by identity."""
     return len(some) == len(others) and all(map(operator.is_, some, others))
 
 

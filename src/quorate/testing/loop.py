@@ -29,7 +29,8 @@ class Selector(selectors.BaseSelector):
     def __init__(self, sockets: dict[int, Socket]) -> None:
         self._sockets = sockets
         self._keys: dict[int, selectors.SelectorKey] = {}
-        self.changed: dict[int, None] = {}  # perhaps ready; ordered, so that runs repeat
+        # The descriptors that may have become ready. A dict keeps their order deterministic.
+        self.changed: dict[int, None] = {}
 
     def register(self, fileobj: Any, events: int, data: Any = None) -> selectors.SelectorKey:
         fd = fileobj if type(fileobj) is int else fileobj.fileno()
@@ -70,7 +71,7 @@ class LoopOwner(Protocol):
     signal_handlers: dict[int, tuple[Callable[..., object], tuple[Any, ...]]]
 
     def monotonic(self) -> float:
-        """The host's clock."""
+        """Read the monotonic clock of the host."""
 
     def wake(self) -> None:
         """Run the process's event loop at once."""
@@ -111,7 +112,8 @@ class Task(Ordered[Any], asyncio.Task[Any]):
 class Future(Ordered[T]):
     """A plain future with the same hash in every run.
 
-    It is numbered apart from tasks, so that using it as a key does not reorder sets of those.
+    Plain futures are numbered separately from tasks. Otherwise, using a future as a key would
+    change the hashes of later tasks, and with them the order of sets of tasks.
     """
 
     def __hash__(self) -> int:
@@ -139,9 +141,9 @@ class Loop(asyncio.SelectorEventLoop):
         self._hooks = self._asyncgen_firstiter_hook, self._asyncgen_finalizer_hook
         self._thread_id: int | None = threading.get_ident()  # "running" until its process ends
         self._tasks: weakref.WeakKeyDictionary[asyncio.Task[Any], None]
-        self._tasks = weakref.WeakKeyDictionary()  # ordered, so that runs repeat
+        self._tasks = weakref.WeakKeyDictionary()  # ordered, so that runs are deterministic
         self._calls: weakref.WeakKeyDictionary[asyncio.Future[Any], None]
-        self._calls = weakref.WeakKeyDictionary()  # in threads
+        self._calls = weakref.WeakKeyDictionary()  # the calls that run in threads
         self.numbers = itertools.count(1)
         self.future_numbers = itertools.count(1)
         self.leaving = False
@@ -152,17 +154,20 @@ class Loop(asyncio.SelectorEventLoop):
     def run_once(self) -> float:
         """Run every callback that is due, as one iteration of asyncio does, but without waiting.
 
-        Returns when the next callback is due by the host's clock: 0 for at once, inf for never.
+        Returns the time on the host's clock at which the next callback is due. That is 0 if a
+        callback is ready now, and infinity if none is scheduled.
         """
         ready = self._ready
         scheduled = self._scheduled
         if self.selector.changed:
             self._process_events(self.selector.select())
+
         now = self._host.monotonic() + CLOCK_S
         while scheduled and scheduled[0]._when < now:
             handle = heapq.heappop(scheduled)
             handle._scheduled = False
             ready.append(handle)
+
         asyncio._set_running_loop(self)
         sys.set_asyncgen_hooks(*self._hooks)
         try:
@@ -172,6 +177,7 @@ class Loop(asyncio.SelectorEventLoop):
                     handle._run()
         finally:
             asyncio._set_running_loop(None)
+
         if ready or self.selector.changed:
             return 0.0
         while scheduled and scheduled[0]._cancelled:
@@ -226,7 +232,7 @@ class Loop(asyncio.SelectorEventLoop):
         return future
 
     async def shutdown_default_executor(self, timeout: float | None = None) -> None:
-        """Wait for the calls in its threads."""
+        """Wait for the calls that are running in simulated threads."""
         if calls := [call for call in self._calls if not call.done()]:
             await asyncio.wait(calls, timeout=timeout)
 

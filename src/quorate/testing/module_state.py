@@ -1,4 +1,4 @@
-"""Module variables, which all simulated processes share, are restored after each run."""
+"""Restores module variables after each run, because all simulated processes share them."""
 
 from __future__ import annotations
 
@@ -21,15 +21,21 @@ _CONTAINERS = (*_MAPPINGS, list, set, deque)
 _WITHOUT_PARTS = frozenset(
     map(id, (FunctionType, ModuleType, type, str, int, float, tuple, type(None)))
 )
-"""The types of most variables, by identity, because a metaclass can make a type unhashable."""
+"""The ids of common types whose values need not be searched for mutable containers.
+
+Types are compared by id, because a metaclass can make a type unhashable.
+"""
 
 
 @contextlib.contextmanager
 def restored(scenario: Callable[..., Any], events: list[WorldEvent]) -> Iterator[Snapshot]:
-    """Undo changes to module variables, except in test modules, which may collect results there.
-    A large project has so many test modules that saving them would take longer than a run.
+    """Undo the changes that a `with` block makes to the variables of the project's modules.
 
-    Warns if several processes ran, because real processes do not share variables.
+    Test modules are excluded, because they may collect results in their variables. Also, a large
+    project has so many test modules that saving them would take longer than a run.
+
+    Warns if a variable changed and several processes ran, because real processes do not share
+    variables.
     """
     while isinstance(scenario, partial):
         scenario = scenario.func
@@ -40,6 +46,7 @@ def restored(scenario: Callable[..., Any], events: list[WorldEvent]) -> Iterator
         yield snapshot
     finally:
         changed = snapshot.restore()
+
     if changed and [event.what for event in events].count("starts") > 1:
         text = "simulated processes share module variables, but real processes do not"
         warnings.warn(f"{text}: {', '.join(changed)}", stacklevel=2)
@@ -61,7 +68,11 @@ class Snapshot:
 
     @contextlib.contextmanager
     def importing(self) -> Iterator[None]:
-        """Add the modules of an import, and keep what it adds to others, such as to a registry."""
+        """Include the effects of an import in the snapshot, so that they are not undone.
+
+        These effects are the new modules, and the changes to containers in other modules, such as a
+        registry.
+        """
         contents = [content for module in self._modules.values() for content in module.contents]
         before = [_content(part) for _, part, _ in contents]
         yield
@@ -98,11 +109,13 @@ class _Module:
         for cache, misses in self._caches:
             if cache.cache_info().misses != misses:
                 cache.cache_clear()
+
         filled = set()
         for value, part, content in self.contents:
             if not are_identical(_content(part), content) and not _is_of_library(value):
                 filled.add(id(value))
                 _refill(part, content)
+
         now = vars(self._module)
         if filled or not are_identical(now.values(), self._variables.values()):
             for name, value in self._variables.items():
@@ -114,8 +127,11 @@ class _Module:
 
 
 def _parts(value: Any, own: Collection[str]) -> Iterator[Any]:
-    """The containers in a variable that may change. They include the attributes of the project's
-    own objects, and of locks and queues, which are bound to the event loop that first waited."""
+    """Yield the mutable containers that belong to the value of a variable.
+
+    They include the attribute dicts of the project's own objects. They also include those of
+    asyncio's locks and queues, which remember the first event loop that waited for them.
+    """
     todo = [value]
     seen = set[int]()
     while todo:
@@ -136,7 +152,7 @@ def _content(value: Any) -> list[Any]:
 
 
 def _is_of_library(value: Any) -> bool:
-    """Whether a module outside the project holds the value, too. Libraries may keep their state."""
+    """Return whether a library's module also holds `value`. A library's state is not restored."""
     others = map(vars, LoadedModules.current().libraries)
     return any(value is member for held in others for member in list(held.values()))
 

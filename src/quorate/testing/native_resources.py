@@ -1,4 +1,4 @@
-"""Real threads and sockets that C libraries create, which no replacement of a function sees."""
+"""Detects real threads and sockets that C libraries create without calling a patched function."""
 
 from __future__ import annotations
 
@@ -29,14 +29,21 @@ class NativeResources:
         self._sockets |= _sockets() - before._sockets
 
     def bypasses(self) -> Iterator[str]:
-        """What has appeared since. Other threads of the test may have made objects of Python."""
-        # A thread pool of the test may start or end threads right now. So only a thread counts that
-        # exists both before and after Python lists its own. And a thread of Python has no id until
-        # it first runs, so each of those explains one unknown thread.
+        """Yield a description of the threads and sockets that C libraries created during the run.
+
+        Threads and sockets that have a Python object are ignored, because other threads of the test
+        may have created them.
+        """
+        # A thread pool of the test may start or end threads right now. So a thread counts only if
+        # it exists both before and after Python lists its own threads. A Python thread also has no
+        # id until it first runs, so each thread without an id explains one unknown thread.
         started = _numbers(_THREADS) - self._threads
-        of_python = [thread.native_id for thread in threading.enumerate()]
-        if len(started.difference(of_python) & _numbers(_THREADS)) > of_python.count(None):
+        python_threads = [thread.native_id for thread in threading.enumerate()]
+        if len(started.difference(python_threads) & _numbers(_THREADS)) > python_threads.count(
+            None
+        ):
             yield "a C library has started a real thread"
+
         if new := _sockets() - self._sockets:
             objects = (
                 candidate
@@ -56,7 +63,7 @@ def _numbers(directory: str) -> set[int]:
 
 
 def _sockets() -> set[tuple[int, str]]:
-    """The descriptor and the identity of each open socket."""
+    """Return the descriptor and the identity (`socket:[inode]`) of each open socket."""
     found = set()
     for fd in _numbers(_DESCRIPTORS):
         with contextlib.suppress(OSError):  # it is closed by now

@@ -17,7 +17,7 @@ DELAY_S = (0.0001, 0.001)
 
 
 def names_of(some: Iterable[str]) -> list[str]:
-    """A list of names. A single string is one name."""
+    """Return the names as a list. A single string counts as one name."""
     return [some] if isinstance(some, str) else list(some)
 
 
@@ -90,7 +90,7 @@ class Network:
     """All hosts and the links between them."""
 
     def __init__(self, queue: EventQueue) -> None:
-        self._calendar = queue
+        self._queue = queue
         self.delay_s = DELAY_S
         self.hosts: dict[str, Machine] = {}
         self._by_address: dict[str, Machine] = {}
@@ -103,7 +103,7 @@ class Network:
         self._by_address[host.address] = host
 
     def link(self, one: str, other: str) -> Link:
-        """The link between two hosts."""
+        """Return the link between two hosts."""
         return Link(*self.wires(self.hosts[one], self.hosts[other]), self.delay_s)
 
     def isolate(self, name: str) -> None:
@@ -125,25 +125,25 @@ class Network:
                 self.link(one, other).heal()
 
     def wires(self, one: Machine, other: Machine) -> tuple[Wire, Wire]:
-        """Both directions between two hosts."""
+        """Return the wire from `one` to `other` and the wire back, creating them on first use."""
         wires = []
         for pair in ((one, other), (other, one)):
             if pair not in self._wires:
-                wire = Wire(self._calendar, *pair, self.delay_s)
+                wire = Wire(self._queue, *pair, self.delay_s)
                 self._wires[pair] = wire
                 wire.open = one is other or self._isolated.isdisjoint((one.name, other.name))
             wires.append(self._wires[pair])
         return wires[0], wires[1]
 
     def reconnect(self, host: Machine) -> None:
-        """Deliver what others sent while the host had no power; the host refuses it."""
+        """Resume the streams to a host that has power again. The host then resets them."""
         for (_, dst), wire in self._wires.items():
             if dst is host:
                 for stream in list(wire.streams):
                     stream.resume()
 
     def resolve(self, name: str | bytes | None) -> str:
-        """The address of a host. Raises socket.gaierror."""
+        """Return the IP address for a host name. Raises socket.gaierror if the name is unknown."""
         text = name.decode() if isinstance(name, bytes) else name or "0.0.0.0"
         if text in self.hosts:
             return self.hosts[text].address
@@ -168,7 +168,7 @@ class Network:
         return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", address)]
 
     def host_at(self, address: str, asking: Machine) -> Machine | None:
-        """The host that `asking` reaches at an address."""
+        """Return the host that `asking` reaches at an address."""
         resolved = self.resolve(address)
         if resolved.startswith("127.") or resolved == "0.0.0.0":
             return asking

@@ -49,7 +49,7 @@ class Process:
         self.paused = False
         self.used = False  # whether a program has ever run here
         self.in_thread = False
-        self.restart_s: float | None = None  # how soon a service manager restarts what exited
+        self.restart_s: float | None = None  # the delay before a process that exited is restarted
         self.signal_handlers: dict[int, tuple[Callable[..., object], tuple[Any, ...]]] = {}
         self.on_start: Callable[[], None] = lambda: None
         self._network = network
@@ -68,6 +68,7 @@ class Process:
         if not self.machine.powered:
             self.machine.powered = True
             self._network.reconnect(self.machine)
+
         self.paused = False
         self.machine.now = max(self.machine.now, self.queue.now)
         self.pid += 1
@@ -126,7 +127,7 @@ class Process:
             self.loop.call_soon_threadsafe(callback, *args)
 
     def run_scenario(self, scenario: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
-        """Run the coroutine of the test itself. Its errors are the test's."""
+        """Start the test's own coroutine as a task. An error in the coroutine fails the test."""
         self.loop = Loop(self, self._network)
         self.machine.running = True
         task = self.loop.create_task(scenario)
@@ -136,7 +137,7 @@ class Process:
         return task
 
     def exit(self, exited: SystemExit) -> None:
-        """End the process because it exits, unless it has ended already."""
+        """Handle the exit of a running process, and schedule its restart if `restart_s` is set."""
         if self.loop is None:
             return
         self.queue.note(self.name, f"exits: {exited}")
@@ -150,7 +151,7 @@ class Process:
         self.exit(exited)
 
     def _restart(self, when: float) -> None:
-        if when == self._restart_at:  # otherwise it was killed or lost power since
+        if when == self._restart_at:  # otherwise the host has crashed or lost power since the exit
             self.start()
 
     def end(self) -> None:
@@ -159,12 +160,14 @@ class Process:
         self.loop = None
         if loop is None:
             return
+
         self.machine.running = False
         self.ended_loops.append(loop)
         for sock in list(self.sockets.values()):
             sock.close()
         self.files.release()
         self.signal_handlers.clear()
+
         self._threads = []
         self._pools = Pools(self.machine)
         self._wake_at = NEVER
@@ -177,12 +180,13 @@ class Process:
     def _wake_by(self, when: float) -> None:
         if when < self._wake_at:
             self._wake_at = when
-            self.queue.at(when, self._turn, when)
+            self.queue.at(when, self._run_loop, when)
 
-    def _turn(self, when: float) -> None:
+    def _run_loop(self, when: float) -> None:
         """Run the process's event loop, unless this iteration was rescheduled."""
         if when != self._wake_at:
             return
+
         self._wake_at = NEVER
         queue = self.queue
         machine = self.machine
@@ -200,6 +204,7 @@ class Process:
                 due = 0.0
             finally:
                 queue.current = None
+
             machine.now += ITERATION_S
             if due == NEVER or self.loop is not loop:
                 return
@@ -225,6 +230,7 @@ class Process:
                 return self._threads.append(thread)
             if (free := self._pools.free_from(pool, queue.now)) > queue.now:
                 return queue.at(free, thread)
+
             loop_now = self.machine.now
             self.machine.now = queue.now
             queue.current = self
@@ -239,21 +245,25 @@ class Process:
     def submit(
         self, pool: Any, func: Callable[..., Any], /, *args: Any, **options: Any
     ) -> concurrent.futures.Future[Any]:
-        """Like ThreadPoolExecutor.submit. The event loop continues at once; a thread that submits a
-        call continues when the call has ended."""
+        """Simulate `ThreadPoolExecutor.submit`.
+
+        If the event loop submits the call, it continues at once. If a thread submits the call, that
+        thread continues only when the call has ended.
+        """
         future: concurrent.futures.Future[Any] = concurrent.futures.Future()
         began = self.machine.now
         loop = self.loop
-        within = self.in_thread
+        was_in_thread = self.in_thread
+
         self.in_thread = True
         self.machine.now = self._pools.free_from(pool, began)
         finish = self._pools.call(pool, future, func, *args, **options)
-        if within or loop is None or self.machine.now == began:
+        if was_in_thread or loop is None or self.machine.now == began:
             finish()
         else:
             loop.call_soon_threadsafe(finish)
             self.machine.now = began
-        self.in_thread = within
+        self.in_thread = was_in_thread
         return future
 
     def call_from_thread(self, loop: Loop, callback: Callable[[], object]) -> None:

@@ -48,7 +48,7 @@ class Programs:
 
     def __init__(self, process: Process) -> None:
         self._process = process
-        self._jobs: dict[_Job, None] = {}  # ordered, so that runs repeat
+        self._jobs: dict[_Job, None] = {}  # ordered, so that runs are deterministic
         process.on_start = self._launch_all
 
     def run(self, program: Program[T], args: tuple[Any, ...]) -> asyncio.Future[T]:
@@ -101,16 +101,18 @@ class Programs:
 
     def _done(self, job: _Job, task: asyncio.Task[Any]) -> None:
         if self._process.loop is not None and self._process.loop.leaving:
-            return  # the next process runs it again
+            return  # the program runs again after the next restart
         self._jobs.pop(job, None)
         error = None if task.cancelled() else task.exception()
         if error is not None and not job.ended.awaited:
             self._process.queue.fail(self._process.name, error, "a program raised an exception")
+
         schedule = job.ended.get_loop().call_soon_threadsafe
         if task.cancelled():
             schedule(job.ended.cancel)
         else:
             schedule(settle, job.ended, None if error else task.result(), error)
+
         if not self._jobs:
             self._process.files.flush()
             self._process.end()

@@ -1,7 +1,8 @@
 """The fixtures `quorate_store` and `quorate_cluster`, which pytest finds when Quorate is installed.
 
-pytest imports this module at each start, so all else is imported only when a test needs it.
-For the same reason, the module must load with old versions: `wrapper=True` needs pluggy 1.1.
+pytest imports this module at each start, so everything else is imported only when a test needs it.
+For the same reason, the module must work with old versions of pytest. It avoids `wrapper=True`,
+which needs pluggy 1.1.
 """
 
 from __future__ import annotations
@@ -21,7 +22,8 @@ if TYPE_CHECKING:
 def pytest_load_initial_conftests(early_config: pytest.Config) -> Generator[None, object, None]:
     """If all tests use `quorate_store`, also isolate the code that runs when they are imported.
 
-    As a wrapper, this precedes plugins that import the application, such as pytest-django.
+    This hook is a wrapper, so that it runs before plugins that import the application, such as
+    pytest-django.
     """
     if "quorate_store" in early_config.getini("usefixtures"):
         from quorate.testing.isolation import isolate_process

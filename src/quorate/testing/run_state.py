@@ -29,21 +29,21 @@ SCENARIO = "scenario"  # the host on which the test itself runs
 
 
 class Simulation:
-    """One run for one seed. `only` limits the random faults to those numbers."""
+    """One run with one seed. If `only` is given, only random faults with those numbers happen."""
 
     def __init__(self, seed: int, directory: Path, only: frozenset[int] | None = None) -> None:
         self.queue = EventQueue(seed)
         self.network = Network(self.queue)
         self.nemesis = Nemesis(self.queue, self.host, self.link, only)
         self.directory = directory
-        self.written_inodes: set[int] = set()  # of the hosts' files that Python has written
+        self.written_inodes: set[int] = set()  # the hosts' files that Python code has written
         self._hosts: dict[str, Host] = {}
         self._processes: dict[str, Process] = {}
         self._thread = threading.get_ident()
         self.host(SCENARIO)
 
     def host(self, name: str) -> Host:
-        """The host with this name, which is created the first time."""
+        """Return the host with this name, creating it on first use."""
         if name not in self._hosts:
             machine = Machine(self.queue, name, len(self._hosts) + 1)
             draw = random.Random(f"{self.queue.seed} {name}")  # for its clocks and its disk
@@ -55,11 +55,11 @@ class Simulation:
         return self._hosts[name]
 
     def link(self, one: str, other: str) -> Link:
-        """The link between two hosts, which are created if they do not exist yet."""
+        """Return the link between two hosts, which are created if they do not exist yet."""
         return self.network.link(self.host(one).name, self.host(other).name)
 
     def caller(self) -> Process | None:
-        """The process whose program is running; None if another real thread asks."""
+        """Return the simulated process that is running, or None for code outside the simulation."""
         process: Process | None = self.queue.current
         return process if threading.get_ident() == self._thread else None
 
@@ -72,6 +72,7 @@ class Simulation:
             text = f"the scenario timed out after {queue.now:.1f} s; it is waiting at"
             raise SimulationError("".join([text, *at]))
         result = task.result()
+
         # A misspelt name creates a new host, whose faults would test nothing.
         victims = {fault.host for fault in self.nemesis.faults if fault.at_s < queue.now}
         idle = sorted(name for name in victims - {SCENARIO} if not self._is_used(name))
@@ -101,6 +102,7 @@ class Simulation:
         processes = self._processes.values()
         for process in processes:
             process.end()
+
         # Closing a coroutine runs its `finally` blocks, which must not reach real files.
         self.queue.current = self._processes[SCENARIO]
         hook = sys.unraisablehook
@@ -116,6 +118,7 @@ class Simulation:
             self.queue.clear()
             self.queue.current = None
             sys.unraisablehook = hook
+
         for fd in self.queue.leftover_files:
             with contextlib.suppress(OSError):  # a file object has closed it
                 close_file(fd)

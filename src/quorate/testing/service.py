@@ -15,7 +15,7 @@ from quorate.testing.host import Host
 from quorate.testing.world import World
 
 MEMORY_BYTES = 64 << 30
-"""The memory of a simulated replica. A run must not depend on that of the real machine."""
+"""The memory size of a simulated replica. It is fixed, so that runs are equal on all machines."""
 RESTART_S = 1.0
 
 
@@ -57,6 +57,7 @@ def start_service(
         host = world.host(name)
         host.restart_s = RESTART_S
         host.run(run_replica, host, members, etcd)
+
     endpoints = list(members.clients().values())
     os.environ["QUORATE"] = ",".join(endpoints)
     return endpoints

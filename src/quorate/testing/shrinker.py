@@ -16,16 +16,17 @@ __tracebackhide__ = True  # pytest shows the user's code only
 T = TypeVar("T")
 SHRINK_RUNS_MAX = 60
 SHRINK_S = 120.0  # a program that blocks is found only after BLOCKED_S
-_NOT_OF_USERS = sys.stdlib_module_names | {"quorate"}
+_FRAMEWORK_MODULES = sys.stdlib_module_names | {"quorate"}
 
 
 def shrink(
-    again: Callable[..., SeedRun[T]], run: SeedRun[T], only: frozenset[int] | None
+    rerun: Callable[..., SeedRun[T]], run: SeedRun[T], only: frozenset[int] | None
 ) -> tuple[SeedRun[T], frozenset[int]]:
     """Find a run that fails in the same way with as few random faults as possible."""
     kept = frozenset(fault.number for fault in run.faults)
     if only is not None:
         return run, only & kept
+
     size = max(len(kept) // 2, 1)
     runs = 0
     until = time.monotonic() + SHRINK_S
@@ -37,7 +38,7 @@ def shrink(
                 return run, kept
             fewer = kept - set(order[start : start + size])
             runs = runs + 1
-            smaller = again(fewer)
+            smaller = rerun(fewer)
             if _signature(smaller.error) == _signature(run.error):
                 run = smaller
                 kept = fewer
@@ -48,17 +49,18 @@ def shrink(
 
 
 def _signature(error: BaseException | None) -> object:
-    """What distinguishes failures: the type of the error, and the line of the test or program."""
+    """Return a key that is equal for equal failures: the error's type and the user's last line."""
     if isinstance(error, SimulationError):
-        if error.__cause__ is None:  # it has not ended, or a program blocks
+        if error.__cause__ is None:  # the scenario timed out, or a program blocked its event loop
             return re.sub(r"[\d.]+", "", str(error))
         error = error.__cause__
     while isinstance(error, BaseExceptionGroup):  # otherwise all errors from a TaskGroup look alike
         error = error.exceptions[0]
+
     trace = None if error is None else error.__traceback__
     lines = [
         (frame.f_code.co_filename, line)
         for frame, line in traceback.walk_tb(trace)
-        if frame.f_globals.get("__name__", "").partition(".")[0] not in _NOT_OF_USERS
+        if frame.f_globals.get("__name__", "").partition(".")[0] not in _FRAMEWORK_MODULES
     ]
     return type(error), lines[-1:]

@@ -96,6 +96,7 @@ def run_seed(
     require_unix("a simulation of hosts", "skip such tests, or run them in WSL")
     if _LOCK._is_owned():  # type: ignore[attr-defined]
         raise UsageError("simulations cannot be nested")
+
     with _LOCK, _outside_event_loop():
         where = _MEMORY if os.access(_MEMORY, os.W_OK) else None
         # A host's files are recognized by their paths, and on macOS this path has a link in it.
@@ -105,6 +106,7 @@ def run_seed(
         native = NativeResources()
         result = None
         error = None
+
         try:
             with (
                 gc_disabled(),  # the collector would run at different times in different runs
@@ -127,6 +129,7 @@ def run_seed(
                 )  # fmt: skip
         finally:
             shutil.rmtree(directory, ignore_errors=True)
+
     if error is None:  # a warning that is turned into an error must not hide a failure
         for what in bypasses:
             warnings.warn(f"a program bypassed the simulation: {what}", BypassWarning, 2)

@@ -51,7 +51,7 @@ class Socket(End):
 
     @property
     def timeout_s(self) -> float:
-        """How long unacknowledged data is sent again before the connection counts as dead."""
+        """How long unacknowledged data is retransmitted before the connection times out."""
         name = getattr(socket, "TCP_USER_TIMEOUT", None)  # only Linux has this option
         return self._options.get((socket.IPPROTO_TCP, name), 0) / 1000 or GIVE_UP_S
 
@@ -65,10 +65,10 @@ class Socket(End):
         interval = option((socket.IPPROTO_TCP, socket.TCP_KEEPINTVL), 75)
         return float(idle + interval * option((socket.IPPROTO_TCP, socket.TCP_KEEPCNT), 9))
 
-    # For the network.
+    # The methods that the simulated network calls.
 
     def events(self) -> int:
-        """What the socket is ready for."""
+        """Return the selector events for which the socket is ready."""
         ready = 0
         if self.received or self.ended or self._error or self._backlog:
             ready |= selectors.EVENT_READ
@@ -102,7 +102,7 @@ class Socket(End):
     # The methods of socket.socket.
 
     def fileno(self) -> int:
-        """The descriptor, or -1 if the socket is closed."""
+        """Return the descriptor, or -1 if the socket is closed."""
         return -1 if self.closed else self._fd
 
     def setblocking(self, flag: bool) -> None:
@@ -112,13 +112,13 @@ class Socket(End):
             raise self._would_block(errno.EAGAIN)
 
     def _would_block(self, code: int) -> Exception:
-        """The exception to raise where a real socket would block."""
+        """Return the exception to raise where a real socket would block."""
         if self._blocks:
             return NotImplementedError("a simulated socket cannot block; use the event loop")
         return BlockingIOError(code, os.strerror(code))
 
     def getblocking(self) -> bool:
-        """Whether the socket is in blocking mode."""
+        """Return whether the socket is in blocking mode."""
         return self._blocks
 
     def set_inheritable(self, inheritable: bool) -> None:
@@ -129,7 +129,7 @@ class Socket(End):
         self.setblocking(seconds != 0)
 
     def gettimeout(self) -> float:
-        """Always zero: the socket never blocks."""
+        """Return zero, because the socket never blocks."""
         return 0.0
 
     def setsockopt(self, level: int, name: int, value: Any) -> None:
@@ -138,7 +138,7 @@ class Socket(End):
             self._options[level, name] = value
 
     def getsockopt(self, level: int, name: int) -> int:
-        """The value of an option, or the pending error."""
+        """Return the value of an option, or the pending error."""
         if (level, name) == (socket.SOL_SOCKET, socket.SO_ERROR):
             code = self._error
             self._error = 0
@@ -146,11 +146,11 @@ class Socket(End):
         return self._options.get((level, name), 0)
 
     def getsockname(self) -> Address:
-        """The address of this end."""
+        """Return the address of this end."""
         return self._address
 
     def getpeername(self) -> Address:
-        """The address of the other end."""
+        """Return the address of the other end."""
         if self._peer is None:
             raise error_of(errno.ENOTCONN)
         return self._peer
@@ -200,6 +200,7 @@ class Socket(End):
             return
         if sent == SYNS_MAX:
             return self.fail(errno.ETIMEDOUT)
+
         queue = self.host.queue
         queue.at(queue.now + 2**sent, self._syn, there, sent + 1)
         if there is None or not there.powered:
@@ -208,17 +209,22 @@ class Socket(End):
         if forth.open and back.open:
             draw = queue.draw.random
             delay = forth.delay_s(draw()) + back.delay_s(draw())
-            queue.at(queue.now + delay, self._reach, there, forth, back)
+            queue.at(queue.now + delay, self._complete_handshake, there, forth, back)
 
-    def _reach(self, there: Machine, forth: Wire, back: Wire) -> None:
+    def _complete_handshake(self, there: Machine, forth: Wire, back: Wire) -> None:
         """Complete the handshake. The other host's kernel does this without its program."""
         if not self._connecting or self.closed or self._peer is None or not there.powered:
             return
         listener = there.listening.get(self._peer[1])
-        if listener is None or listener._backlog is None or not listener._is_for(self.host):
+        if (
+            listener is None
+            or listener._backlog is None
+            or not listener._is_reachable_from(self.host)
+        ):
             return self.fail(errno.ECONNREFUSED)
         if len(listener._backlog) >= listener._backlog_max:
             return  # this SYN is dropped; the next one may succeed
+
         sock = Socket.__new__(Socket)
         sock._accepted(there, self)
         self.out = Stream(forth, self, sock)
@@ -227,13 +233,14 @@ class Socket(End):
         sock.out.back = self.out
         forth.streams[self.out] = None
         back.streams[sock.out] = None
+
         self._connecting = False
         self.touch()
         listener._backlog.append(sock)
         listener.touch()
 
-    def _is_for(self, other: Machine) -> bool:
-        """Whether a host can connect: a socket at 127.0.0.1 is reachable only from its own host."""
+    def _is_reachable_from(self, other: Machine) -> bool:
+        """Return whether `other` can reach this socket. Only its own host can reach 127.0.0.1."""
         return other is self.host or not self._address[0].startswith("127.")
 
     def _accepted(self, host: Machine, peer: Socket) -> None:

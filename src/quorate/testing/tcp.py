@@ -41,7 +41,7 @@ class End:
 
     @property
     def timeout_s(self) -> float:
-        """How long unacknowledged data is sent again before the connection counts as dead."""
+        """How long unacknowledged data is retransmitted before the connection times out."""
         return GIVE_UP_S
 
     @property
@@ -72,7 +72,7 @@ class Wire:
         self.streams: dict[Stream, None] = {}
 
     def delay_s(self, fraction: float) -> float:
-        """The delay of one segment; `fraction` is a random number from [0, 1)."""
+        """Return the delay of one segment; `fraction` is a random number from [0, 1)."""
         low, high = self.range_s
         if self.loss:
             if fraction < self.loss:
@@ -125,7 +125,7 @@ class Stream:
             self.stall(self.src.timeout_s)
 
     def reset(self) -> None:
-        """Refuse what the other end has sent, and drop the data that waits to be sent."""
+        """Reset the connection, and discard the data that is waiting to be sent."""
         self._waiting.clear()
         self._delivered = 0
         self.send(Segment.RST)
@@ -144,6 +144,7 @@ class Stream:
         if not self.dst.host.powered or self.lost:
             self._waiting.append(data)
             return self.stall(self.src.timeout_s)
+
         if type(data) is not bytes:
             self.wire.streams.pop(self, None)
         if data is Segment.RST:
@@ -152,11 +153,12 @@ class Stream:
             if data is not Segment.FIN:
                 self.back.reset()
             return
+
         if type(data) is not bytes:
             self.dst.ended = True
         elif self._unread or len(self.dst.received) >= BUFFER_BYTES:
             self._unread.append(data)
-            return self._fill()
+            return self._on_receiver_full()
         else:
             self.dst.received += data
             self._acknowledge(len(data))
@@ -170,8 +172,8 @@ class Stream:
             self._acknowledge(len(data))
             self._full_since = -1.0
 
-    def _fill(self) -> None:
-        """Handle a receiver that does not read: a sender with its own timeout gives up."""
+    def _on_receiver_full(self) -> None:
+        """Start the sender's TCP_USER_TIMEOUT, if any, because the receive buffer is full."""
         now = self.wire.queue.now
         if self._full_since < 0 and self.src.timeout_s < GIVE_UP_S:
             self._full_since = now
@@ -191,7 +193,7 @@ class Stream:
             self.src.touch()
 
     def stall(self, timeout_s: float) -> None:
-        """Let the sender give up after `timeout_s`, unless the link carries data again."""
+        """Time out the sender after `timeout_s`, unless the link carries data again by then."""
         now = self.wire.queue.now
         if self._stalled_since < 0:
             self._stalled_since = now
@@ -211,6 +213,7 @@ class Stream:
         if not self._waiting and not self._delivered:
             self._stalled_since = -1.0
             return
+
         now = self.wire.queue.now
         since = self._stalled_since
         wait = RETRANSMIT_S

@@ -27,7 +27,7 @@ class Pools:
         self._ends: dict[Any, list[float]] = {}
 
     def free_from(self, pool: Any, now: float) -> float:
-        """When a pool will have a free thread."""
+        """Return the earliest time, from `now` on, at which `pool` has a free thread."""
         ends = self._ends.get(pool, [])
         ends[:] = sorted(end for end in ends if end > now)
         threads = getattr(pool, "_max_workers", len(ends) + 1)  # no limit: always one more

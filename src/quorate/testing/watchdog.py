@@ -14,7 +14,7 @@ from quorate.testing.event_queue import EventQueue
 from quorate.testing.run_state import SCENARIO
 
 __tracebackhide__ = True  # pytest shows the user's code only
-BLOCKED_S = 10.0  # the most processor time that a program may use without yielding
+BLOCKED_S = 10.0  # the most CPU time that a program may use without yielding
 
 
 class _Blocked(BaseException):
@@ -23,11 +23,14 @@ class _Blocked(BaseException):
 
 @contextlib.contextmanager
 def watched(queue: EventQueue) -> Iterator[None]:
-    """End the run when a program blocks its event loop for BLOCKED_S, whether it is computing or
-    waiting for something outside the simulation."""
+    """Fail the run if a program blocks its event loop for BLOCKED_S during a `with` block.
+
+    This detects both a long computation and a wait for something outside the simulation.
+    """
     if threading.current_thread() is not threading.main_thread():
         yield  # only the main thread gets signals
         return
+
     timers = {signal.SIGVTALRM: signal.ITIMER_VIRTUAL}
     if not signal.getitimer(signal.ITIMER_REAL)[0]:  # otherwise the test has a timeout of its own
         timers[signal.SIGALRM] = signal.ITIMER_REAL
@@ -64,6 +67,6 @@ def watched(queue: EventQueue) -> Iterator[None]:
 
 
 def _in_debugger(frame: FrameType | None) -> bool:
-    """Whether a program is stopped in a debugger."""
+    """Return whether a program is stopped in a debugger."""
     names = {caller.f_globals.get("__name__") for caller, _ in traceback.walk_stack(frame)}
     return not names.isdisjoint(("bdb", "pydevd"))

@@ -47,7 +47,9 @@ _SOURCES = (
 
 @contextlib.contextmanager
 def installed(simulation: Simulation, *hooks: ImportHook) -> Iterator[None]:
-    """Replace system calls: simulated for the running host, real while no host runs.
+    """Replace system calls during a `with` block.
+
+    A replacement is simulated if a host's program calls it, and calls the real function otherwise.
 
     `hooks` are entered for each import by a program.
     """
@@ -55,11 +57,12 @@ def installed(simulation: Simulation, *hooks: ImportHook) -> Iterator[None]:
     random.seed(f"{simulation.queue.seed} programs")
     asyncgen_hooks = sys.get_asyncgen_hooks()
     environment = _Environment()
-    os.environ["QUORATE_INSECURE"] = "true"  # nobody listens on a simulated network
+    os.environ["QUORATE_INSECURE"] = "true"  # nobody can eavesdrop on a simulated network
     os.environ.pop(TEST_STORE_VARIABLE, None)  # simulated hosts cannot reach a real store
     logs = LogCapture(simulation)
     replacements = _Replacements(simulation)
     hooks += (environment.importing, logs.importing, replacements.importing)
+
     try:
         replacements.apply(
             [
@@ -125,6 +128,6 @@ class _Environment:
         self._variables.update(os.environ.items() - before.items())
 
     def restore(self) -> None:
-        """Undo the changes of programs."""
+        """Undo the changes that programs have made to the environment."""
         os.environ.clear()
         os.environ.update(self._variables)

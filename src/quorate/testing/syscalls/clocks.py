@@ -19,7 +19,7 @@ def _at(convert: Callable[[float], Any], process: Process, seconds: float | None
 
 
 def clock_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Read the clocks of the calling host, and sleep in virtual time."""
+    """Yield patches that read the clocks of the calling host, and sleep in virtual time."""
 
     def nanoseconds(read: Callable[[Process], float]) -> Callable[[Process], int]:
         return lambda process: int(read(process) * 1e9)
@@ -39,8 +39,11 @@ def clock_patches(simulation: Simulation) -> Iterator[Patch]:
         yield time, in_ns, dispatch(simulation, getattr(time, in_ns), nanoseconds(read))
     if hasattr(time, "clock_gettime"):  # Windows has none
         yield time, "clock_gettime", dispatch(simulation, time.clock_gettime, by_number)
-        in_ns = dispatch(simulation, time.clock_gettime_ns, lambda *of: int(by_number(*of) * 1e9))
+        in_ns = dispatch(
+            simulation, time.clock_gettime_ns, lambda *args: int(by_number(*args) * 1e9)
+        )
         yield time, "clock_gettime_ns", in_ns
+
     for name in ("localtime", "gmtime", "ctime"):  # their default is the current time
         at = partial(_at, getattr(time, name))
         yield time, name, dispatch(simulation, getattr(time, name), at)
@@ -62,7 +65,7 @@ def clock_patches(simulation: Simulation) -> Iterator[Patch]:
         process.machine.spend(seconds)
         if (
             process.in_thread and process.machine.now > simulation.queue.limit_s
-        ):  # it is polling for something
+        ):  # the thread is polling for something that cannot happen
             simulation.queue.fail(process.name, None, CANNOT_WAIT)
             raise UsageError(CANNOT_WAIT)
 

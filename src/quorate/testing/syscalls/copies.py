@@ -25,22 +25,22 @@ _FOR_PROGRAMS = ("sched", "timeit", "http.cookies")
 """Standard modules that keep references to clocks, which programs use through them."""
 
 DATE_METHODS = SimpleNamespace(now=datetime.now, utcnow=datetime.utcnow, today=date.today)
-"""A patch of one of these applies to the equal methods that modules hold."""
+"""A holder for the date methods. Patching one here also patches the copies that modules hold."""
 
 _REAL_DATE_METHODS = frozenset(vars(DATE_METHODS).values())
 _STORE_GLOBAL = dis.opmap["STORE_GLOBAL"]
 
 
 class _CopyIndex:
-    """Where modules hold functions, so that a run does not pay for unrelated imports.
+    """An index of where modules hold functions, so that a run need not scan every imported module.
 
-    A module is indexed once, and again when the number of its variables changes. A search reads
-    all variables of the project's programs, but of other modules only the watched places: those
+    A module is indexed once, and again when the number of its variables changes. A search reads all
+    variables of the project's programs. In other modules, it reads only the watched places: those
     that have held a patched function, and variables that are likely to be assigned later.
     """
 
     def __init__(self) -> None:
-        self._entries: dict[str, Any] = {}  # of `sys.modules`, at the last search
+        self._entries: dict[str, Any] = {}  # a copy of `sys.modules` from the last search
         self._values_of_main: list[Any] = []
         # These three have the same keys in the same order: the identities of the modules.
         self._modules: dict[int, Any] = {}
@@ -55,10 +55,11 @@ class _CopyIndex:
         self._method_copies: dict[int, BuiltinMethodType] = {}
 
     def patches_for_copies(self, calls: list[Patch], programs: list[ModuleType]) -> list[Patch]:
-        """The same replacements as `calls`, for the places that hold the functions themselves."""
+        """Return patches that apply `calls` to each place that holds a copy of their functions."""
         self._update()
         replacements = self._replacements(calls)
         patched = replacements.keys()
+
         for function in patched:
             for place in self._places.pop(function, ()):
                 self._watch(*place)
@@ -68,6 +69,7 @@ class _CopyIndex:
                 for name, value in list(variables.items()):
                     if id(value) in patched:
                         self._watch(module, name)
+
         return [
             (self._modules[key], name, replacements[id(value)])
             for (key, name), variables in self._watched_variables.items()
@@ -84,11 +86,13 @@ class _CopyIndex:
             for (key, indexed), size in zip(list(self._sizes.items()), sizes, strict=True):
                 if size != indexed:
                     self._add(self._modules[key])
+
         if not are_identical(self._entries.values(), list(sys.modules.values())):
             self._entries = sys.modules.copy()
             for name, module in self._entries.items():
                 if id(module) not in self._modules and _is_searched(name):
                     self._add(module)
+
         main = sys.modules.get("__main__")  # a notebook redefines its functions
         values = list(getattr(main, "__dict__", {}).values())
         if not are_identical(self._values_of_main, values):
@@ -100,6 +104,7 @@ class _CopyIndex:
         self._modules[id(module)] = module
         self._variables[id(module)] = variables
         self._sizes[id(module)] = len(variables)
+
         # A library may copy a function on first use, as in `global _clock; _clock = time.time`.
         # If a run left its replacement there, all later runs would read the real clock through
         # it. So placeholders are watched, and the variables of functions that assign globals.
@@ -108,8 +113,9 @@ class _CopyIndex:
                 self._note(value, (module, name))
             elif value is None and not name.startswith("__"):
                 self._watch(module, name)
-        for member in _members(module) if _is(module, ModuleType) else ():
-            if _is(member, FunctionType) and _STORE_GLOBAL in member.__code__.co_code[::2]:
+
+        for member in _members(module) if _has_type(module, ModuleType) else ():
+            if _has_type(member, FunctionType) and _STORE_GLOBAL in member.__code__.co_code[::2]:
                 for name in variables.keys() & member.__code__.co_names:
                     self._watch(module, name)
             for place, function in _functions_in(member):
@@ -127,7 +133,7 @@ class _CopyIndex:
             self._watched_attributes[id(holder), name] = holder, name
 
     def _replacements(self, calls: list[Patch]) -> dict[int, Any]:
-        """The new function for the identity of each present one."""
+        """Map the id of each function that `calls` replaces to its replacement."""
         present = [(getattr(holder, name), call) for holder, name, call in calls]
         found = {id(function): call for function, call in present if callable(function)}
         methods = {
@@ -147,50 +153,56 @@ def _is_searched(module: str) -> bool:
 
 
 def _members(module: ModuleType) -> Iterator[Any]:
-    """The functions, classes and objects that a module defines, and the members of the classes."""
+    """Yield the functions, classes and objects that a module defines, and its classes' members."""
     todo = list(vars(module).values())
     seen = set[int]()
     while todo:
-        member = _bare(todo.pop())
+        member = _unwrap_method(todo.pop())
         if id(member) not in seen and getattr(member, "__module__", None) == module.__name__:
             seen.add(id(member))
             yield member
-            todo += vars(member).values() if _is(member, type) else ()
+            todo += vars(member).values() if _has_type(member, type) else ()
 
 
 def _functions_in(member: Any) -> Iterator[tuple[_Place, Any]]:
-    """The functions in the defaults and the closure of a function, or in an object's attributes."""
-    if _is(member, FunctionType):
+    """Yield each callable that `member` holds, with its place.
+
+    A function holds callables in its defaults and its closure, and an object in its attributes.
+    """
+    if _has_type(member, FunctionType):
         places: list[_Place] = [
             (member, name) for name in ("__defaults__", "__kwdefaults__") if getattr(member, name)
         ]
         places += [(cell, "cell_contents") for cell in member.__closure__ or ()]
         for place in places:
             yield from ((place, value) for value in _values(_held(*place)) if _is_call(value))
-    elif _is(member, type) or vars(object)["__setattr__"] is type(member).__setattr__:
+    elif _has_type(member, type) or vars(object)["__setattr__"] is type(member).__setattr__:
         for name, attribute in list(getattr(member, "__dict__", {}).items()):
-            if not _is(value := _bare(attribute), FunctionType) and _is_call(value):
+            if not _has_type(value := _unwrap_method(attribute), FunctionType) and _is_call(value):
                 yield (member, name), value
 
 
-def _is(value: object, cls: type) -> bool:
-    """Like isinstance, which cffi libraries can mislead, and which would load lazy objects such as
-    Django's settings."""
+def _has_type(value: object, cls: type) -> bool:
+    """Test the type of a value without reading its `__class__`, as `isinstance` would.
+
+    cffi libraries give a misleading `__class__`, and reading it would load lazy objects such as
+    Django's settings.
+    """
     return issubclass(type(value), cls)
 
 
-def _bare(value: Any) -> Any:
-    """The function inside a static method or a class method."""
+def _unwrap_method(value: Any) -> Any:
+    """Unwrap a static method or a class method. Any other value is returned unchanged."""
     return value.__func__ if type(value) in (staticmethod, classmethod) else value
 
 
 def _is_call(value: object) -> bool:
-    return callable(value) and not _is(value, type)
+    return callable(value) and not _has_type(value, type)
 
 
 def _held(holder: Any, attribute: str) -> Any:
-    if _is(holder, type):
-        return _bare(vars(holder).get(attribute))  # not bound, as instances see it
+    if _has_type(holder, type):
+        return _unwrap_method(vars(holder).get(attribute))  # not bound, as instances see it
     return getattr(holder, attribute, None) if attribute != "cell_contents" else _content(holder)
 
 
@@ -202,7 +214,7 @@ def _content(cell: Any) -> Any:
 
 
 def _values(held: Any) -> Any:
-    """The values in a dict or tuple of defaults, or the single value."""
+    """Return the values in a dict or tuple of defaults, or the single value."""
     return held.values() if type(held) is dict else held if type(held) is tuple else (held,)
 
 

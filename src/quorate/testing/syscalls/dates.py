@@ -1,4 +1,4 @@
-"""Replacements for `datetime.now` and `date.today`, which ask the real clock from C.
+"""Replacements for `datetime.now` and `date.today`, whose C code reads the real clock.
 
 The methods are replaced inside the classes. Substitute classes would break `type(x) is datetime`,
 and with it the libraries that encode values by their types.
@@ -32,7 +32,7 @@ def _today(cls: type[date]) -> date:
 
 
 class _Attributes:
-    """The attributes of a built-in class, which Python does not let programs set."""
+    """A writable view of the attributes of a built-in class, which are normally read-only."""
 
     _cls: type
     _own: dict[str, Any]
@@ -50,7 +50,7 @@ class _Attributes:
 
 
 def date_patches(_: Simulation) -> Iterator[Patch]:
-    """Ask `time.time`, which answers for the calling host."""
+    """Yield patches that make `datetime` and `date` read the host's clock through `time.time`."""
     methods: list[tuple[type, str, Any]] = [
         (datetime, "now", _now),
         (datetime, "utcnow", _utcnow),

@@ -21,7 +21,7 @@ def _hardware_address(process: Process) -> int:
 
 
 def entropy_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Draw from the seeded generator of the calling host."""
+    """Yield patches that draw random data from the seeded generator of the calling host."""
 
     def urandom(process: Process, size: int) -> bytes:
         return process.entropy.randbytes(size)

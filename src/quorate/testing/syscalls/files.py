@@ -25,7 +25,7 @@ _PATHS = ("unlink", "remove", "rename", "replace", "mkdir")
 _DESCRIPTORS = ("close", "write", "pwrite", "ftruncate", "posix_fallocate", "fsync", "fdatasync")
 _ON_DISK = {"remove": "unlink", "replace": "rename", "fdatasync": "fsync"}
 _UNSIMULATED = {"writev": 0, "pwritev": 0, "sendfile": 0, "copy_file_range": 1}
-"""Functions that write to a descriptor without the file system, with the index of that argument."""
+"""The functions whose writes bypass the simulated disk, with the index of their descriptor."""
 _FAST_COPIES = ("_USE_CP_SENDFILE", "_USE_CP_COPY_FILE_RANGE", "_HAS_FCOPYFILE")
 
 
@@ -36,7 +36,7 @@ class _Usage(NamedTuple):
 
 
 def _absolute(path: Any, options: dict[str, Any]) -> str:
-    """Return the path that a call names; empty if it is relative to a descriptor."""
+    """Return the absolute path that a call names, or "" if it is relative to a descriptor."""
     text = os.fsdecode(path)
     if text.startswith(os.sep):
         return text
@@ -53,7 +53,7 @@ def _note_real_write(simulation: Simulation, path: str, fd: int) -> None:
 
 
 def file_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Send calls on the files of the calling host to its file system."""
+    """Yield patches that send operations on the calling host's files to its file system."""
 
     def by_path(real: Any, name: str) -> Any:
         def call(path: Any, *args: Any, **options: Any) -> Any:
@@ -97,7 +97,8 @@ def file_patches(simulation: Simulation) -> Iterator[Patch]:
 
         return call
 
-    # Hosts have no other users, and calls that are relative to a descriptor would bypass them.
+    # Disable the code that protects against other users, which hosts do not have. It uses paths
+    # relative to a descriptor, and those would bypass the simulated disk.
     yield safe_files, "is_root", lambda: False
     yield confined_tree, "USES_DESCRIPTORS", False
     yield os, "open", open_descriptor
@@ -148,12 +149,14 @@ def open_patches(simulation: Simulation) -> Iterator[Patch]:
         text = {"encoding": encoding, "errors": errors, "newline": newline}
         if set(mode).isdisjoint("wax+"):
             return real(file, mode, buffering, closefd=closefd, opener=opener, **text)
+
         process = simulation.caller()
         path = "" if isinstance(file, int) else _absolute(file, {})
         if process is None or (path and not (closefd and process.files.has(path))):
             opened = real(file, mode, buffering, closefd=closefd, opener=opener, **text)
             _note_real_write(simulation, path, opened.fileno())
             return opened
+
         real(os.devnull, mode.replace("x", "w"), buffering, **text).close()  # checks the arguments
         name = file if isinstance(file, int) else os.fspath(file)
         if isinstance(name, int):
@@ -171,7 +174,7 @@ def open_patches(simulation: Simulation) -> Iterator[Patch]:
 
 
 def unsimulated_write_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Record the files that programs change by calls that the file system does not simulate."""
+    """Yield patches that record which files are changed by calls that are not simulated."""
 
     def note(process: Process, fd: int) -> None:
         if isinstance(file := process.files.open_files.get(fd), File):

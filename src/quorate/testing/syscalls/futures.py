@@ -19,11 +19,11 @@ class _Gathering(_RealGathering, Future[Any]):  # type: ignore[misc]
 
 
 def future_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Give sets of futures the same order in every run."""
+    """Yield patches that give sets of futures the same order in every run."""
     real = asyncio.as_completed
 
     def as_completed(_: Process, fs: Any, **options: Any) -> Any:
-        if not (asyncio.isfuture(fs) or asyncio.iscoroutine(fs)):  # asyncio refuses those
+        if not (asyncio.isfuture(fs) or asyncio.iscoroutine(fs)):  # asyncio rejects those
             # Otherwise asyncio starts the coroutines in the order of a set.
             fs = [asyncio.ensure_future(awaitable) for awaitable in dict.fromkeys(fs)]
         return real(fs, **options)

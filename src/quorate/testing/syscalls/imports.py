@@ -22,7 +22,7 @@ ImportHook = Callable[[], contextlib.AbstractContextManager[None]]
 
 
 def import_patch(simulation: Simulation, hooks: Sequence[ImportHook]) -> Patch:
-    """Load modules as if they had been imported before the run."""
+    """Return a patch that loads modules as if they had been imported before the run."""
     real = importlib._bootstrap._load_unlocked  # type: ignore[attr-defined]
 
     def load(spec: ModuleSpec) -> Any:
@@ -43,7 +43,7 @@ def _outside(simulation: Simulation, module: str) -> Iterator[None]:
     state = random.getstate()
     simulation.queue.current = None
     asyncio._set_running_loop(None)
-    random.seed(module)  # the same, whichever seed happens to import it
+    random.seed(module)  # the module gets the same numbers, whichever run imports it first
     try:
         yield
     finally:

@@ -17,12 +17,15 @@ _SOCKETS_IN_C = {
     "psycopg": ("connect",),
     "psycopg2": ("connect",),
 }
-"""Functions by module. They are refused before any C code runs: if grpcio cannot start its thread,
-it crashes the interpreter."""
+"""The functions that open sockets in C, by module.
+
+Calls are rejected before any C code runs, because grpcio crashes the interpreter if it cannot start
+its thread.
+"""
 
 
 def library_patches(simulation: Simulation, modules: Collection[str]) -> Iterator[Patch]:
-    """The replacements for the libraries among these imported modules."""
+    """Return the replacements for the libraries among these imported modules."""
     if "anyio" in modules:
         yield _anyio_patch(simulation, sys.modules["anyio"])
     for name, functions in _SOCKETS_IN_C.items():
@@ -34,7 +37,10 @@ def library_patches(simulation: Simulation, modules: Collection[str]) -> Iterato
 
 
 def _anyio_patch(simulation: Simulation, anyio: Any) -> Patch:
-    """Run calls for anyio's threads, which Starlette and FastAPI use, in those of asyncio."""
+    """Return a patch that runs `anyio.to_thread` calls in asyncio's simulated threads.
+
+    Starlette and FastAPI make such calls.
+    """
     real = anyio.to_thread.run_sync
 
     async def run_sync(

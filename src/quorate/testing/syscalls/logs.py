@@ -36,7 +36,7 @@ class LogCapture:
             self._settings[logger] = self._settings.get(logger, _defaults()) | changed
 
     def restore(self) -> None:
-        """Undo the changes of programs."""
+        """Undo the changes that programs have made to the loggers."""
         for logger in _loggers():
             vars(logger).update(self._settings.get(logger) or _defaults())
         logging.root.manager._clear_cache()  # type: ignore[attr-defined]
@@ -52,7 +52,7 @@ def _loggers() -> list[logging.Logger]:
 
 
 def _logger_settings() -> dict[logging.Logger, dict[str, Any]]:
-    """The settings of every logger, which programs may change."""
+    """Return the settings of every logger, which programs may change."""
     return {
         logger: {"level": logger.level, "disabled": logger.disabled, "propagate": logger.propagate}
         | {"handlers": list(logger.handlers)}
@@ -65,13 +65,13 @@ class _EventHandler(logging.Handler):
 
     def __init__(self, simulation: Simulation) -> None:
         super().__init__()
-        self._world = simulation
+        self._simulation = simulation
 
     def emit(self, record: logging.LogRecord) -> None:
-        process = self._world.queue.current
+        process = self._simulation.queue.current
         where = "" if process is None else process.name
         try:
             text = record.getMessage()
         except Exception as error:  # logging hides such errors from programs, too
             text = f"{record.msg} ({error})"
-        self._world.queue.note(where, f"{record.levelname.lower()}: {text}")
+        self._simulation.queue.note(where, f"{record.levelname.lower()}: {text}")

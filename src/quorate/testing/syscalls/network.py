@@ -19,14 +19,16 @@ from quorate.testing.syscalls.patches import ASYNCIO_ONLY, Patch, dispatch, stan
 
 
 def network_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Connect programs to the simulated network."""
+    """Yield patches that connect programs to the simulated network."""
     yield socket, "socket", _socket_class(simulation)
-    for module in (asyncio, asyncio.events):  # before a half-built loop has opened real sockets
+    # Reject a new event loop before it has opened any real sockets.
+    for module in (asyncio, asyncio.events):
         yield (
             module,
             "new_event_loop",
             dispatch(simulation, module.new_event_loop, _reject_event_loop),
         )
+
     resolve = simulation.network.resolve
     names = {"getaddrinfo": simulation.network.addresses, "gethostbyname": resolve}
     names["gethostbyaddr"] = lambda name: (name, [], [resolve(name)])  # for socket.getfqdn
@@ -55,7 +57,7 @@ def _uname(real: Any, process: Process) -> Any:
 
 
 def _socket_class(simulation: Simulation) -> Any:
-    """The class that programs see as `socket.socket`."""
+    """Return the class that programs see as `socket.socket`."""
 
     def new(
         process: Process,
@@ -64,7 +66,7 @@ def _socket_class(simulation: Simulation) -> Any:
         proto: int = -1,
         fileno: int | None = None,
     ) -> Socket:
-        if fileno is not None:  # a real event loop makes such a pair to wake itself
+        if fileno is not None:  # a real event loop wraps a socket pair in order to wake itself
             _reject_event_loop()
         if family not in (-1, socket.AF_INET) or type not in (-1, socket.SOCK_STREAM):
             raise OSError(errno.EAFNOSUPPORT, "a simulated host supports only TCP over IPv4")

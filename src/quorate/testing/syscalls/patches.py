@@ -22,7 +22,7 @@ CANNOT_WAIT = (
 def dispatch(
     simulation: Simulation, real: Callable[..., Any], simulated: Callable[..., Any]
 ) -> Any:
-    """A function that calls `simulated(process, …)` for programs, and `real(…)` otherwise."""
+    """Return a function that calls `simulated(process, …)` for programs, and else `real(…)`."""
 
     def call(*args: Any, **options: Any) -> Any:
         process = simulation.caller()
@@ -32,7 +32,7 @@ def dispatch(
 
 
 def refusal(simulation: Simulation, real: Callable[..., Any], why: str) -> Any:
-    """A function that raises NotImplementedError for programs, and calls `real(…)` otherwise."""
+    """Return a function that raises NotImplementedError for programs, and else calls `real(…)`."""
 
     def call(*args: Any, **options: Any) -> Any:
         process = simulation.caller()
@@ -45,8 +45,11 @@ def refusal(simulation: Simulation, real: Callable[..., Any], why: str) -> Any:
 
 
 def stand_in(simulation: Simulation, real: type, new: Callable[..., Any], *also: type) -> Any:
-    """A class that calls `new(process, …)` to create objects for programs, and is like `real` in
-    all else. Objects of the classes `also` count as its instances."""
+    """Return a substitute for the class `real` that creates simulated objects for programs.
+
+    When a program calls the substitute, it gets `new(process, …)`. In all other respects, the
+    substitute behaves like `real`. Instances of the classes in `also` count as its instances too.
+    """
     create = dispatch(simulation, real, new)
 
     class Kind(type):

@@ -20,7 +20,7 @@ _SPAWNERS = (
 
 
 def spawn_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Refuse to start real processes, which know nothing of virtual time or of faults."""
+    """Yield patches that forbid real subprocesses, which would ignore virtual time and faults."""
     import _posixsubprocess  # multiprocessing calls it; Windows lacks it
 
     for holder, names in (*_SPAWNERS, (_posixsubprocess, ("fork_exec",))):
@@ -29,7 +29,7 @@ def spawn_patches(simulation: Simulation) -> Iterator[Patch]:
 
 
 def process_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Apply signals and exits to the simulated process, not to the test."""
+    """Yield patches that apply signals and exits to the simulated process, not to the test."""
 
     def handler(process: Process, number: int) -> Any:
         return process.signal_handlers.get(number, (signal.SIG_DFL,))[0]

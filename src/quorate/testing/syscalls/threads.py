@@ -15,7 +15,10 @@ from quorate.testing.syscalls.patches import ASYNCIO_ONLY, CANNOT_WAIT, Patch, d
 
 
 def thread_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Refuse real threads, which cannot run in virtual time, and simulate those of pools."""
+    """Yield patches that simulate thread pools, and forbid real threads.
+
+    A real thread cannot run in virtual time.
+    """
 
     def start(_: Process, *args: Any, **options: Any) -> None:
         raise UsageError(
@@ -30,14 +33,17 @@ def thread_patches(simulation: Simulation) -> Iterator[Patch]:
     submit = ThreadPoolExecutor.submit
 
     def submitted(pool: Any, /, *args: Any, **options: Any) -> Any:
-        process = None if pool._shutdown else simulation.caller()  # the real pool refuses the call
+        process = None if pool._shutdown else simulation.caller()  # the real pool rejects the call
         return (submit if process is None else process.submit)(pool, *args, **options)
 
     yield ThreadPoolExecutor, "submit", submitted
 
 
 def wait_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Refuse to block on another thread: only one runs at a time, so the wait would never end."""
+    """Yield patches that raise an error when a program waits for another thread.
+
+    Only one simulated thread runs at a time, so such a wait would never end.
+    """
     real = threading.Condition.wait
 
     def refuse_waiting() -> None:
@@ -52,7 +58,7 @@ def wait_patches(simulation: Simulation) -> Iterator[Patch]:
     lock = threading.Lock
 
     class Lock:
-        """A real lock that refuses to wait forever for its own thread."""
+        """A real lock that raises an error if a program waits for it in the holder's thread."""
 
         def __init__(self) -> None:
             self._lock = lock()
