@@ -74,7 +74,7 @@ def run(arguments: Sequence[str]) -> int:
     except UnicodeEncodeError as error:  # mostly from an argument
         text = f"cannot encode {error.object!r} as {error.encoding}: {error.reason}"
         return _fail(f"{text}{_user_location(error)}", BAD_ARGUMENTS)
-    except KeyboardInterrupt as interrupt:  # its text, if any, says how far the command came
+    except KeyboardInterrupt as interrupt:  # its text, if any, says how much was done
         return _fail(f"interrupted {interrupt}".strip(), INTERRUPTED)
     except BrokenPipeError as error:
         # The reader closed the pipe. Redirect stdout, or Python's flush at exit would fail again.
@@ -127,15 +127,18 @@ def _invoke(name: str, arguments: list[str]) -> int:
     ours = arguments[: arguments.index("--")] if has_separator else arguments
     if _runs_a_program(command) and not has_separator:
         _check_no_options_are_consumed(command, arguments)
+
     if set(HELP_FLAGS) & set(ours):  # click would write UTF-8 even to an ASCII terminal
         print(command.get_help(command.make_context(f"quorate {name}", [], resilient_parsing=True)))
         return 0
+
     if any(re.search(r"quorate://[^@/]+@", word) for word in ours):
         terminal.warn(
             "quorate: a token on the command line is visible to other users; put the connection "
             "string in the QUORATE environment variable or in a file"
         )
     arguments = [*map(_expand_home, ours), *arguments[len(ours) :]]
+
     try:
         # Not `command(arguments)`, which would turn a broken pipe into exit code 1, "violated".
         with command.make_context(f"quorate {name}", arguments) as context, detect_hangs():
@@ -173,6 +176,7 @@ def _with_advice(error: click.ClickException, command: click.Command, has_separa
             else "a value that starts with a hyphen"
         )
         message = f"{message.rstrip('.')}. Put -- before {what}."
+
     takes_settings = any("--set" in parameter.opts for parameter in command.params)
     if takes_settings and (is_unknown_option or "unexpected extra" in message):
         advice = "Use --set NAME=VALUE for settings, without spaces around the ="
@@ -194,10 +198,12 @@ def _report_unexpected(error: BaseException, debug: bool) -> int:
         if package in EXTRAS:
             install = f"pip install 'quorate[{EXTRAS[package]}]'"
             return _fail(f"this command requires {package}: {install}", BAD_ARGUMENTS)
+
     if debug:
         import traceback
 
         print(escaped("".join(traceback.format_exception(error)), LAYOUT), end="", file=sys.stderr)
+
     location = _user_location(error)
     is_ours = isinstance(error, QuorateError)
     what = str(error) if is_ours else repr(error)

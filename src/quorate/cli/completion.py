@@ -58,7 +58,10 @@ def completion_command(
 
 
 def print_candidates(line: str) -> None:
-    """Print the completions of the last word of a command line. With none, shells offer files."""
+    """Print the completions of the last word of a command line.
+
+    If nothing is printed, the shell completes file names instead.
+    """
     words = line.split()[1:]
     incomplete = words.pop() if words and not line[-1].isspace() else ""
     for candidate, description in _candidates(words, incomplete).items():
@@ -73,6 +76,7 @@ def _candidates(words: list[str], incomplete: str) -> dict[str, str]:
     summaries = {path: command.summary for path, command in all_commands().items()}
     prefix = f"{' '.join(words)} "
     subcommands = {n.removeprefix(prefix): s for n, s in summaries.items() if n.startswith(prefix)}
+
     if name in summaries:
         return subcommands | _argument_candidates(load(name), arguments, incomplete)
     if name:
@@ -90,6 +94,7 @@ def _argument_candidates(
     context = command.make_context("quorate", [*arguments], resilient_parsing=True)
     if incomplete.startswith("-"):
         return {item.value: item.help or "" for item in command.shell_complete(context, incomplete)}
+
     parameter = _parameter_at_cursor(command, context, arguments)
     if parameter is None:
         return {}

@@ -13,11 +13,14 @@ from types import FrameType
 from quorate.errors import UsageError
 
 INTERVAL_S = 5.0
-"""The time between two samples: processor time for one timer, real time for the other."""
+"""The time between two samples: CPU time for one timer, and real time for the other."""
 
 
 def user_files() -> set[str | None]:
-    """Return the user's own files that are loaded. Only their modules have a colon in the name."""
+    """Return the paths of the user's files that have been loaded.
+
+    Their modules are the only ones with a colon in the name.
+    """
     return {
         getattr(module, "__file__", None) for name, module in [*sys.modules.items()] if ":" in name
     }
@@ -64,7 +67,7 @@ def _user_frames(frame: FrameType | None) -> list[FrameType]:
 
 
 def watch() -> None:
-    """From now on, interrupt any call of the user's code that hangs, computing or waiting."""
+    """Start timers that interrupt any call of the user's code that computes or waits too long."""
     if not hasattr(signal, "setitimer"):  # as on Windows
         return
     signal.signal(signal.SIGVTALRM, _Sampler(idle_only=False))
@@ -79,6 +82,7 @@ def detect_hangs() -> Iterator[None]:
     if threading.current_thread() is not threading.main_thread() or not hasattr(signal, "SIGALRM"):
         yield  # only the main thread gets signals
         return
+
     handlers = {number: signal.getsignal(number) for number in (signal.SIGVTALRM, signal.SIGALRM)}
     watch()
     try:

@@ -1,4 +1,4 @@
-"""The help of `quorate` itself and of its groups. That of each command comes from click."""
+"""The help texts of `quorate` itself and of its groups. click generates each command's help."""
 
 from __future__ import annotations
 

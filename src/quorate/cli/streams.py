@@ -47,8 +47,10 @@ def escaping() -> Iterator[None]:
 
 
 def write_bytes(data: bytes) -> None:
-    """Write bytes to stdout, and flush it. A pipe or a file gets them unchanged, and a terminal
-    gets them escaped."""
+    """Write bytes to stdout, and flush it.
+
+    A pipe or a file gets the bytes unchanged, and a terminal gets them escaped.
+    """
     if sys.stdout.isatty():
         data = escaped_bytes(data, LAYOUT).encode()
     with _as_broken_pipe():

@@ -107,6 +107,7 @@ def backup_command(
         file /= time.strftime(DATED_NAME, time.gmtime())
     elif keep is not None:
         raise UsageError(f"--keep requires an existing directory, got {file}")
+
     if file.exists():
         raise UsageError(f"{file} already exists; choose another file name")
     if not file.parent.is_dir():
@@ -117,6 +118,7 @@ def backup_command(
         raise UsageError("--retire needs a running store, so it cannot be combined with --survivor")
     if partial and (survivor or retire):
         raise UsageError("--partial cannot be combined with --survivor or --retire")
+
     if survivor:
         info = _salvage(survivor, file)
     else:
@@ -128,6 +130,7 @@ def backup_command(
                 info = asyncio.run(admin.partial_backup(file))
             else:
                 info = asyncio.run(admin.backup(file, timeout, on_progress=on_progress))
+
     _print(f"{file} has", replace(info, retired=retire), json)
     if keep is not None:
         _delete_older(file, keep)
@@ -136,7 +139,10 @@ def backup_command(
 
 
 def _delete_older(latest: Path, keep: int) -> None:
-    """Delete the oldest backups beside `latest`, but never that one, whatever the clock said."""
+    """Delete the oldest backups in the directory of `latest`, so that at most `keep` remain.
+
+    `latest` is always kept, even if a wrong clock has given it an older name than the others.
+    """
     others = sorted(set(latest.parent.glob(DATED_PATTERN)) - {latest}, reverse=True)
     with explain_os_errors(f"cannot delete old backups in {latest.parent}"):
         for file in others[keep - 1 :]:
@@ -226,6 +232,7 @@ def restore_command(
             "--wait and --without require the directory of `quorate init`, and no hosts; got "
             f"{redact(destination)}"
         )
+
     if embedded:
         hosts = split_endpoints(" ".join([destination, *(hosts or [])]))
         return _restore_embedded(file, init_embedded(hosts, insecure=insecure, protocol=protocol))
@@ -235,6 +242,7 @@ def restore_command(
         return _restore_to_url(file, read_url(destination))
     if hosts or protocol != "multi_paxos":
         return _restore_new_cluster(file, folder, hosts or [], protocol, insecure)
+
     with progress_on_stderr() as on_progress:
         info = asyncio.run(restore(file, folder, on_progress=on_progress))
     _print_restored(folder, info)
@@ -249,6 +257,7 @@ def _restore_same_cluster(
     cluster.check_backup(file, info)
     with exit_on_service_error(str(directory)):
         asyncio.run(cluster.check_is_stopped())
+
     # A program renews a lock of 60 s just before all replicas fail, and may rely on it for a
     # minute without hearing from anybody. The restored cluster does not know that lock, so it must
     # not be able to start, and grant the lock to another program, until that minute has passed.
@@ -257,6 +266,7 @@ def _restore_same_cluster(
         time.sleep(wait_s)
         with exit_on_service_error(str(directory)):
             asyncio.run(cluster.check_is_stopped())
+
     cluster.write(store)
     _print(f"{directory} has", info)
     print(_where_the_data_is(cluster.restore_file))

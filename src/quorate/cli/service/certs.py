@@ -38,11 +38,13 @@ def renew_command(
 
     A running replica reloads the file within seconds, without dropping its connections.
     """
-    from quorate.service.config.certificates import Authority  # --help needs no extra
+    # Imported here, so that --help works without the `server` extra.
+    from quorate.service.config.certificates import Authority
 
     authority = Authority.load(directory)
     known = [file.stem for file in sorted(directory.glob("*.toml")) if file.name != CLUSTER_FILE]
     configs = [read_config(directory / f"{checked_name(node)}.toml") for node in nodes or known]
+
     files = {}
     for config in configs:
         file = files[config.node] = directory / f"{checked_name(config.node)}.pem"
@@ -96,6 +98,7 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
     config = rollout.configs()[0]
     trust = rollout.trust_of(config.node)
     revoked = config.tls.revoked if config.tls else ()
+
     rows = []
     for certificate in read_issued(directory):
         is_revoked = certificate.id in revoked or not trust.issuer_of(certificate.certificate)
@@ -112,6 +115,7 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
                 else "expired",
             }
         )
+
     if json:
         terminal.print_json(rows)
     else:

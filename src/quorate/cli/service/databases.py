@@ -44,7 +44,7 @@ def read_url(argument: str) -> str:
 
 
 def read_source(argument: str) -> str:
-    """Like `read_url`, for the URL or the Django alias of an existing database."""
+    """Return the URL or Django alias in an argument, after checking that it can name a database."""
     source = read_url(argument)
     source_dialect(source)  # rejects what is neither a URL nor an alias
     path = source.removeprefix("sqlite:///")
@@ -82,7 +82,10 @@ def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
 
 
 def _without_passwords(text: str, urls: Iterable[str]) -> str:
-    """Mask the passwords. A driver quotes parts of a URL if a bare @ or / makes it misparse one."""
+    """Mask the passwords of `urls` in `text`, and also each part of those passwords.
+
+    If an unescaped @ or / makes a driver misparse a URL, its error may quote part of the password.
+    """
     passwords = [match[1] or match[2] or "" for url in urls for match in _PASSWORD.finditer(url)]
     parts = {part for password in passwords for part in re.split(r"[@/?#:,&=\s]", password)}
     for secret in sorted({*parts, *map(unquote, parts)} - {""}, key=len, reverse=True):

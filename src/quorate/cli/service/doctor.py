@@ -67,6 +67,7 @@ def doctor_command(
     """
     if url is not None:
         return _check_database(read_url(url), json)
+
     source = read_source(database) if database else None
     admin = admin_of(require_store(endpoints))
     examination = asyncio.run(admin.examine())
@@ -77,6 +78,7 @@ def doctor_command(
         where = admin.target.with_access(endpoints, StoreAccess.INSPECT)
         findings += asyncio.run(examine_jobs(where, namespace, timeout, source))
         findings += asyncio.run(examine_objects(where, namespace, timeout))
+
     if json:
         terminal.print_json(findings)
     elif findings:

@@ -50,6 +50,7 @@ def health_command(
         reports = read_reports(directory, heartbeat_timeout)
     except OSError as error:
         raise UsageError(f"cannot read the heartbeat files: {error}") from None
+
     is_healthy = bool(reports) and all(report.live if live else report.ready for report in reports)
     if json:
         terminal.print_json({"ok": is_healthy, "workers": msgspec.to_builtins(reports)})

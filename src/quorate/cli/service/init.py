@@ -93,7 +93,7 @@ def init_command(
 
 
 def print_embedded(connection: ConnectionString, *, json: bool = False) -> None:
-    """Print the string of an embedded cluster on stdout, and the next steps on stderr."""
+    """Print an embedded cluster's connection string on stdout, and the next steps on stderr."""
     if json:
         replicas = {node: replica.client for node, replica in replicas_of(connection).items()}
         return terminal.print_json({"connection": connection.reveal(), "replicas": replicas})

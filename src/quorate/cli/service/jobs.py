@@ -72,6 +72,7 @@ def show_command(
     if json:
         terminal.print_json({"job": _job_fields(job), "runs": [asdict(run) for run in runs]})
         return
+
     facts = {
         "job": job.name,
         "schedule": _schedule(job),

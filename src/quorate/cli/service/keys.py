@@ -96,6 +96,7 @@ def get_command(
             json=json,
         )
         return 0
+
     with connect(endpoints, timeout, namespace, writes=False) as client:
         item = client.get(_to_bytes(key), revision=revision)
     if item is None:
@@ -133,6 +134,7 @@ def del_command(
         delete = operations.KeyRange(prefix=_to_bytes(key)).delete(limit=limit, previous=previous)
     else:
         delete = operations.Key(_to_bytes(key)).delete(previous=previous)
+
     with connect(endpoints, timeout, namespace) as client:
         if not yes and (found := _find_named_data(client, _to_bytes(key), is_prefix=prefix)):
             kind = found.key.split(b"/")[1].decode()
@@ -141,6 +143,7 @@ def del_command(
                 f"{name_in(found.key)!r}, which cannot be undone; confirm with --yes"
             )
         result = _apply(client, delete)
+
     if not result.succeeded:
         problem = "no keys found with prefix" if prefix else "key not found:"
         return fail(f"{problem} {key!r}", NOT_FOUND)
@@ -273,6 +276,7 @@ class UpdateFilter:
         if change.is_snapshot:
             removed = self._hashes.keys() - {event.key for event in change.events}
             found += [Update(key, None, change.revision) for key in sorted(removed)]
+
         for update in sorted(found, key=lambda update: update.revision):
             if update.item is None:
                 self._hashes.pop(update.key, None)

@@ -58,6 +58,7 @@ def revoke_command(
     """
     if bool(ids) == (user is not None):
         raise UsageError("pass either the IDs of leases or --user; see `quorate lease list`")
+
     revoked: list[int] = []
     missing: list[int] = []
     kept: list[int] = []
@@ -69,6 +70,7 @@ def revoke_command(
                 if error.code is not Code.RESERVED_LEASE:
                     raise
                 kept.append(id)
+
     if json:
         terminal.print_json({"revoked": revoked, "not_found": missing, "kept": kept})
     else:

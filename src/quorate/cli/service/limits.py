@@ -40,6 +40,7 @@ def limits_command(
                 quota_bytes=quota, history_changes=history_changes, history_bytes=history_size
             )
         info = client.info()
+
     if json:
         terminal.print_json(msgspec.structs.asdict(info))
         return

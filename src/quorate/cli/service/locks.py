@@ -28,7 +28,8 @@ from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.recipes.locks.async_lock import AsyncLock
 from quorate.service.recipes.locks.lock_queue import GracePeriod, QueueEntry
 
-# The exit codes of `quorate lock` itself. The first three follow sysexits.h, the others shells.
+# The exit codes of `quorate lock` itself. The first three follow sysexits.h, and the others follow
+# the convention of shells.
 NO_SERVICE = 69
 TAKEN = 75
 LOST = 76
@@ -122,7 +123,10 @@ def _row(entry: QueueEntry) -> tuple[str, ...]:
 
 
 async def _acquire(stack: contextlib.AsyncExitStack, lock: AsyncLock) -> AsyncLock:
-    """Hold a lock until the stack closes. The time after a failover does not count as waiting."""
+    """Acquire a lock, and hold it until `stack` closes.
+
+    The grace period after a failover does not count towards the time limit of --wait.
+    """
     # A nightly command with --wait 0 may be the first client since the database failed over. If it
     # gave up during the grace period that it has started, the command would run on no host.
     while True:
@@ -153,6 +157,7 @@ class _LockedCommand:
         for number in FORWARDED_SIGNALS:
             if signal.getsignal(number) != signal.SIG_IGN:  # under nohup, the command ignores it
                 signals.add_handler(number, partial(self._forward, number, task))
+
         try:
             async with client, contextlib.AsyncExitStack() as stack:
                 lock = await _acquire(stack, client.lock(name, ttl=ttl, wait=wait))
@@ -188,10 +193,12 @@ class _LockedCommand:
         except OSError as error:
             code = NOT_FOUND if isinstance(error, FileNotFoundError) else NOT_EXECUTABLE
             return fail(f"{self._command[0]}: {error.strerror}", code)
+
         self._process = process
         self._signal_target = -dog.pid if self._joins_watchdog else process.pid
         guarded = watchdog.OWN_GROUP if self._joins_watchdog else process.pid
         feeding = asyncio.create_task(dog.feed(guarded, interval_s=ttl / 20))
+
         try:
             code = await process.wait()
         except asyncio.CancelledError:  # the lock is lost

@@ -75,7 +75,8 @@ def add_command(
     template = None if like is None else read_config(like)
     authority = None if like is None else authority_beside(like)
     if like is not None:
-        checked_name(node)  # it becomes the name of files
+        checked_name(node)  # the name is used in file names
+
     request = Reconfigure(MemberAction.ADD, node, peer, client)
     code = _change(endpoints, request)
     if code == 0 and like is not None and template is not None:
@@ -90,6 +91,7 @@ def add_command(
                 f"quorate: cannot issue a certificate for {node}: ca.key not found next to {like}; "
                 f"put a certificate and its private key in {node}.pem"
             )
+
     if code == 0:
         _update_connection(endpoints, request, like)
     return code
@@ -165,6 +167,7 @@ def replace_command(
             f"the settings in {file or 'the environment'} must be those of {node}, got those of "
             f"{config.node}; run this command on the host of {node}. Nothing was changed"
         )
+
     more_endpoints = find_target(endpoints).connection_string().endpoints if endpoints else ()
     credentials = Credentials(insecure=config.insecure)
     if config.tls is not None or config.auth is not None:
@@ -177,6 +180,7 @@ def replace_command(
             )
     with exit_on_service_error(endpoints or str(file or node)):
         survivor = _check_replaceable(node, config, more_endpoints, credentials)
+
     data = Path(config.directory)
     try:
         check_data_directory(file, data)
@@ -200,7 +204,10 @@ def replace_command(
 
 
 def _member_name(text: str) -> str:
-    """Accept HOST:PORT for an embedded replica. No member has a colon in its name."""
+    """Return a member's name, converting HOST:PORT to the name of an embedded replica.
+
+    This is unambiguous, because no member has a colon in its name.
+    """
     return node_name(text) if ":" in text else text
 
 
@@ -212,6 +219,7 @@ def _change(endpoints: str, request: Reconfigure) -> int:
             f"{endpoints} is a folder, not a cluster; move its data to a cluster with "
             "`quorate backup FILE --retire`, and then `quorate restore FILE DIRECTORY HOST…`"
         )
+
     try:
         asyncio.run(reconfigure(target, request))
     except OutcomeUnknown as error:
@@ -224,7 +232,10 @@ def _change(endpoints: str, request: Reconfigure) -> int:
 
 
 def _update_connection(endpoints: str, change: Reconfigure, like: Path | None = None) -> None:
-    """Print and save the new connection string. A failure only warns: the change has been made."""
+    """Print and save the new connection string.
+
+    A failure causes only a warning, because the membership has already been changed.
+    """
     target = require_store(endpoints)
     statuses = asyncio.run(target.replicas())
     if not any(status.report for status in statuses):
@@ -280,6 +291,7 @@ def _check_replaceable(
             f"cannot replace {node} while it is running as the leader; stop it first. Nothing was "
             "changed"
         )
+
     survivor = _leader(reports)
     if survivor is None and _all_wait_for(node, reports):
         survivor = next(iter(reports.values()), None)

@@ -63,10 +63,12 @@ def check_command(
         definition = import_class(target)
         with connect(endpoints, timeout, namespace, writes=False) as client:
             checks = _check_objects(client, definition, names, prefix)
+
     if json:
         terminal.print_json([asdict(check) for check in checks])
     else:
         _print_checks(checks)
+
     statuses = {check.status for check in checks}
     if CheckStatus.FAILS in statuses:
         return CHECK_FAILED
@@ -129,6 +131,7 @@ def _print_checks(checks: list[ObjectCheck]) -> None:
         for label, texts in details.items():
             for text in texts:
                 terminal.entry(f"{label}:", escaped(text), 0)
+
     failures = sum(check.status is CheckStatus.FAILS for check in checked)
     if checked:
         terminal.say(f"Checked {format_count(len(checked), 'object')}, of which {failures} failed.")

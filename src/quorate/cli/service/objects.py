@@ -145,6 +145,7 @@ def export_command(
     """
     if file is not None and file.exists():
         raise UsageError(f"{file} already exists; choose another file name")
+
     if backup is None:
         with connect(endpoints, timeout, namespace, writes=False) as client:
             export = _run(client, name, export_object)
@@ -152,6 +153,7 @@ def export_command(
         namespace = default_namespace() if namespace is None else checked_namespace(namespace)
         with exit_on_service_error(str(backup)), progress_on_stderr() as on_progress:
             export = export_from_backup(backup, qualified_name(namespace, name), on_progress)
+
     if file is None:
         terminal.print_json(export)
         return

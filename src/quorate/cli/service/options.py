@@ -46,7 +46,7 @@ def require_store(endpoints: str, may_create: bool = False) -> StoreTarget:
         raise UsageError("--endpoints must not be empty: pass a folder or an address (host1:7001)")
     target = find_target(endpoints)
     if not target.exists(may_create=may_create):
-        target.check_client()  # it has a better message if a connection file was meant
+        target.check_client()  # this raises a clearer error if a connection file was meant
         raise UsageError(target.explain_absence(endpoints))
     return target
 

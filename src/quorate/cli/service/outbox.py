@@ -59,7 +59,7 @@ class _Listed(NamedTuple):
 
 
 class _Change(NamedTuple):
-    """The result for one message. Unless `is_done`, the text says why nothing was changed."""
+    """The result for one message. If `is_done` is false, `result` says why nothing was changed."""
 
     id: str
     is_done: bool
@@ -156,7 +156,8 @@ def discard_command(
     """
 
     async def discard(id: str, messages: MessageTable, scheduled: ScheduledTable) -> _Change:
-        # In the order in which a message passes through the states, so that none slips by.
+        # Try the states in the order in which a message passes through them. Otherwise, a message
+        # that changes its state concurrently could be missed.
         if await scheduled.drop(id) or await scheduled.cancel(id):
             return _Change(id, True, "discarded")
         if await messages.drop(id, is_claimed=False):
@@ -232,7 +233,8 @@ def _in_transaction(
         async with opening as connection, connection.transaction():
             sql = connection.sql
             with explaining_missing_tables():
-                # For a change, this is a write: SQLite does not wait for its lock after a read.
+                # A transaction that will write must begin with a write, because SQLite does not
+                # wait for the write lock once a transaction has read.
                 await sql.execute(
                     f"{'DELETE' if is_write else 'SELECT 1'} FROM {SCHEDULED} WHERE 0 = 1"
                 )
@@ -249,7 +251,7 @@ def _in_transaction(
 
 
 def _print(listed: _Listed) -> None:
-    """Print one line for each field. Beside an id, a table would leave no room for an error."""
+    """Print a message with one line for each field. A table would be too narrow for its error."""
     message = listed.message
     details = {
         "name": message.name,

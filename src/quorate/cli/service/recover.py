@@ -39,11 +39,13 @@ def recover_command(
     files.config_of(node)  # raises UsageError if there is none
     asyncio.run(pbft_rekey.check_is_latest(files.members, files.credentials))
     files.replace_keys(node)
+
     steps = pbft_rekey.Rekeying(node, files.members, files.credentials)
     try:
         checkpoint, unaware = asyncio.run(_recover(steps, node, directory, timeout))
     except RequestFailed as error:
         return fail(f"recovery is incomplete: {error}; run the command again", UNAVAILABLE)
+
     epoch = files.members.epoch
     if json:
         terminal.print_json({"epoch": epoch, "checkpoint": checkpoint, "unaware": unaware})
@@ -61,6 +63,7 @@ async def _recover(
         terminal.warn(f"{', '.join(unaware)} did not respond, and may still accept the old key.")
     else:
         terminal.warn(f"All other replicas reject the old key of {node}.")
+
     files = _files_of(directory, node)
     terminal.warn(f"Unless `quorate up` runs it, copy {files} to its host, and restart it there.")
     deadline = time.monotonic() + timeout_s

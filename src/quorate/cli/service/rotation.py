@@ -83,7 +83,8 @@ def rotate_command(
     Exits with 3 if a replica has not completed a step in time. Run the same command again to
     continue.
     """
-    from quorate.service.admin.rotation import Rotation  # --help needs no extra
+    # Imported here, so that --help works without the `server` extra.
+    from quorate.service.admin.rotation import Rotation
 
     ca, secret = Credential.CA in what, Credential.SECRET in what
     subject = " and ".join(["CA"] * ca + ["secret"] * secret)
@@ -92,11 +93,13 @@ def rotate_command(
         lambda step: terminal.warn(STEPS[step].format(subject)),
         confirm or (),
     )
+
     directory_audit.record(directory, AuditEvent.ROTATION_STARTED, ca=ca, secret=secret)
     try:
         plan = asyncio.run(rotation.run(ca=ca, secret=secret))
     except Unavailable as error:
         return _incomplete("rotation", error)
+
     if json:
         terminal.print_json({"ca": ca, "secret": secret, "skipped": skip or []})
         return 0
@@ -139,17 +142,20 @@ def revoke_command(
 
     if not (certificates or user or replica):
         raise UsageError("name a certificate file or an ID, or use --user or --replica")
+
     rollout = _rollout(directory, deploy, timeout, skip)
     ids = set(map(revocation.id_of, certificates or ()))
     if user:
         ids |= revocation.ids_issued_to(rollout, user=user)
     if replica:
         ids |= revocation.ids_issued_to(rollout, replica=replica)
+
     directory_audit.record(directory, AuditEvent.REVOCATION_STARTED, ids=sorted(ids))
     try:
         renewed = asyncio.run(revocation.revoke(rollout, ids))
     except Unavailable as error:
         return _incomplete("revocation", error)
+
     if json:
         terminal.print_json({"revoked": sorted(ids), "renewed": renewed, "skipped": skip or []})
         return 0
@@ -188,6 +194,7 @@ def rebuild_command(
             client.get("/")  # the first use of the new token revokes the lost one
     except Unavailable as error:
         return _incomplete("rebuild", error)
+
     if json:
         terminal.print_json({"connection_file": str(connection)})
     else:

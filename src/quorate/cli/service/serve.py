@@ -93,10 +93,13 @@ def up_command(
             raise UsageError(f"--adversary must be NODE=NAME, got {setting!r}")
         _check_adversary(strategy, allow_byzantine)
         options[node] = ("--adversary", strategy, ALLOW_BYZANTINE)
+
     directory = Path(os.path.expanduser(directory)).absolute()
     is_new = not os.path.exists(directory)
     files = prepare(directory, nodes or 0, port, protocol, signed, etcd=etcd, http=True)
-    if is_new:  # a misspelled --dir, or a restore that failed, must not pass for the user's cluster
+    # Say that the cluster is new. After a misspelled --dir or a failed restore, the user could
+    # otherwise mistake the empty cluster for the existing one.
+    if is_new:
         print(f"Created a new, empty cluster for development in {directory}/", flush=True)
     _supervise(Supervisor(directory, files, options=options), stopping)
 
@@ -156,6 +159,7 @@ def serve_command(
         if record or adversary:
             raise UsageError("--record and --adversary require --config")
         return run_permanent(connection, log_format)
+
     if config is None and "QUORATE_NODE" not in os.environ:
         raise UsageError(
             "--config is required, unless QUORATE is the string from `quorate init --embedded`; "
@@ -164,6 +168,7 @@ def serve_command(
     if not adversary:
         run_replica(config, record, with_parent=with_parent, log_format=log_format)
         return
+
     loaded = load_config(config)
     _check_adversary(adversary, allow_byzantine)
     print(f"{loaded.node} is Byzantine: {adversary}", file=sys.stderr)
@@ -217,7 +222,7 @@ def _dashboard(directory: Path) -> Iterator[str]:
 
 
 def endpoints_of(supervisor: Supervisor) -> str:
-    """The value of $QUORATE for the clients of a local cluster."""
+    """Return the value of $QUORATE for the clients of a local cluster."""
     if supervisor.configs[0].protocol == "pbft":  # its clients need the public keys
         return str((supervisor.directory / CLUSTER_FILE).resolve())
     if supervisor.configs[0].tls is not None:
@@ -234,6 +239,7 @@ def _announce(supervisor: Supervisor, dashboard: str) -> None:
         print(f"  {node}  {supervisor.addresses[node]}  pid {process.pid}{note}")
     _announce_metrics(supervisor.configs[0])
     print(f"Dashboard: {dashboard}")
+
     print("Try, in another terminal:")
     print(f"  {shell.set_variable('QUORATE', endpoints_of(supervisor))}")
     for arguments in ("put colour green", "get colour", "status"):

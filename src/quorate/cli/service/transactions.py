@@ -60,6 +60,7 @@ def list_command(
     if not (urls or others):
         _list_reports(endpoints, namespace, timeout, json)
         return
+
     with _coordinator(
         urls, others, decision_log, endpoints, namespace, timeout, writes=False
     ) as coordinator:
@@ -241,7 +242,7 @@ def _outcome(branch: PreparedBranch) -> str:
 
 
 def _age(seconds: float) -> str:
-    """Format the age of a branch. Outside PostgreSQL, it is 0 when a process first sees it."""
+    """Format the age of a branch. Only PostgreSQL knows the age, so an age of 0 is left blank."""
     return f"{seconds:,.1f}s" if seconds > 0 else ""
 
 

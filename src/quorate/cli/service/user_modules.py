@@ -1,4 +1,4 @@
-"""Imports the module of the user that an argument such as `app:client` names."""
+"""Imports the user's module that an argument such as `app:client` names."""
 
 from __future__ import annotations
 
@@ -28,6 +28,7 @@ def import_target(
     words = [*module_name.split("."), name]
     if module_name.endswith(".py") or not all(word.isidentifier() for word in words):
         raise UsageError(f"expected {metavar}, got {target!r}; {example}")
+
     sys.path.insert(0, os.getcwd())
     try:
         return importlib.import_module(module_name), name

@@ -56,11 +56,13 @@ def worker_command(
             f"--namespace {namespace!r} conflicts with the namespace {client.namespace!r} of "
             f"{target}; remove one of the two settings"
         )
+
     if scheduler_of(async_client_of(client)).is_empty:
         raise UsageError(
             f"no jobs found in {target}; register one with its singleton(), cron() or every() "
             "decorator, or specify the module that does"
         )
+
     logging.basicConfig(level=log_level.upper(), handlers=[stderr_handler(LOG_FORMAT)])
     try:
         if isinstance(client, Client):

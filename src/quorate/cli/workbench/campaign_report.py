@@ -1,4 +1,4 @@
-"""Many seeds of `quorate simulate`, of one protocol or of all: run, and reported in tables."""
+"""Runs many seeds for `quorate simulate`, for one protocol or for all, and prints the results."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from quorate.workbench.sim.shrinker import Shrunk
 
 FAILURES_SHOWN = 5
 SEEDS_FOR_WARNINGS = 20
-"""The least number of seeds after which it is worth reporting what no seed has done."""
+"""The number of seeds from which it is worth warning about something that no seed has done."""
 
 
 def run_and_report(
@@ -43,19 +43,21 @@ def run_and_report(
         if not share:
             continue
         label = f"{task.protocol}: " if len(tasks) > 1 else ""
-        result = _seeds(task, share, executor, keep_going, label)
+        result = _run_seeds(task, share, executor, keep_going, label)
         results.append((task, result))
         stops = bool(result.failures) and not keep_going
         if stops or result.interrupted:
             break
+
     if not json:
         if len(tasks) == 1:
-            _table(*results[0])
+            _print_table(*results[0])
         else:
-            _sum_table(results)
+            _print_summary_table(results)
         if stops and sum(result.seeds for _, result in results) < total:
             terminal.say(f"Stopped at the first violation; --keep-going runs all {total:,} seeds.")
         sys.stdout.flush()  # shrinking takes a while, and a pipe would hold the verdict back
+
     shrunk = next(filter(None, (_shortest(*pair, shrinking, path) for pair in results)), None)
     if json:
         rows = [_as_data(task, result) for task, result in results]
@@ -64,6 +66,7 @@ def run_and_report(
     elif shrunk is not None:
         print()
         print_shrunk(shrunk, path)
+
     if path is not None and not any(result.failures for _, result in results):
         terminal.warn(
             f"{path} was not written, because no seed failed; use --seed N to write the trace of "
@@ -72,7 +75,7 @@ def run_and_report(
     return _exit_code(results)
 
 
-def _seeds(
+def _run_seeds(
     task: Task, total: int, executor: Executor | None, keep_going: bool, what: str
 ) -> Campaign:
     with terminal.ticker() as tick:
@@ -93,9 +96,10 @@ def _seeds(
 
 
 def _shortest(task: Task, result: Campaign, shrinking: bool, path: Path | None) -> Shrunk | None:
-    """Return the shortest failing run, shrunk and written if asked for.
+    """Shrink the shortest failing run if `shrinking` is true, and write it to `path` if given.
 
-    It is the quickest to shrink, and its result is rarely larger than that of others.
+    The shortest run is the quickest to shrink, and its result is rarely larger than that of other
+    runs. Returns the shrunk run, or None if no run was shrunk.
     """
     if not result.failures or not (shrinking or path):
         return None
@@ -120,8 +124,10 @@ def _unreached(task: Task, result: Campaign) -> list[str]:
 
 
 def warnings_in(task: Task, noted: Collection[Noted], seeds: int = 1) -> tuple[str, ...]:
-    """Likely mistakes in the world of a task, judged by what its seeds have done. There are none to
-    report if nodes may lie."""
+    """Return warnings about likely mistakes in a task's world, based on what its seeds have done.
+
+    There are no warnings if the task has adversaries.
+    """
     if task.adversaries:
         return ()
     world = task.build()
@@ -153,7 +159,7 @@ def _exit_code(results: Sequence[tuple[Task, Campaign]]) -> int:
     return 2 if any(short) or any(_unreached(*result) for result in results) else 0
 
 
-def _table(task: Task, result: Campaign) -> None:
+def _print_table(task: Task, result: Campaign) -> None:
     what = f"mutant {task.mutant}" if task.mutant else f"world {task.world}"
     world = task.build()
     failing = f", network {world.network.value}, crashes {world.crashes}" if task.is_own else ""
@@ -165,6 +171,7 @@ def _table(task: Task, result: Campaign) -> None:
         + (f"; {result.bounded} seeds cut off {cut}" if result.bounded else "")
     )
     print()
+
     broken = [run.violated for run in result.failures]
     rows = []
     for prop in world.properties:
@@ -177,6 +184,7 @@ def _table(task: Task, result: Campaign) -> None:
             verdict = "unknown"
             note = "no seed reached it"
         rows.append((prop.name, prop.kind.value, verdict, note))
+
     terminal.table(("property", "kind", "verdict in these runs", ""), rows)
     listing.print_warnings(warnings_in(task, result.noted, result.seeds))
     _print_failures(task, result)
@@ -189,7 +197,7 @@ def _print_failures(task: Task, result: Campaign) -> None:
         print(f"… and {len(result.failures) - FAILURES_SHOWN} more; --json lists them all")
 
 
-def _sum_table(results: Sequence[tuple[Task, Campaign]]) -> None:
+def _print_summary_table(results: Sequence[tuple[Task, Campaign]]) -> None:
     rows = []
     for task, result in results:
         code = _exit_code([(task, result)])
@@ -199,6 +207,7 @@ def _sum_table(results: Sequence[tuple[Task, Campaign]]) -> None:
             note = "cut off" if result.bounded or result.interrupted else "a goal is not reached"
         figures = (f"{result.seeds:,}", f"{result.deliveries:,}", f"{result.cpu_seconds:,.1f}")
         rows.append((task.protocol, *figures, verdict, note))
+
     sums = _sums(results)
     figures = (f"{sums['seeds']:,}", f"{sums['deliveries']:,}", f"{sums['cpu_seconds']:,.1f}")
     rows.append(("together", *figures, "", ""))

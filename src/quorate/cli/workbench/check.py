@@ -97,6 +97,7 @@ def check_command(
         "memory_max_bytes": memory_max,
     }
     given = display.parse_settings(settings)
+
     if protocol is not None and (spec := spec_in(protocol)) is not None:
         reject_options(
             {
@@ -115,6 +116,7 @@ def check_command(
         from quorate.cli.workbench.spec_mutants import check_spec_mutants
 
         return check_spec_mutants(target, how, json)
+
     options: dict[str, Any] = {**limits, "engine": engine, "reduce": reduce}
     if mutants:
         others = (mutant, world, given, trace, network, keep_going, symmetry)
@@ -127,6 +129,7 @@ def check_command(
         from quorate.cli.workbench.check_mutants import check_mutants
 
         return check_mutants((with_mutants(protocol),) if protocol else names(), options, json)
+
     if protocol is None:
         raise UsageError("missing argument PROTOCOL; run `quorate protocols` for the choices")
     options |= {

@@ -94,8 +94,9 @@ def history_command(
     """
     began = time.perf_counter()
     known = find_model(model, initial) if model else None
-    entries = _read(history, independent)  # once: it may be a pipe
+    entries = _read(history, independent)  # read only once, because the file may be a pipe
     known, operations = _adapted(known, recorded := operations_of(entries))
+
     if sequential:
         if model != Register.name or initial is not None:
             raise UsageError(
@@ -105,6 +106,7 @@ def history_command(
     else:
         result = check_history(operations, known, steps_max=steps_max, timeout_s=timeout)
     result = _unknown_if_vacuous(result)
+
     if json:
         _print_json(result, began)
     else:
@@ -115,7 +117,7 @@ def history_command(
 
 
 def _read(history: Path, independent: bool | None) -> Sequence[Entry]:
-    """The entries of a file. Warns if the order of their times differs from that of the lines."""
+    """Read the entries of a history, and warn if it is unclear how to order them."""
     entries = read_entries(history, independent)
     timed = [(entry.process, entry.time) for entry in entries]
     if why := why_times_are_ignored(timed):
@@ -131,7 +133,10 @@ def _read(history: Path, independent: bool | None) -> Sequence[Entry]:
 def _adapted(
     model: Model | None, recorded: Sequence[RecordedOperation]
 ) -> tuple[Model, Sequence[RecordedOperation]]:
-    """The model, and the operations under its names. Raises UsageError if it lacks some."""
+    """Return the model, and the operations renamed to the model's names for them.
+
+    Raises UsageError if there is no model, or if it does not support all the operations.
+    """
     operations = _translated(model, recorded)
     if model is None or not {op.name for op in operations} <= set(model.operations):
         raise _wrong_model_error(model, recorded)
@@ -143,8 +148,10 @@ def _adapted(
 def _translated(
     model: Model | None, operations: Sequence[RecordedOperation]
 ) -> Sequence[RecordedOperation]:
-    """The same operations, under the names that the model has for them. Deleting a key means to
-    write the initial value of its register."""
+    """Rename operations to the names that the model uses, such as `get` to `read`.
+
+    For a register, deleting a key becomes a write of the initial value.
+    """
     names = {
         other: name
         for other, name in SYNONYMS.items()
@@ -154,6 +161,7 @@ def _translated(
         msgspec.structs.replace(op, name=names[op.name]) if op.name in names else op
         for op in operations
     ]
+
     if not isinstance(model, Register):
         return renamed
     first = model.initial[0]
@@ -166,8 +174,10 @@ def _translated(
 
 
 def _require_arguments(operations: Sequence[RecordedOperation]) -> None:
-    """Raise UsageError if only the ends of calls have the written values: then the calls would seem
-    to write nothing, and reads of the values would seem wrong."""
+    """Raise UsageError if the written values appear only in completions, and not in invocations.
+
+    Such operations would seem to write nothing, so correct reads of their values would seem wrong.
+    """
     for name in ("write", "put", "set", "enqueue"):
         some = [op for op in operations if op.name == name]
         ends = {type(op.result) for op in some} - {NoneType, bool, type(UNKNOWN)}
@@ -179,7 +189,7 @@ def _require_arguments(operations: Sequence[RecordedOperation]) -> None:
 
 
 def _unknown_if_vacuous(result: LinearizabilityResult) -> LinearizabilityResult:
-    """The outcome, which is "unknown" if there was nothing to check."""
+    """Change the verdict from "holds" to "unknown" if no operation is known to have happened."""
     if result.verdict != "holds" or result.indefinite < result.operations:
         return result
     why = "no operation is known to have happened"
@@ -193,7 +203,7 @@ def _print_json(result: LinearizabilityResult, began: float) -> None:
 
 
 def _with_sets_in_order(value: Any) -> Any:
-    """The data with sets, which have become lists, in a fixed order."""
+    """Sort the lists in `value`. They were converted from sets, so their order is arbitrary."""
     if isinstance(value, dict):
         return {name: _with_sets_in_order(member) for name, member in value.items()}
     if isinstance(value, tuple):
@@ -202,9 +212,9 @@ def _with_sets_in_order(value: Any) -> Any:
 
 
 def find_model(name: str, initial: str | None = None) -> Model:
-    """The model of that name, or `Name` in `FILE.py:Name`, with an initial value given as EDN.
+    """Return a built-in model by its name, or load the model `FILE.py:Name`.
 
-    Raises UsageError, with the known names, for any other.
+    `initial` is the initial value of a register, in EDN. Raises UsageError if the model is unknown.
     """
     if name not in MODELS and ".py:" not in name:
         raise unknown("model", name, MODELS)
@@ -217,7 +227,7 @@ def find_model(name: str, initial: str | None = None) -> Model:
 
 
 def _parse_initial(initial: str) -> Any:
-    """The value of --initial: EDN, in which a bare word is a string."""
+    """Parse the value of --initial as EDN, except that a bare word is a string."""
     try:
         [(_, value)] = read_edn(initial)
     except ValueError as error:
@@ -227,7 +237,7 @@ def _parse_initial(initial: str) -> Any:
 
 
 def _as_typed(value: Any) -> str:
-    """The argument for --initial that stands for this value, quoted for a shell."""
+    """Format a value as an argument for --initial, quoted for a shell."""
     text = dumps(str(value), ensure_ascii=False)
     for typed in (brief(value), "nil", "true", "false", text):
         with contextlib.suppress(UsageError):  # not a single EDN value
@@ -237,7 +247,7 @@ def _as_typed(value: Any) -> str:
 
 
 def _load_model(file: str, name: str) -> Model:
-    """A subclass of Model in a file, or an instance of one."""
+    """Load a model from a file. `name` names a subclass of Model, or an instance of one."""
     module = load_module(Path(file).resolve())
     found = getattr(module, name, None)
     if isinstance(found, type) and issubclass(found, Model):
@@ -245,6 +255,7 @@ def _load_model(file: str, name: str) -> Model:
             found = found()
         except Exception as error:
             raise UsageError(f"cannot create the model {file}:{name}(): {error}") from error
+
     lacking = [
         attribute
         for attribute in ("name", "operations", "initial")
@@ -266,7 +277,7 @@ def _is_model_class(value: object) -> bool:
 
 
 def _wrong_model_error(model: Model | None, operations: Sequence[RecordedOperation]) -> UsageError:
-    """The error for a model that lacks operations of the history, or is missing. Names others."""
+    """Build the error for a missing or unsuitable model, with the names of suitable ones."""
     fitting = [
         name
         for name, other in MODELS.items()
@@ -291,9 +302,11 @@ def _advise(
     entries: Sequence[Entry],
     ends: float | None,
 ) -> None:
-    """Suggest an option if a violated history would hold with it: with another initial value, with
-    values read as [key value], or if calls that failed may have happened. The search stops when the
-    time `ends`."""
+    """Print advice if a violated history would hold under another interpretation.
+
+    This tries another initial value, reading each value as [key value], and assuming that failed
+    calls may have happened. `ends` is the deadline for these searches, on `time.perf_counter`.
+    """
     if result.verdict != "violated":
         return
 
@@ -314,10 +327,12 @@ def _advise(
                 if would_hold(operations, type(model)(value)):
                     text = _as_typed(value)
                     print(f"\nIt holds if registers begin with {text}: see --initial")
+
     with contextlib.suppress(UsageError):  # the values are not such pairs
         apart = operations_of(split_keys(entries))
         if apart and would_hold(apart):
             print("\nIt holds if each value is [key value]: see --independent")
+
     unsure = [msgspec.structs.replace(e, type="info") if e.type == "fail" else e for e in entries]
     with contextlib.suppress(UsageError):  # the model does not know UNKNOWN
         if any(e.type == "fail" for e in entries) and would_hold(operations_of(unsure)):

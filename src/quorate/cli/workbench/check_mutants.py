@@ -1,4 +1,4 @@
-"""The mutants and what catches them: `quorate check --mutants`."""
+"""`quorate check --mutants`: checks that each mutant violates the expected property."""
 
 from __future__ import annotations
 
@@ -16,12 +16,17 @@ SEEDS_MAX = 1_000
 
 
 class MutantResult(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of the search for one mutant; `violated` is the first property that it broke.
+    """The result of the search for a violation in one mutant.
 
-    `by` is the search method: an engine of the checker, or random seeds. The checker reports the
-    length of a shortest counterexample (None for a property that no state satisfies), the number of
-    distinct states, and the limit that ended the search. Seeds report the first that found the
-    mutant.
+    Attributes:
+        breaks: The property that the mutant is expected to violate.
+        by: The search method: an engine of the checker, or random seeds.
+        violated: The first property that the mutant violated, if any.
+        trace_length: The length of the checker's shortest counterexample. None if there is no
+            trace, as for a property that no state satisfies.
+        distinct: The number of distinct states that the checker visited.
+        seed: The first seed that found a violation.
+        stop_reason: The limit that ended the search, if any.
     """
 
     protocol: str
@@ -37,14 +42,14 @@ class MutantResult(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def exit_code(self) -> int:
-        """0: it broke the expected property; 1: it did not; 2: unknown."""
+        """0 if the mutant violated the expected property, 1 if not, and 2 if that is unknown."""
         if self.violated == self.breaks:
             return 0
         return 2 if self.violated is None and self.stop_reason else 1
 
     @property
     def shown_by(self) -> str:
-        """The evidence, for the table."""
+        """The seed or the length of the counterexample, as the table of results shows it."""
         if self.violated is None:
             return "–"
         if self.seed is not None:
@@ -130,6 +135,7 @@ def _report(results: list[MutantResult], codes: list[int]) -> None:
             ],
         )
         print()
+
     terminal.say(f"{codes.count(0)} of {len(codes)} caught by the expected property")
     if 2 in codes:
         terminal.say(

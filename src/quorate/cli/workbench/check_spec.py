@@ -19,6 +19,7 @@ def spec_in(target: str) -> type[Spec] | None:
     path, colon, name = target.partition(".py:")
     if not colon and not target.endswith(".py"):
         return None
+
     module = load_module(Path(path + ".py" if colon else path).resolve())
     known = {
         key: value
@@ -27,6 +28,7 @@ def spec_in(target: str) -> type[Spec] | None:
         and issubclass(value, Spec)
         and value.__module__ == module.__name__
     }
+
     if colon:
         if not known:
             raise UsageError(
@@ -35,6 +37,7 @@ def spec_in(target: str) -> type[Spec] | None:
         if name not in known:
             raise unknown("specification", name, known)
         return known[name]
+
     known = {key: value for key, value in known.items() if not broken_property(value)} or known
     if not known or hasattr(module, "world") or hasattr(module, "WORLDS"):
         return None
@@ -49,7 +52,10 @@ def spec_in(target: str) -> type[Spec] | None:
 def check_spec_file(
     target: SpecTarget, options: Mapping[str, Any], trace: Path | None, json: bool
 ) -> int:
-    """Check a specification, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown."""
+    """Check a specification, and print the result.
+
+    Returns the exit code: 0 if all properties hold, 1 if one is violated, and 2 if that is unknown.
+    """
     # Imported here, because they load numpy.
     from quorate.workbench.modelcheck.specs.checker import check_spec
     from quorate.workbench.modelcheck.specs.result import print_spec_result
@@ -62,6 +68,7 @@ def check_spec_file(
         result = check_spec(state, progress=progress_on(tick) if tick else None, **options)
     if trace is not None:
         target.write_trace(trace, result.violation)
+
     if json:
         terminal.print_json(result.to_json())
         return result.exit_code

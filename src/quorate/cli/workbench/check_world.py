@@ -38,7 +38,10 @@ def header_of(
 
 
 def check_world(header: Header, options: Mapping[str, Any], path: Path | None, json: bool) -> int:
-    """Check a world, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown."""
+    """Check a world, and print the result.
+
+    Returns the exit code: 0 if all properties hold, 1 if one is violated, and 2 if that is unknown.
+    """
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
     with checking_determinism(Task.of(header)), terminal.ticker() as tick:
         result = check(
@@ -46,11 +49,13 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
         )
     unchecked = unchecked_in_file(header.protocol, world)
     result = msgspec.structs.replace(result, warnings=(*result.warnings, *unchecked))
+
     violation = result.violation
     if path is not None and violation is not None and violation.trace is not None:
         display.write_trace(violation.trace, path)
     elif path is not None:
         terminal.warn(f"{path} was not written, because no violation was found")
+
     if json:
         terminal.print_json(result.to_json())
     else:
@@ -75,7 +80,7 @@ def _report(header: Header, result: Result) -> None:
 
 
 def _is_too_large(result: Result) -> bool:
-    """Return whether a search ended at a limit although nothing keeps growing.
+    """Return whether a search reached a limit, although no part of the state keeps growing.
 
     A limit on the depth does not count, because there is one only if the user has set it.
     """
@@ -94,9 +99,9 @@ def _reduce_advice(result: Result) -> str:
 
 
 def print_counterexample(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
-    """Print a run that the checker has found. `reduced`: there may be a shorter one."""
+    """Print a counterexample of the checker. If `reduced` is true, a shorter one may exist."""
     print_headline(verdict, trace, reduced)
-    # The author of a protocol knows its fields, and needs them. A reader of the catalogue does not.
+    # Show all fields only for the user's own protocol, whose author knows and needs them.
     display.print_run(trace, concise=not trace.header.protocol.endswith(".py"))
     if path is None:
         replay = f"quorate replay {display.trace_arguments('T.json', trace.header)}"

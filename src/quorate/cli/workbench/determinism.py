@@ -13,10 +13,15 @@ from quorate.workbench.sim.determinism import Divergence, comparing_processes
 
 @contextmanager
 def checking_determinism(task: Task, seed: int = 0) -> Iterator[None]:
-    """Compare a run with other processes while a command works, and warn afterwards. Raises
-    ProtocolBug for a protocol that behaves differently even within this process."""
+    """Warn after a `with` block if a run of the user's protocol differs between processes.
+
+    The other processes run while the block does. Raises ProtocolBug if the protocol behaves
+    differently even within this process.
+    """
     if not task.protocol.endswith(".py") or sys.flags.hash_randomization:
-        yield  # the catalogue has its own tests; with random hashes, every process differs
+        # Built-in protocols have their own tests. And with randomized hashes, every process
+        # differs.
+        yield
         return
     with comparing_processes(task, seed) as find_divergence:
         yield

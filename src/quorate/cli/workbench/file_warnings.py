@@ -11,7 +11,7 @@ from quorate.workbench.spec import Spec, broken_property
 
 
 def unchecked_in_file(protocol: str, world: World) -> Iterator[str]:
-    """Warnings about the file's specifications, and about its properties that the world lacks."""
+    """Yield a warning for each specification in the file, and each property that `world` lacks."""
     if not protocol.endswith(".py"):
         return
     module = load_module(Path(protocol).resolve())

@@ -22,7 +22,7 @@ from quorate.workbench.labs.stages import Mark
 
 STAGE_TIMEOUT_S = 300.0
 IMPORT = "import"
-"""The name under which a solution that cannot be imported fails."""
+"""The name of the stage that is reported as failed if a solution cannot be imported."""
 
 LAB_HELP = "A name from `quorate lab`, or the FILE.py of a custom lab."
 
@@ -64,17 +64,20 @@ def start_command(
     files = {folder / file: text for file, text in starter_files(lab).items()}
     if name.endswith(".py") and Path(name).resolve().parent != folder.resolve():
         files[folder / Path(name).name] = Path(name).read_text("utf-8")  # the skeleton imports it
+
     for path in files:
         if path.exists():
             raise UsageError(
                 f"{path} already exists; move it, or choose another directory with --dir"
             )
+
     try:
         folder.mkdir(parents=True, exist_ok=True)
         for path, text in files.items():
             path.write_text(text, "utf-8")
     except OSError as error:
         raise UsageError(f"cannot write to {folder}: {error.strerror}") from error
+
     if json:
         return terminal.print_json({"lab": lab.name, "files": list(map(str, files))})
     print(lab.title)
@@ -115,6 +118,7 @@ def grade_command(
     """
     if find_spec("numpy") is None:  # the checker's stage would fail, as if by the student's fault
         raise ModuleNotFoundError(name="numpy")
+
     file = str(_solution_file(solution))
     expected = None if lab is None else find_lab(lab)
     with contextlib.closing(LabWorker(file, timeout)) as worker:
@@ -126,6 +130,7 @@ def grade_command(
             stages.append(grade)
             if not json:
                 _print_stage(grade, max(map(len, (grade.stage, *names))))
+
     report = LabReport(name, file, tuple(stages))
     if json:
         terminal.print_json(report.to_json())
@@ -156,7 +161,10 @@ def _solution_file(path: Path) -> Path:
 def _load(
     worker: LabWorker, file: str, expected: Lab | None
 ) -> tuple[str | None, tuple[str, ...], str | None]:
-    """Return the name of the lab, those of its stages, and why the solution cannot be graded."""
+    """Load a solution, and return the name of its lab, the names of the stages, and any failure.
+
+    The failure says why the solution cannot be graded. It is None if grading can proceed.
+    """
     try:
         name, stages = worker.load()
     except SolutionError as error:

@@ -42,7 +42,7 @@ MEMORY_MAX_BYTES = 4 << 30
 LINES_DRAWN = 40
 STEPS_SHOWN = 20
 SHRUNK_SHOWN_MAX = 100
-"""A longer run, such as one in which a node gives up after many retries, is abridged."""
+"""The most steps of a shrunk run to show in full. A run with many retries can be longer."""
 EXPLANATION_MAX = 100_000
 """The most characters of an explanation, which includes what the student's handlers print."""
 
@@ -105,6 +105,7 @@ class LabWorker:
                 f"the process that ran {self._file} exited unexpectedly with code "
                 f"{process.exitcode}"
             ) from None
+
         if isinstance(result, SolutionError):
             raise result
         return result
@@ -123,7 +124,7 @@ class Stopwatch:
         self._used_s = 0.0
 
     def sample(self) -> float:
-        """Return the seconds so far. Call this once in each interval of `POLL_S`."""
+        """Return the seconds that the process has used. Call this once every `POLL_S` seconds."""
         last, now = self._last, activity(self._pid)
         self._last = now
         if last is not None and now is not None:
@@ -154,7 +155,7 @@ def _start_child() -> tuple[BaseProcess, Connection]:
 
 
 def _serve(connection: Connection, columns: int) -> None:
-    """The main function of the child: run the functions that the parent sends."""
+    """Run the functions that the parent sends. This is the main function of the child process."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # on Ctrl-C, the parent ends this process
     os.environ["COLUMNS"] = str(columns)
     nowhere = os.open(os.devnull, os.O_WRONLY)
@@ -162,6 +163,7 @@ def _serve(connection: Connection, columns: int) -> None:
         os.dup2(nowhere, stream)
     logging.disable()
     limit_memory(MEMORY_MAX_BYTES)
+
     while True:
         function, arguments = connection.recv()
         try:
@@ -188,11 +190,13 @@ def _grade(file: str, name: str) -> StageReport:
     began = time.monotonic()
     forget()
     grade = next(stage for stage in lab_of(file).stages if stage.name == name).grade(file)
+
     explanation = io.StringIO()
     path = Path(file).with_name(f"failed-{name}.json")
     saved = False
     with contextlib.suppress(OSError):
         path.unlink(missing_ok=True)  # from an earlier version of the solution
+
     if grade.trace is not None:
         shrunk = _shrink(grade.trace)
         with contextlib.suppress(OSError):  # a read-only folder must not change the grade
@@ -200,6 +204,7 @@ def _grade(file: str, name: str) -> StageReport:
             saved = True
         with contextlib.redirect_stdout(explanation):
             _explain(grade, grade.trace, shrunk, path if saved else None)
+
     return StageReport(
         name,
         grade.mark,
@@ -238,6 +243,7 @@ def _explain(grade: Grade, trace: Trace, shrunk: Shrunk | None, path: Path | Non
         print_counterexample(verdict, trace, path, reduced=True)
     else:
         display.print_run(trace, LINES_DRAWN, STEPS_SHOWN, "the playground has them all")
+
     if path is not None:
         print(
             f"Open it in the playground: quorate play {display.trace_arguments(path, trace.header)}"

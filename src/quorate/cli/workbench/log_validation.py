@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from quorate.workbench.modelcheck.specs.trace_validation import Validation
 
 MOVES_SHOWN = 5
-SHOWN = 100  # characters of a variable
+CHARACTERS_SHOWN = 100  # for each variable
 
 
 def follow_log(
@@ -31,8 +31,11 @@ def follow_log(
     everything: bool,
     json: bool,
 ) -> int:
-    """Follow a log through the specification `target`, and report. Returns 0 if it allows all
-    lines, 1 if not, 2 if that is unknown."""
+    """Validate a log against the specification `target`, and print the result.
+
+    Returns the exit code: 0 if the specification allows all lines, 1 if it does not, and 2 if that
+    is unknown.
+    """
     spec = spec_in(target)
     if spec is None:
         raise UsageError(
@@ -44,8 +47,9 @@ def follow_log(
 
     given = display.parse_settings(settings)
     state: Any = configured(spec, given)  # type: ignore[arg-type]
-    lines = _read(log)  # once: it may be a pipe
+    lines = _read(log)  # read only once, because the file may be a pipe
     found = validate_log(state, _objects(log, lines), unlogged=unlogged)
+
     if json:
         terminal.print_json(
             {
@@ -59,6 +63,7 @@ def follow_log(
             }
         )
         return found.exit_code
+
     name = f"{target.partition(':')[0]}, {spec.__name__}"
     if found.line:
         line = lines[found.line - 1].decode(errors="replace")
@@ -68,6 +73,7 @@ def follow_log(
         terminal.say(f"Unknown: there are more than {found.stop_reason}.")
     else:
         terminal.say(f"{name} allows all of {log}: {found.lines:,} lines.")
+
     if found.unread:
         print()
         terminal.say(f"Not compared, because the specification has no {', '.join(found.unread)}.")
@@ -78,7 +84,7 @@ def follow_log(
 
 
 def _read(log: Path) -> list[bytes]:
-    """The lines of a log."""
+    """Return the lines of a log."""
     try:
         return log.read_bytes().splitlines()
     except OSError as error:
@@ -86,7 +92,7 @@ def _read(log: Path) -> list[bytes]:
 
 
 def _objects(log: Path, lines: Sequence[bytes]) -> Iterator[tuple[int, dict[str, Any]]]:
-    """The objects in lines, numbered from 1. Raises UsageError if a line is not a JSON object."""
+    """Yield the number and the JSON object of each line. Raises UsageError for an invalid line."""
     for number, line in enumerate(lines, start=1):
         if line.strip():
             try:
@@ -109,16 +115,20 @@ def _print_mismatch(found: Validation, name: str, everything: bool) -> None:
         terminal.say(f"After line {found.line}, {found.broken} is violated in {name}. The state:")
     else:
         terminal.say(f"Line {found.line} is not possible in {name}. The state before it:")
+
     print()
     assert found.before is not None
     for change in changes(None, found.before):
-        print(terminal.wrapped(f"  {_short(change, SHOWN)}", "      "))
+        print(terminal.wrapped(f"  {_short(change, CHARACTERS_SHOWN)}", "      "))
     if found.broken:
         return
+
     print("\nWhat could have come next:\n" if found.moves else "\nNothing could have come next.")
     shown = found.moves if everything else found.moves[:MOVES_SHOWN]
     for number, move in enumerate(shown, start=1):
-        details = move.unlike or [_short(c, SHOWN) for c in changes(found.before, move.state)]
+        details = move.unlike or [
+            _short(c, CHARACTERS_SHOWN) for c in changes(found.before, move.state)
+        ]
         listing.print_step(number, " | ".join((move.name, *details)))
     if len(shown) < len(found.moves):
         print(f"      … {len(found.moves) - len(shown)} more; --all prints them")

@@ -69,6 +69,7 @@ def show(
         )
     if json:
         return terminal.print_json(_data(found))
+
     for paragraph in found.description:
         terminal.say(paragraph)
         print()
@@ -86,6 +87,7 @@ def show(
         {name: " ".join(f"{k}={v}" for k, v in settings) for name, settings in worlds.items()},
     )
     _entries("Mutants", {mutant.name: mutant.summary for mutant in find_mutants(protocol)})
+
     print("A failure-free run")
     diagram = failure_free_diagram(found)
     print(text_diagram(diagram, terminal.width()))
@@ -94,7 +96,7 @@ def show(
 
 
 def _entries(heading: str, entries: dict[str, str]) -> None:
-    """Print names with their descriptions below a heading; nothing if there are none."""
+    """Print names with their descriptions below a heading. Print nothing if there are none."""
     if not entries:
         return
     if heading:
@@ -109,7 +111,7 @@ def _described(kinds: Iterable[type]) -> dict[str, str]:
 
 
 def _properties(protocol: Protocol) -> dict[str, str]:
-    """The names of its properties, by kind."""
+    """Return the names of a protocol's properties, grouped by kind."""
     return {
         kind.value: "; ".join(names)
         for kind in Kind
@@ -118,7 +120,7 @@ def _properties(protocol: Protocol) -> dict[str, str]:
 
 
 def _costs(protocol: Protocol, diagram: SpaceTime) -> str:
-    """The measured cost of a run, compared with the formula."""
+    """Return a sentence that compares the measured cost of a run with the protocol's formula."""
     formula = expected(protocol, {})
     measured = measure(diagram, formula.counted)
     parts = [f"{getattr(measured, name)} {words}" for name, words in QUANTITIES.items()]

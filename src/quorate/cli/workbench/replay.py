@@ -76,6 +76,7 @@ def replay_command(
         raise UsageError(
             "--step requires one trace of actors from check or simulate, without --model or --json"
         )
+
     if model is not None:
         if len(traces) > 1 or written is not None:
             raise UsageError(
@@ -87,10 +88,12 @@ def replay_command(
         return follow_log(traces[0], model, settings, unlogged, everything, json)
     if settings or unlogged:
         raise UsageError("--set and --unlogged require --model")
+
     if len(traces) == 1 and is_spec_trace(traces[0]):
         from quorate.cli.workbench.replay_spec import replay_spec_file  # which loads numpy
 
         return replay_spec_file(traces[0], imports, written, json)
+
     headers = [read_header(path) for path in traces]
     if all(header.executor == "runtime" for header in headers):
         return _replay_recordings(traces, imports, everything, written, json)
@@ -120,20 +123,23 @@ def _replay_trace(
             f'header=Header(protocol="FILE.py", executor="{header.executor}") to check() or '
             "simulate()"
         )
+
     world, recorded = open_trace(trace, imports)
     header = recorded.header
     outcome = replay(world, recorded)
     if outcome.difference:
         with checking_determinism(Task.of(header)):
-            pass  # this may be the cause
-    # Properties that show only at the end of a run (progress, a state at rest) were checked when it
-    # was recorded; equal steps lead to an equal end.
+            pass  # warn about nondeterminism, which may have caused the difference
+
+    # Properties that apply to the end of a run (progress, a state at rest) were checked when the
+    # run was recorded. If all steps are equal, the end is equal too, so that verdict still holds.
     violated = outcome.violated or header.violated
     judged = replace(recorded, header=replace(header, violated=violated))
     if step is not None and step > len(recorded.records):
         raise UsageError(f"--step must be at most {len(recorded.records)}, got {step}")
     if written is not None:
         display.write_trace(recorded, written)
+
     if json:
         terminal.print_json(
             {
@@ -157,6 +163,7 @@ def _replay_trace(
         else:
             verdict = f"{violated} is violated" if violated else "nothing is violated"
             terminal.say(f"All {outcome.steps} steps have the recorded results: {verdict}")
+
     if outcome.difference:
         return 2
     return 1 if violated else 0
@@ -174,6 +181,7 @@ def _replay_recordings(
         event = recordings[departure.recording][1].records[departure.step].event
         what = headline(event, recordings[departure.recording][0].me)
         where = f"{paths[departure.recording]}, step {departure.step + 1}: {departure.why} ({what})"
+
     if written is not None:
         write_trace(merged, nodes, written)
     if json:
@@ -181,6 +189,7 @@ def _replay_recordings(
         steps = len(merged.records)
         terminal.print_json({"protocol": protocol, "steps": steps, "difference": where})
         return 1 if where else 0
+
     lines = 0 if everything else LINES_DRAWN
     print(text_diagram(build_diagram(merged, nodes, Notation()), terminal.width(), lines))
     print()

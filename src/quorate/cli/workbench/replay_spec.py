@@ -15,12 +15,16 @@ from quorate.workbench.modelcheck.specs.trace import SpecTrace, read_spec_trace
 
 
 def replay_spec_file(path: Path, imports: list[str], written: Path | None, json: bool) -> int:
-    """Replay a trace, and report. Returns 1 for a violation, 2 if a step differs, else 0."""
+    """Replay the trace of a specification, and print the result.
+
+    Returns the exit code: 2 if a step differs, 1 if a property is violated, and otherwise 0.
+    """
     trace = read_spec_trace(path)
     target = _target_of(trace, imports)
     steps, difference, violation = replay_spec(target.state(), trace)
     if written is not None:
         target.write_trace(written, violation, steps)
+
     if json:
         terminal.print_json(
             {
@@ -38,13 +42,14 @@ def replay_spec_file(path: Path, imports: list[str], written: Path | None, json:
         else:
             verdict = f"{violation.name} is violated" if violation else "nothing is violated"
             terminal.say(f"All {len(steps) - 1} steps have the recorded results: {verdict}")
+
     if difference:
         return 2
     return 1 if violation else 0
 
 
 def _target_of(trace: SpecTrace, imports: list[str]) -> SpecTarget:
-    """The specification of a trace, from the file that the user has named for it."""
+    """Load the specification of a trace from the file that the user has named with --import."""
     recorded, _, name = trace.specification.rpartition(":")
     file = allowed_file(recorded, imports)
     spec = spec_in(f"{file}:{name}")

@@ -72,10 +72,12 @@ def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
     header = shrunk.trace.header
     terminal.say(_headline(shrunk))
     print()
+
     diagram = explained_diagram(trace)
     shown = msgspec.structs.replace(diagram, steps=diagram.steps[: shrunk.after + STEPS_SHOWN])
     print(text_diagram(shown, terminal.width()))
     print()
+
     lines = display.narration(shown)
     marks = step_marks(diagram)
     listing.print_steps(lines[: shrunk.after], None, "", marks=marks)
@@ -89,6 +91,7 @@ def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
             print(f"      … {later:,} later steps; {kept}")
     display.print_explanation(diagram)
     print()
+
     faults = faults_in(world_of(header), trace)
     title = "Faults that matter:" if shrunk.is_minimal else "Faults in this run:"
     print(title if faults else "No fault is needed.")

@@ -139,6 +139,7 @@ def simulate_command(
         raise UsageError("--jobs cannot be combined with --dask; start more Dask workers instead")
     if waves and (everything or mutants or scenario):
         raise UsageError("--waves cannot be combined with --all, --mutants or --scenario")
+
     protocol = protocol and full_name(protocol)
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:
@@ -158,6 +159,7 @@ def simulate_command(
         count = seeds or (MUTANT_SEEDS if mutants else SEEDS)
         walks = range(count) if seed is None else range(seed, seed + 1)
         return _walks(target, walks, steps_max, mutants, shrinking is not False, trace, json)
+
     reject_options({"--steps-max": steps_max}, "applies only to specifications, not to actors")
     special = bool(adversaries or scenario or seed is not None or mutant or world != "main")
     if mutants and (special or given or calm or trace):
@@ -170,6 +172,7 @@ def simulate_command(
             "--all runs the main world of each protocol, so it cannot be combined with "
             "--mutant, --world, --seed, --scenario or --adversary"
         )
+
     if mutants:
         some = names() if protocol is None else (with_mutants(protocol),)
         work = searches(some, seeds or MUTANT_SEEDS)
@@ -177,6 +180,7 @@ def simulate_command(
             return find_all(work, running, json)
     if scenario == LIST and protocol is not None:
         return list_scenarios(protocol, json)
+
     some = names() if protocol is None else (protocol,)
     tasks = [
         _task(name, world, mutant, _parse_adversaries(adversaries), given, calm) for name in some
@@ -224,20 +228,23 @@ def _task(
     given: dict[str, str],
     calm: bool,
 ) -> Task:
-    of_world, of_faults = _split_settings(protocol, world, mutant, given)
+    world_settings, fault_settings = _split_settings(protocol, world, mutant, given)
     return Task(
         protocol=protocol,
         world=world,
-        settings=of_world,
+        settings=world_settings,
         mutant=mutant,
         adversaries=adversaries,
-        fault_settings=of_faults,
+        fault_settings=fault_settings,
         swarm=not calm,
     )
 
 
 def _with_waves(task: Task) -> Task:
-    """Let the wave scheduler take all walks of a task. Raises UsageError if it has none."""
+    """Return a copy of a task whose walks use the wave scheduler.
+
+    Raises UsageError if the task takes no walks.
+    """
     if not has_walks(task, task.build()):
         raise UsageError(
             "--waves requires walks, and there are none with --calm or a fault setting, in a "
@@ -263,23 +270,24 @@ def _wave_assumptions(task: Task) -> str:
 def _split_settings(
     protocol: str, world: str, mutant: str | None, settings: dict[str, str]
 ) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Settings of the world, and settings of the faults."""
-    of_world = settings_of(world_maker(protocol, world, mutant))
-    of_faults = msgspec.structs.asdict(Faults())
+    """Split the values of --set into the settings of the world and the settings of the faults."""
+    world_settings = settings_of(world_maker(protocol, world, mutant))
+    fault_settings = msgspec.structs.asdict(Faults())
     for name in settings:
-        if name not in of_world | of_faults:
+        if name not in world_settings | fault_settings:
             known = [
-                f"{key}={format_setting(value)}" for key, value in (of_world | of_faults).items()
+                f"{key}={format_setting(value)}"
+                for key, value in (world_settings | fault_settings).items()
             ]
             raise unknown("setting", name, known)
     return (
-        {name: value for name, value in settings.items() if name in of_world},
-        {name: value for name, value in settings.items() if name not in of_world},
+        {name: value for name, value in settings.items() if name in world_settings},
+        {name: value for name, value in settings.items() if name not in world_settings},
     )
 
 
 def _parse_adversaries(pairs: list[str]) -> tuple[tuple[str, str], ...]:
-    """Nodes, and the strategy of each."""
+    """Parse the NAME=NODE values of --adversary into pairs of (node, strategy)."""
     found = []
     for pair in pairs:
         name, equals, node = pair.partition("=")
@@ -295,6 +303,7 @@ def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, jso
     shrunk = try_to_shrink(trace) if shrinking and run.violated else None
     if path is not None:
         display.write_trace(shrunk.trace if shrunk else trace, path)
+
     if json:
         terminal.print_json({**run_as_data(task, run), "shrunk": shrunk and shrunk_as_data(shrunk)})
     else:

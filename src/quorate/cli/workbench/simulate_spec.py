@@ -23,7 +23,10 @@ def simulate_spec_file(
     trace: Path | None,
     json: bool,
 ) -> int:
-    """Take a walk for each seed, and report. Returns 1 if one violates a property, else 0."""
+    """Take a random walk for each seed, and print the result.
+
+    Returns the exit code: 1 if a walk violates a property, and otherwise 0.
+    """
     if trace is not None:
         check_spec_trace_name(trace)
     with terminal.ticker() as tick:
@@ -39,6 +42,7 @@ def simulate_spec_file(
     violation = walks.violation
     if trace is not None:
         target.write_trace(trace, violation, walks.last if len(seeds) == 1 else ())
+
     if json:
         counts = {name: getattr(walks, name) for name in ("walks", "steps", "ended", "cut")}
         seed = walks.seed if violation else None
@@ -62,6 +66,7 @@ def _report(target: SpecTarget, walks: SpecWalks, steps_max: int | None) -> None
             f"{steps_max or STEPS_MAX:,} steps (--steps-max)."
         )
         return
+
     print_spec_counterexample(walks.violation, is_shortest=False)
     words = ["quorate", "simulate", f"{target.path}:{target.spec.__name__}"]
     words += ["--mutant", target.mutant] if target.mutant else []

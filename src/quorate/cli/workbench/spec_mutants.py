@@ -1,4 +1,4 @@
-"""`--mutants` for specifications: whether a search, or random walks, catch each of them."""
+"""`--mutants` for specifications: checks that a search or random walks catch each mutant."""
 
 from __future__ import annotations
 
@@ -49,7 +49,8 @@ def _catch_all(target: SpecTarget, catch: Callable[[Spec, str], Findings], json:
 def _by_checker(options: Mapping[str, Any], spec: Spec, breaks: str) -> Findings:
     result = check_spec(spec, **options)
     if result.violation and not _expected(result.verdicts, breaks):
-        result = check_spec(spec, **{**options, "keep_going": True})  # another broke first
+        # Another property was violated first, so search beyond that violation.
+        result = check_spec(spec, **{**options, "keep_going": True})
     expected = _expected(result.verdicts, breaks)
     violation = expected or result.violation
     unknown = [v.reason for v in _named(result.verdicts, breaks) if v.verdict is Status.UNKNOWN]
@@ -76,7 +77,7 @@ def _by_walks(seeds: range, steps_max: int, spec: Spec, breaks: str) -> Findings
 
 
 def _named(verdicts: Iterable[SpecVerdict], name: str) -> list[SpecVerdict]:
-    """The verdicts on a property, for any arguments."""
+    """Return the verdicts on the property `name`, including those named `name(arguments)`."""
     return [
         verdict for verdict in verdicts if name in (verdict.name, verdict.name.partition("(")[0])
     ]

@@ -36,7 +36,7 @@ class SpecTarget:
         return "; ".join(parts + [f"{name}={value}" for name, value in self.settings.items()])
 
     def mutants(self) -> dict[str, type[Spec]]:
-        """Its mutants by name. Raises UsageError if there are none."""
+        """Return the specification's mutants by name. Raises UsageError if there are none."""
         found = {
             re.sub(r"(?<!^)(?=[A-Z])", "_", name).lower(): kind
             for name, kind in vars(load_module(Path(self.path).resolve())).items()
@@ -50,7 +50,7 @@ class SpecTarget:
         return found
 
     def state(self) -> Any:
-        """An instance of the specification or of its mutant, with the constants set."""
+        """Return an instance of the specification or of its mutant, with the constants set."""
         kind: Any = self.spec
         if self.mutant is not None:
             mutants = self.mutants()
@@ -84,7 +84,7 @@ class SpecTarget:
 def reject_options(
     given: Mapping[str, object], why: str = "applies only to actors, not to specifications"
 ) -> None:
-    """Raise UsageError if any of these options, by name, was given."""
+    """Raise UsageError if any option was given. `given` maps option names to their values."""
     for name, value in given.items():
         if value:
             raise UsageError(f"{name} {why}; remove it")
