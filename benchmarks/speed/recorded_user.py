@@ -34,7 +34,7 @@ class User:
     async def act(self) -> None:
         """Make the next call, and record it."""
         client = self._client
-        key, value, old = (self._draw.choice(of) for of in (KEYS, VALUES, (*VALUES, None)))
+        key, value, old = (self._draw.choice(pool) for pool in (KEYS, VALUES, (*VALUES, None)))
         calls: list[tuple[str, Any, Any]] = [
             ("get", key, lambda: self._get(key)),
             ("put", (key, value), lambda: client.put(key, value)),

@@ -98,7 +98,7 @@ def test_every_kind_of_event_reads_back_as_it_was_written(tmp_path: Path) -> Non
 
 
 class Known(Message, frozen=True):
-    of: Map[str, int]
+    values: Map[str, int]
 
 
 @pytest.mark.parametrize(

@@ -163,9 +163,9 @@ class Undecided(Actor):
 def test_a_choice_is_made_before_messages_of_others_arrive(network: Network) -> None:
     nodes = (Undecided("a", "b"), Undecided("b", "a"))
     decided = always("decided", lambda state: not state.outputs(Said))
-    of = World(processes=nodes, properties=(decided,), network=network, crashes=1)
-    assert check(of).exit_code == 0
-    assert simulate(of, seed=0, faults=Faults()).violated is None
+    world = World(processes=nodes, properties=(decided,), network=network, crashes=1)
+    assert check(world).exit_code == 0
+    assert simulate(world, seed=0, faults=Faults()).violated is None
 
 
 def test_a_nodes_message_to_itself_may_arrive_before_a_choice() -> None:
@@ -310,9 +310,9 @@ class Reader(Actor):
 def test_a_property_that_reads_a_stopped_node_gets_an_explanation() -> None:
     first = always("first", lambda state: state.actors["a"].hops < 3, reads_actors=True)  # type: ignore[union-attr]
     ends = at_rest("ends", lambda state: True)
-    of = World(processes=ping_pong(1).processes, properties=(first, ends), crashes=1)
+    world = World(processes=ping_pong(1).processes, properties=(first, ends), crashes=1)
     with pytest.raises(KeyError, match=r"node a "):
-        check(of)
+        check(world)
 
 
 class Listed(Output, frozen=True):

@@ -22,11 +22,11 @@ from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_options import Timing
-from support.workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, world
+from support.workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, toy_world
 
 # Anonymous nodes.
 
-PAIR = world(Sender("s", ("c",), count=3), Counter("c"))
+PAIR = toy_world(Sender("s", ("c",), count=3), Counter("c"))
 
 
 def test_a_node_learns_the_sender_unless_the_network_is_anonymous() -> None:
@@ -53,14 +53,14 @@ class Gossip(Actor):
 
 def test_an_algorithm_without_identities_works() -> None:
     names = tuple("abcde")
-    of = world(
+    world = toy_world(
         *(
             Gossip(n, (names[i - 1], names[(i + 1) % 5]), highest=i * 7 % 5)
             for i, n in enumerate(names)
         )
     )
     for anonymous in (False, True):
-        outcome = run(of, anonymous=anonymous)
+        outcome = run(world, anonymous=anonymous)
         assert outcome.trace is not None
         last = {record.node: record.line for record in outcome.trace.records if "→4" in record.line}
         assert len(last) == 4  # all except the node that began with it
@@ -120,9 +120,9 @@ class Candidate(Timed):
 
 def _candidates(numbers: int, seed: int) -> list[Any]:
     names = tuple("abcd")
-    of = world(*(Candidate(n, tuple(m for m in names if m != n), numbers) for n in names))
+    world = toy_world(*(Candidate(n, tuple(m for m in names if m != n), numbers) for n in names))
     faults = Faults(timing=Timing.SYNCHRONOUS, strobe_ms=10, anonymous=True)
-    simulation = Simulation(of, seed, faults)
+    simulation = Simulation(world, seed, faults)
     simulation.start()
     simulation.run(1_000_000, 100_000)
     return [
@@ -151,9 +151,9 @@ def test_only_nondeterministic_nodes_depend_on_the_seed() -> None:
 
 
 def _lines(numbers: int, seed: int) -> tuple[str, ...]:
-    of = world(Candidate("a", ("b",), numbers))
+    world = toy_world(Candidate("a", ("b",), numbers))
     faults = Faults(timing=Timing.SYNCHRONOUS, strobe_ms=10)
-    trace = simulate(of, seed=seed, faults=faults, header=HEADER).trace
+    trace = simulate(world, seed=seed, faults=faults, header=HEADER).trace
     assert trace is not None
     return tuple(record.line for record in trace.records)
 
@@ -168,17 +168,17 @@ def test_a_broadcast_is_one_send_for_each_receiver_in_order() -> None:
 
 def test_each_send_of_a_broadcast_may_fail_separately() -> None:
     names = tuple(f"c{i}" for i in range(30))
-    of = world(Sender("s", names), *(Counter(n, answers=False) for n in names))
-    whole = run(of)
+    world = toy_world(Sender("s", names), *(Counter(n, answers=False) for n in names))
+    whole = run(world)
     assert {n: len(records(whole, n, Receive)) for n in names} == dict.fromkeys(names, 1)
-    some = run(of, drop=0.5, duplicate=0.5)
+    some = run(world, drop=0.5, duplicate=0.5)
     counts = {len(records(some, name, Receive)) for name in names}
     assert counts == {0, 1, 2}
 
 
 def test_messages_arrive_unchanged_with_their_sender() -> None:
-    of = world(Sender("s", ("c",), count=50), Sender("t", ("c",), count=50), Counter("c"))
-    outcome = run(of, drop=0.3, duplicate=0.3, delay=0.3)
+    world = toy_world(Sender("s", ("c",), count=50), Sender("t", ("c",), count=50), Counter("c"))
+    outcome = run(world, drop=0.3, duplicate=0.3, delay=0.3)
     sent = {(name, Ping(number)) for name in ("s", "t") for number in range(1, 51)}
     heard = [core(record.event) for record in records(outcome, "c", Receive)]
     assert len(heard) > 50

@@ -19,7 +19,7 @@ from quorate.workbench.sim.disk import SimDisk, _Log
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_budget import FaultBudget
 from quorate.workbench.sim.node import SimNode
-from support.workbench.sim.toys import Counter, Sender, crashes, pings, run, world
+from support.workbench.sim.toys import Counter, Sender, crashes, pings, run, toy_world
 
 # The bytes.
 
@@ -172,7 +172,7 @@ def test_without_checksums_a_flipped_bit_is_taken_for_data() -> None:
 
 # Nodes whose disks fail.
 
-COUNTED = world(Sender("s", ("c",), count=100, every_ms=10), Counter("c"), may_crash="c")
+COUNTED = toy_world(Sender("s", ("c",), count=100, every_ms=10), Counter("c"), may_crash="c")
 
 
 def _simulation(**knobs: Any) -> Simulation:

@@ -73,7 +73,7 @@ def test_fixed_settings_are_not_drawn() -> None:
 def test_drawn_settings_never_contradict_fixed_ones(
     protocol: str, settings: dict[str, Any]
 ) -> None:
-    task, of = Task(protocol=protocol, fault_settings=settings), build_world(protocol)
+    task, world = Task(protocol=protocol, fault_settings=settings), build_world(protocol)
     ((name, value),) = settings.items()
     for seed in range(100):
-        assert format_setting(getattr(task.faults(seed, of), name)) == value
+        assert format_setting(getattr(task.faults(seed, world), name)) == value

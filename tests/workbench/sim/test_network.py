@@ -10,11 +10,11 @@ from quorate.kernel import Process, Receive
 from quorate.workbench.sim import Faults
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.partitions import Shape
-from support.workbench.sim.toys import Clerk, Counter, Sender, pings, records, run, world
+from support.workbench.sim.toys import Clerk, Counter, Sender, pings, records, run, toy_world
 
-ONE_LINK = world(Sender("s", ("c",), count=50), Counter("c", answers=False))
+ONE_LINK = toy_world(Sender("s", ("c",), count=50), Counter("c", answers=False))
 SIX = tuple(f"c{i}" for i in range(1, 7))
-ALL_LINKS = world(
+ALL_LINKS = toy_world(
     *[Sender(f"s{i}", SIX, count=200, every_ms=10) for i in range(1, 4)],
     *[Counter(name, answers=False) for name in SIX],
 )
@@ -54,7 +54,7 @@ def test_with_a_duplication_of_100_percent_everything_arrives_twice() -> None:
 
 def test_a_message_to_oneself_is_never_lost_and_arrives_first() -> None:
     simulation = Simulation(
-        world(Sender("s", ("c",), count=3), Clerk("c")), 0, Faults(delay_us=(100, 100))
+        toy_world(Sender("s", ("c",), count=3), Clerk("c")), 0, Faults(delay_us=(100, 100))
     )
     simulation.start()
     simulation.run(1_000, 100)
@@ -65,18 +65,18 @@ def test_a_message_to_oneself_is_never_lost_and_arrives_first() -> None:
 
 
 def test_a_message_to_oneself_arrives_although_links_lose_everything() -> None:
-    outcome = run(world(Sender("s", ("s",)), Counter("c")), drop=1.0)
+    outcome = run(toy_world(Sender("s", ("s",)), Counter("c")), drop=1.0)
     assert pings(outcome, "s") == [1]
 
 
 def test_a_message_reaches_a_role_by_its_name() -> None:
     host = Process("n", (Counter("c", answers=False), Counter("d", answers=False)))
-    outcome = run(world(Sender("s", ("d",)), host))
+    outcome = run(toy_world(Sender("s", ("d",)), host))
     assert [record.event.role for record in records(outcome, "n", Receive)] == ["d"]
 
 
 def test_a_message_to_nobody_is_dropped() -> None:
-    assert run(world(Sender("s", ("nobody",)))).deliveries == 0
+    assert run(toy_world(Sender("s", ("nobody",)))).deliveries == 0
 
 
 def _heard(cut: frozenset[tuple[int, int]]) -> set[tuple[str, str]]:

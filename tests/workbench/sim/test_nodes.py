@@ -27,14 +27,16 @@ from support.workbench.sim.toys import (
     pings,
     records,
     run,
-    world,
+    toy_world,
 )
 
-COUNTED = world(Sender("s", ("c",), count=100, every_ms=10), Counter("c"), may_crash="c")
+COUNTED = toy_world(Sender("s", ("c",), count=100, every_ms=10), Counter("c"), may_crash="c")
 
 
-def _simulation(of: Any, seed: int = 0, **knobs: Any) -> Simulation:
-    simulation = Simulation(of, seed, Faults(**{"delay_us": (1_000, 1_000)} | knobs), tracing=True)
+def _simulation(world: Any, seed: int = 0, **knobs: Any) -> Simulation:
+    simulation = Simulation(
+        world, seed, Faults(**{"delay_us": (1_000, 1_000)} | knobs), tracing=True
+    )
     simulation.start()
     return simulation
 
@@ -43,7 +45,7 @@ def _simulation(of: Any, seed: int = 0, **knobs: Any) -> Simulation:
 
 
 def test_a_timer_expires_once_within_its_latest_range() -> None:
-    outcome = run(world(Alarms("a")))
+    outcome = run(toy_world(Alarms("a")))
     rang = {core(r.event).timer: r.at_us for r in records(outcome, "a", Timeout)}
     assert list(rang) == ["rings", "again"]
     assert 10_000 <= rang["rings"] <= 20_000
@@ -53,14 +55,14 @@ def test_a_timer_expires_once_within_its_latest_range() -> None:
 def test_a_choice_is_one_of_the_options_and_seeds_differ() -> None:
     picked = set()
     for seed in range(20):
-        trace = run(world(Chooser("c")), seed=seed).trace
+        trace = run(toy_world(Chooser("c")), seed=seed).trace
         assert trace is not None
         picked.add(core(trace.records[-1].event).value)
     assert picked == {"heads", "tails"}
 
 
 def _readings(**knobs: Any) -> list[int]:
-    simulation = _simulation(world(Clock("c")), **knobs)
+    simulation = _simulation(toy_world(Clock("c")), **knobs)
     simulation.run(5_000_000, 100)
     return [output.at_ms for _, output in simulation.monitor.global_state().emitted]
 
@@ -76,7 +78,7 @@ def test_a_clock_may_be_ahead() -> None:
 
 
 def test_a_drifting_clock_also_drives_the_timers_of_its_node() -> None:
-    simulation = _simulation(world(Clock("c")), drift_ppm=500_000)
+    simulation = _simulation(toy_world(Clock("c")), drift_ppm=500_000)
     simulation.run(5_000_000, 100)
     start, rang = (record.at_us for record in simulation.recorder.records)
     assert 999 <= simulation.nodes[0].clock_ms(rang) <= 1_000
@@ -87,19 +89,19 @@ def test_a_drifting_clock_also_drives_the_timers_of_its_node() -> None:
 
 
 def test_the_sends_of_a_step_wait_for_its_write() -> None:
-    outcome = run(world(Sender("s", ("c",)), Counter("c")), delay_us=(100, 100), disk_us=5_000)
+    outcome = run(toy_world(Sender("s", ("c",)), Counter("c")), delay_us=(100, 100), disk_us=5_000)
     asked, answered = records(outcome, "c", Receive)[0], records(outcome, "s", Receive)[0]
     assert (asked.at_us, answered.at_us) == (100, 100 + 5_000 + 100)
 
 
 def test_writes_are_done_one_after_the_other() -> None:
-    of = world(Sender("s", ("c",), count=3), Counter("c"))
-    outcome = run(of, delay_us=(100, 100), disk_us=5_000)
+    world = toy_world(Sender("s", ("c",), count=3), Counter("c"))
+    outcome = run(world, delay_us=(100, 100), disk_us=5_000)
     assert [r.at_us for r in records(outcome, "s", Receive)] == [5_200, 10_200, 15_200]
 
 
 def test_outputs_wait_for_the_disk_too() -> None:
-    simulation = _simulation(world(Sender("s", ("c",)), Counter("c")), disk_us=5_000)
+    simulation = _simulation(toy_world(Sender("s", ("c",)), Counter("c")), disk_us=5_000)
     simulation.run(5_999, 100)
     assert simulation.monitor.global_state().emitted == ()
     simulation.run(6_000, 100)
@@ -131,7 +133,7 @@ def test_a_crashed_node_receives_nothing_and_restarts_as_recovered() -> None:
 
 
 def test_timers_do_not_survive_a_crash() -> None:
-    simulation = _simulation(world(Sender("s", ("c",), count=9, every_ms=10), Counter("c")))
+    simulation = _simulation(toy_world(Sender("s", ("c",), count=9, every_ms=10), Counter("c")))
     simulation.run(35_000, 100)
     simulation.crash(simulation.nodes[0])
     simulation.run(44_000, 100)
@@ -146,7 +148,7 @@ def test_an_unforced_write_may_or_may_not_survive() -> None:
     kept = set()
     for seed in range(40):
         simulation = _simulation(
-            world(Sender("s", ("c",), count=3), Loose("c")), seed=seed, crash_rate=1e-9
+            toy_world(Sender("s", ("c",), count=3), Loose("c")), seed=seed, crash_rate=1e-9
         )
         simulation.run(2_000, 100)
         simulation.crash(simulation.nodes[1])
@@ -157,7 +159,7 @@ def test_an_unforced_write_may_or_may_not_survive() -> None:
 def test_forcing_a_later_write_forces_the_unforced_ones_before_it() -> None:
     for seed in range(10):
         simulation = _simulation(
-            world(Sender("s", ("c",), count=3), Counter("c")), seed=seed, crash_rate=1e-9
+            toy_world(Sender("s", ("c",), count=3), Counter("c")), seed=seed, crash_rate=1e-9
         )
         simulation.run(2_000, 100)
         simulation.crash(simulation.nodes[1])
@@ -168,7 +170,7 @@ def test_a_crash_may_lose_an_unfinished_write_and_its_messages() -> None:
     kept = set()
     for seed in range(40):
         simulation = _simulation(
-            world(Sender("s", ("c",), count=3), Counter("c")), seed=seed, disk_us=10_000
+            toy_world(Sender("s", ("c",), count=3), Counter("c")), seed=seed, disk_us=10_000
         )
         simulation.run(15_000, 100)  # the first write is done, and the second is in progress
         simulation.crash(simulation.nodes[1])
@@ -181,10 +183,10 @@ def test_a_crash_may_lose_an_unfinished_write_and_its_messages() -> None:
 
 def test_a_crash_within_a_broadcast_lets_some_of_the_sends_leave() -> None:
     names = tuple(f"c{i}" for i in range(1, 6))
-    of = world(Sender("s", names, every_ms=100), *map(Counter, names), may_crash="s")
+    world = toy_world(Sender("s", names, every_ms=100), *map(Counter, names), may_crash="s")
     counts = set()
     for seed in range(40):
-        simulation = _simulation(of, seed=seed, crash_rate=1e-9)
+        simulation = _simulation(world, seed=seed, crash_rate=1e-9)
         simulation.nodes[0].crash_pending = True
         simulation.run(110_000, 100)
         crash = crashes(simulation.recorder.records)[0]
@@ -196,10 +198,10 @@ def test_a_crash_within_a_broadcast_lets_some_of_the_sends_leave() -> None:
 
 
 def test_a_crash_within_a_step_comes_before_its_write_is_done_or_within_its_broadcast() -> None:
-    of = world(Sender("s", ("c",)), Counter("c"), may_crash="c")
+    world = toy_world(Sender("s", ("c",)), Counter("c"), may_crash="c")
     seen = set()
     for seed in range(40):
-        simulation = _simulation(of, seed=seed, crash_rate=1e-9, disk_us=10_000)
+        simulation = _simulation(world, seed=seed, crash_rate=1e-9, disk_us=10_000)
         simulation.nodes[1].crash_pending = True
         simulation.run(10_999, 100)
         sooner = len(crashes(simulation.recorder.records))
@@ -227,7 +229,7 @@ def test_only_crashable_nodes_crash_and_pause() -> None:
 
 
 def test_a_paused_node_handles_nothing_and_then_everything_in_order() -> None:
-    simulation = _simulation(world(Sender("s", ("c",), count=9, every_ms=10), Clerk("c")))
+    simulation = _simulation(toy_world(Sender("s", ("c",), count=9, every_ms=10), Clerk("c")))
     simulation.run(35_000, 1_000)
     clerk = simulation.nodes[1]
     clerk.awake = False
@@ -238,7 +240,7 @@ def test_a_paused_node_handles_nothing_and_then_everything_in_order() -> None:
 
 
 def test_a_paused_node_sends_nothing_although_its_write_is_done() -> None:
-    simulation = _simulation(world(Sender("s", ("c",)), Counter("c")), disk_us=5_000)
+    simulation = _simulation(toy_world(Sender("s", ("c",)), Counter("c")), disk_us=5_000)
     simulation.run(2_000, 100)
     simulation.nodes[1].awake = False
     simulation.run(50_000, 100)
@@ -249,9 +251,9 @@ def test_a_paused_node_sends_nothing_although_its_write_is_done() -> None:
 
 
 def test_a_crash_after_a_pause_keeps_messages_in_order() -> None:
-    of = world(Sender("s", ("c",)), Greeter("c"), may_crash="c")
+    world = toy_world(Sender("s", ("c",)), Greeter("c"), may_crash="c")
     for seed in range(10):
-        simulation = _simulation(of, seed=seed, crash_rate=1e-9, disk_us=5_000)
+        simulation = _simulation(world, seed=seed, crash_rate=1e-9, disk_us=5_000)
         simulation.nodes[1].awake = False
         simulation.run(50_000, 100)
         simulation.nodes[1].crash_pending = True
@@ -270,8 +272,8 @@ def test_pauses_lose_nothing() -> None:
 
 
 def test_healing_restarts_all_nodes_and_repairs_links() -> None:
-    of = world(Sender("s", ("c", "d"), count=99, every_ms=10), Counter("c"), Counter("d"))
-    simulation = _simulation(of, drop=1.0, down_ms=(60_000, 60_000))
+    world = toy_world(Sender("s", ("c", "d"), count=99, every_ms=10), Counter("c"), Counter("d"))
+    simulation = _simulation(world, drop=1.0, down_ms=(60_000, 60_000))
     simulation.cut = frozenset({(0, 1), (0, 2)})
     simulation.run(205_000, 1_000)
     simulation.crash(simulation.nodes[1])
@@ -286,7 +288,7 @@ def test_healing_restarts_all_nodes_and_repairs_links() -> None:
 
 
 def test_an_error_in_a_handler_is_a_violation_that_names_the_node() -> None:
-    outcome = run(world(Sender("s", ("c",)), Clumsy("c")))
+    outcome = run(toy_world(Sender("s", ("c",)), Clumsy("c")))
     assert outcome.violated == "no step fails (c: KeyError: 1)"
     assert outcome.trace is not None
     assert outcome.trace.records[-1].line.startswith("c raised KeyError(1) in toys.py, line ")
@@ -294,11 +296,11 @@ def test_an_error_in_a_handler_is_a_violation_that_names_the_node() -> None:
 
 @pytest.mark.parametrize("disk_us", [0, 100])
 def test_a_node_that_sends_to_itself_endlessly_is_a_violation(disk_us: int) -> None:
-    outcome = run(world(Echo("e")), disk_us=disk_us)
+    outcome = run(toy_world(Echo("e")), disk_us=disk_us)
     assert outcome.violated == "no step fails (e: ProtocolBug: it sends to itself without end)"
 
 
 def test_a_run_with_an_endless_loop_ends_at_the_step_limit() -> None:
-    talks = world(Echo("e"))
+    talks = toy_world(Echo("e"))
     outcome = simulate(talks, seed=0, faults=Faults(crash_points=1), steps_max=300)
     assert (outcome.verdict, outcome.steps) == ("unknown", 300)

@@ -42,14 +42,14 @@ from support.workbench.sim.toys import (
     Sender,
     crashes,
     run,
-    world,
+    toy_world,
 )
 
-COUNTED = world(Sender("s", ("c",), count=40, every_ms=10), Counter("c"), may_crash="c")
+COUNTED = toy_world(Sender("s", ("c",), count=40, every_ms=10), Counter("c"), may_crash="c")
 
 
-def _traced(of: World, seed: int, faults: Faults) -> Trace:
-    trace = simulate(of, seed=seed, faults=faults, header=HEADER).trace
+def _traced(world: World, seed: int, faults: Faults) -> Trace:
+    trace = simulate(world, seed=seed, faults=faults, header=HEADER).trace
     assert trace is not None
     return trace
 
@@ -63,12 +63,12 @@ def _traced(of: World, seed: int, faults: Faults) -> Trace:
 def test_a_trace_replays_the_same_with_any_faults(
     protocol: str, name: str, settings: dict[str, object]
 ) -> None:
-    of = build_world(protocol, name, settings)
+    world = build_world(protocol, name, settings)
     kinds = set()
     for seed in range(40):
         faults = Faults.swarm(seed, unsafe_ms=3_000, crash_rate=3, disk_us=50_000 * (seed % 2))
-        trace = _traced(of, seed, faults)
-        outcome = replay(of, trace)
+        trace = _traced(world, seed, faults)
+        outcome = replay(world, trace)
         assert (outcome.verdict, outcome.difference) == ("holds", None)
         assert outcome.lines == tuple(record.line for record in trace.records)
         for crash in crashes(trace.records):
@@ -77,12 +77,12 @@ def test_a_trace_replays_the_same_with_any_faults(
 
 
 def test_a_trace_replays_the_same_after_writing_and_reading(tmp_path: Path) -> None:
-    of = build_world("paxos", "colocated")
-    trace = _traced(of, 3, Faults.swarm(3))
+    world = build_world("paxos", "colocated")
+    trace = _traced(world, 3, Faults.swarm(3))
     trace.write(tmp_path / "trace")
-    again = read_trace(tmp_path / "trace", messages_of(of.processes))
+    again = read_trace(tmp_path / "trace", messages_of(world.processes))
     assert again.hash() == trace.hash()
-    assert replay(of, again).verdict == "holds"
+    assert replay(world, again).verdict == "holds"
 
 
 class Coin(Actor):
@@ -94,11 +94,11 @@ class Coin(Actor):
 
 
 def test_a_boolean_choice_can_be_read_back(tmp_path: Path) -> None:
-    of = world(Coin("c"))
+    world = toy_world(Coin("c"))
     for seed in range(4):
-        trace = _traced(of, seed, Faults())
+        trace = _traced(world, seed, Faults())
         trace.write(tmp_path / "trace")
-        assert replay(of, read_trace(tmp_path / "trace", ())).difference is None
+        assert replay(world, read_trace(tmp_path / "trace", ())).difference is None
 
 
 def test_a_seed_that_kills_a_mutant_replays_to_the_same_violation() -> None:
@@ -110,12 +110,12 @@ def test_a_seed_that_kills_a_mutant_replays_to_the_same_violation() -> None:
 
 
 def test_a_violation_of_eventually_replays() -> None:
-    of = world(
+    world = toy_world(
         Sender("s", ("c",)),
         Counter("c"),
         properties=(eventually("two", lambda state: Got(2) in dict(state.emitted).values()),),
     )
-    outcome = replay(of, _traced(of, 0, Faults(unsafe_ms=10, heal_ms=10)))
+    outcome = replay(world, _traced(world, 0, Faults(unsafe_ms=10, heal_ms=10)))
     assert (outcome.violated, outcome.difference) == ("two", None)
 
 
@@ -130,33 +130,33 @@ def test_a_trace_of_the_checker_replays_here() -> None:
 
 
 def test_an_error_in_a_handler_replays() -> None:
-    of = world(Sender("s", ("c",)), Clumsy("c"))
-    outcome = replay(of, _traced(of, 0, Faults()))
+    world = toy_world(Sender("s", ("c",)), Clumsy("c"))
+    outcome = replay(world, _traced(world, 0, Faults()))
     assert outcome.violated == "no step fails (c: KeyError: 1)"
     assert outcome.difference is None
 
 
 def test_the_readings_of_a_clock_are_part_of_the_trace() -> None:
-    of = world(Clock("c"))
-    trace = _traced(of, 0, Faults(skew_ms=5_000, drift_ppm=1_000))
-    assert replay(of, trace).verdict == "holds"
+    world = toy_world(Clock("c"))
+    trace = _traced(world, 0, Faults(skew_ms=5_000, drift_ppm=1_000))
+    assert replay(world, trace).verdict == "holds"
     bare = msgspec.structs.replace(trace.records[0], event=Start())
-    difference = replay(of, Trace(HEADER, (bare,))).difference
+    difference = replay(world, Trace(HEADER, (bare,))).difference
     assert str(difference).startswith("record 1, c: ")
     assert "Timed" in str(difference)
 
 
 def test_outputs_lost_in_a_crash_are_not_judged() -> None:
     silent = always("silence", lambda state: not state.emitted)
-    of = world(Sender("s", ("c",)), Counter("c"), properties=(silent,), may_crash="c")
+    world = toy_world(Sender("s", ("c",)), Counter("c"), properties=(silent,), may_crash="c")
     knobs = {"delay_us": (10, 10), "disk_us": 50_000, "crash_rate": 40.0, "mid_step": 0.0}
     found = 0
     for seed in range(10):
-        trace = run(of, seed=seed, unsafe_ms=60, heal_ms=0, **knobs).trace
+        trace = run(world, seed=seed, unsafe_ms=60, heal_ms=0, **knobs).trace
         assert trace is not None
         if trace.header.violated is None and any(c.unheard for c in crashes(trace.records)):
             found += 1
-            assert replay(of, trace).verdict == "holds"
+            assert replay(world, trace).verdict == "holds"
     assert found > 3
 
 
@@ -216,12 +216,12 @@ def test_a_trace_that_claims_a_violation_must_show_it() -> None:
 
 
 def test_a_crash_takes_back_unforced_writes_as_recorded() -> None:
-    of = world(Sender("s", ("c",), count=3), Loose("c"), may_crash="c")
-    trace = _traced(of, 0, Faults())
+    world = toy_world(Sender("s", ("c",), count=3), Loose("c"), may_crash="c")
+    trace = _traced(world, 0, Faults())
     for forgets in range(4):
         records = [*trace.records, Record(0, "c", Crash(forgets=forgets), digest(()))]
         records.append(Record(0, "c", Start(recovered=True), digest(())))
-        assert replay(of, Trace(HEADER, tuple(records))).verdict == "holds"
+        assert replay(world, Trace(HEADER, tuple(records))).verdict == "holds"
 
 
 class Volley(Actor):
@@ -240,7 +240,7 @@ class Volley(Actor):
 
 @pytest.mark.parametrize(("most", "rests"), [(20, True), (1_000_000, False)])
 def test_a_finite_exchange_of_messages_counts_as_rest(most: int, rests: bool) -> None:
-    execution = Execution(world(Volley("a", "b", most), Volley("b", "a", most)))
+    execution = Execution(toy_world(Volley("a", "b", most), Volley("b", "a", most)))
     for node in ("a", "b"):
         execution.happen(node, Start())
     assert execution.at_rest() is rests
@@ -248,7 +248,7 @@ def test_a_finite_exchange_of_messages_counts_as_rest(most: int, rests: bool) ->
 
 @pytest.mark.parametrize(("receiver", "why"), [(Counter("c"), " 1 "), (Clumsy("c"), "KeyError")])
 def test_an_impossible_crash_does_not_change_its_node(receiver: Actor, why: str) -> None:
-    execution = Execution(world(Sender("s", ("c",)), receiver, may_crash="c"))
+    execution = Execution(toy_world(Sender("s", ("c",)), receiver, may_crash="c"))
     for node in "sc":
         execution.happen(node, Start())
     before = execution.state()

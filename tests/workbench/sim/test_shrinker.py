@@ -38,7 +38,17 @@ from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.fault_summary import faults_in
 from quorate.workbench.sim.shrinker import Shrunk, shrink, shrink_in
 from quorate.workbench.sim.trace_executor import Execution
-from support.workbench.sim.toys import HEADER, Clumsy, Counter, Got, Ping, Pong, Sender, run, world
+from support.workbench.sim.toys import (
+    HEADER,
+    Clumsy,
+    Counter,
+    Got,
+    Ping,
+    Pong,
+    Sender,
+    run,
+    toy_world,
+)
 
 
 class Token(Message, frozen=True):
@@ -86,24 +96,24 @@ def seen(hops: int) -> Property:
     ))  # fmt: skip
 
 
-def traced(of: World, seed: int, faults: Faults) -> Trace:
-    trace = simulate(of, seed=seed, faults=faults, header=HEADER).trace
+def traced(world: World, seed: int, faults: Faults) -> Trace:
+    trace = simulate(world, seed=seed, faults=faults, header=HEADER).trace
     assert trace is not None
     return trace
 
 
-def small(of: World, trace: Trace) -> Shrunk:
-    shrunk = shrink_in(lambda changed: of, trace)
-    again = replay(of, shrunk.trace)
+def small(world: World, trace: Trace) -> Shrunk:
+    shrunk = shrink_in(lambda changed: world, trace)
+    again = replay(world, shrunk.trace)
     assert (again.violated, again.difference) == (trace.header.violated, None)
     return shrunk
 
 
 def test_a_shrunk_trace_has_only_the_chain_of_causes() -> None:
     # Hop number 5 needs one timer, five arrivals, and the starts of three nodes.
-    of = ring(3, seen(5))
-    trace = traced(of, 3, Faults.swarm(3, unsafe_ms=2_000, drop=0.2, topology="full"))
-    shrunk = small(of, trace)
+    world = ring(3, seen(5))
+    trace = traced(world, 3, Faults.swarm(3, unsafe_ms=2_000, drop=0.2, topology="full"))
+    shrunk = small(world, trace)
     assert shrunk.before == len(trace.records) > 12
     assert shrunk.after == len(shrunk.trace.records) == 1 + 5 + 3
     assert shrunk.is_minimal
@@ -127,19 +137,19 @@ def test_an_interruption_keeps_the_smallest_trace_so_far() -> None:
         if runs > 2:  # it has replayed the whole trace
             raise KeyboardInterrupt
 
-    of = ring(3, seen(5))
-    trace = traced(of, 3, Faults.swarm(3, unsafe_ms=2_000, drop=0.2, topology="full"))
-    shrunk = shrink_in(lambda changed: of, trace, progress=interrupt)
+    world = ring(3, seen(5))
+    trace = traced(world, 3, Faults.swarm(3, unsafe_ms=2_000, drop=0.2, topology="full"))
+    shrunk = shrink_in(lambda changed: world, trace, progress=interrupt)
     assert 1 + 5 + 3 < shrunk.after < shrunk.before
     assert not shrunk.is_minimal
-    assert replay(of, shrunk.trace).violated == trace.header.violated
+    assert replay(world, shrunk.trace).violated == trace.header.violated
 
 
 def test_only_necessary_crashes_remain() -> None:
     def twice(state: GlobalState) -> bool:
         return sum(actor.heard == 1 and actor.kept > 1 for actor in state.roles(Counter)) == 0
 
-    of = world(
+    world = toy_world(
         Sender("s", ("c", "d"), count=30, every_ms=20),
         Counter("c", answers=False),
         Counter("d", answers=False),
@@ -147,9 +157,9 @@ def test_only_necessary_crashes_remain() -> None:
         may_crash="c d",
     )
     faults = Faults(crash_rate=30, down_ms=(1, 5), disk_us=1_000, mid_step=0.7, unsafe_ms=600)
-    trace = traced(of, 1, faults)
+    trace = traced(world, 1, faults)
     assert sum(isinstance(record.event, Crash) for record in trace.records) > 1
-    shrunk = small(of, trace)
+    shrunk = small(world, trace)
     events = [record.event for record in shrunk.trace.records]
     assert events.count(Crash()) == sum(isinstance(event, Crash) for event in events) == 1
     # Three starts, the timer, an arrival, the crash, a restart, and an arrival again (the same).
@@ -157,15 +167,15 @@ def test_only_necessary_crashes_remain() -> None:
 
 
 def test_errors_with_different_messages_are_the_same_failure() -> None:
-    of = world(Sender("s", ("c",), count=9), Counter("d"), Clumsy("c"))
-    trace = traced(of, 0, Faults(delay_us=(1, 5_000)))
-    shrunk = small_error(of, trace)
+    world = toy_world(Sender("s", ("c",), count=9), Counter("d"), Clumsy("c"))
+    trace = traced(world, 0, Faults(delay_us=(1, 5_000)))
+    shrunk = small_error(world, trace)
     assert shrunk.after == 3
 
 
-def small_error(of: World, trace: Trace) -> Shrunk:
-    shrunk = shrink_in(lambda changed: of, trace)
-    again = replay(of, shrunk.trace)
+def small_error(world: World, trace: Trace) -> Shrunk:
+    shrunk = shrink_in(lambda changed: world, trace)
+    again = replay(world, shrunk.trace)
     assert again.difference is None
     assert (again.violated or "").startswith("no step fails (c: KeyError")
     return shrunk
@@ -173,15 +183,17 @@ def small_error(of: World, trace: Trace) -> Shrunk:
 
 def test_at_rest_no_message_can_change_anything() -> None:
     odd = at_rest("odd pings are missing", lambda state: len(list(state.outputs(Got))) != 4)
-    of = world(Sender("s", ("c",), count=2), Counter("c"), Counter("idle"), properties=(odd,))
-    trace = traced(of, 0, Faults())
+    world = toy_world(
+        Sender("s", ("c",), count=2), Counter("c"), Counter("idle"), properties=(odd,)
+    )
+    trace = traced(world, 0, Faults())
     assert trace.header.violated == odd.name
-    shrunk = small(of, trace)
+    shrunk = small(world, trace)
     # No arrival can be removed, because no message is in transit at rest. A node that never starts
     # is not at rest.
     assert shrunk.after == len(trace.records)
     cut = msgspec.structs.replace(trace, records=trace.records[:-1])
-    assert replay(of, cut).difference is not None
+    assert replay(world, cut).difference is not None
 
 
 class Strict(Counter):
@@ -194,9 +206,9 @@ class Strict(Counter):
 
 def test_a_node_that_could_still_fail_is_not_at_rest() -> None:
     one = at_rest("one ping", lambda state: len(list(state.outputs(Got))) < 2)
-    of = world(Sender("s", ("c",), count=2), Strict("c", answers=False), properties=(one,))
-    trace = traced(of, 0, Faults(delay_us=(1_000, 1_000)))
-    assert small(of, trace).after == len(trace.records)
+    world = toy_world(Sender("s", ("c",), count=2), Strict("c", answers=False), properties=(one,))
+    trace = traced(world, 0, Faults(delay_us=(1_000, 1_000)))
+    assert small(world, trace).after == len(trace.records)
 
 
 class Requester(Actor):
@@ -233,26 +245,26 @@ ANSWERED = eventually("answered", lambda state: any(True for _ in state.outputs(
 
 @pytest.mark.slow
 def test_a_shrunk_liveness_violation_ends_in_a_loop() -> None:
-    of = World(processes=(Requester("a", "b"), AnswersOnce("b")), properties=(ANSWERED,))
+    world = World(processes=(Requester("a", "b"), AnswersOnce("b")), properties=(ANSWERED,))
     seed = next(
         seed
         for seed in range(100)
-        if simulate(of, seed=seed, faults=Faults(drop=0.5, heal_ms=500)).violated
+        if simulate(world, seed=seed, faults=Faults(drop=0.5, heal_ms=500)).violated
     )
-    trace = traced(of, seed, Faults(drop=0.5, heal_ms=500))
-    shrunk = small(of, trace)
+    trace = traced(world, seed, Faults(drop=0.5, heal_ms=500))
+    shrunk = small(world, trace)
     # Both start, the timer runs out, the question arrives, but the answer does not. Then the timer
     # and the question come again without effect, and this may repeat forever.
     assert (shrunk.after, len(shrunk.trace.records)) == (4, 6)
-    assert faults_in(of, shrunk.trace) == ("no message gets from b to a",)
+    assert faults_in(world, shrunk.trace) == ("no message gets from b to a",)
 
 
 def test_a_property_that_only_held_late_is_not_shrunk() -> None:
-    of = World(processes=(Requester("a", "b"), AnswersOnce("b")), properties=(ANSWERED,))
-    trace = traced(of, 0, Faults(delay_us=(3_000_000, 3_000_000), unsafe_ms=5, heal_ms=1))
+    world = World(processes=(Requester("a", "b"), AnswersOnce("b")), properties=(ANSWERED,))
+    trace = traced(world, 0, Faults(delay_us=(3_000_000, 3_000_000), unsafe_ms=5, heal_ms=1))
     assert trace.header.violated == ANSWERED.name
     with pytest.raises(UsageError, match="answered"):
-        shrink_in(lambda changed: of, trace)
+        shrink_in(lambda changed: world, trace)
 
 
 def test_only_relevant_faults_are_reported() -> None:
@@ -260,7 +272,7 @@ def test_only_relevant_faults_are_reported() -> None:
     def first(state: GlobalState) -> bool:
         return [output.number for node, output in state.outputs(Got) if node == "c"] != [2, 1, 4]
 
-    of = world(
+    world = toy_world(
         Sender("s", ("c", "idle"), count=4, every_ms=10),
         Counter("c", answers=False),
         Counter("idle", answers=False),
@@ -268,10 +280,12 @@ def test_only_relevant_faults_are_reported() -> None:
     )
     faults = Faults(drop=0.2, delay_us=(1, 50_000))
     seed = next(
-        seed for seed in range(5_000) if simulate(of, seed=seed, faults=faults).violated == "order"
+        seed
+        for seed in range(5_000)
+        if simulate(world, seed=seed, faults=faults).violated == "order"
     )
-    trace = small(of, traced(of, seed, faults)).trace
-    lines = faults_in(of, trace)
+    trace = small(world, traced(world, seed, faults)).trace
+    lines = faults_in(world, trace)
     assert sorted(line.partition(": ")[2] for line in lines) == [
         "Ping from s to c is late: it arrives at step 8",  # after two starts, four timers, ping 2
         "Ping from s to c is lost",
@@ -291,27 +305,27 @@ def test_losses_matter_to_nodes_with_clocks_too() -> None:
         return [output.number for _, output in state.outputs(Got)][:1] != [2]
 
     late = Sender("s", ("c",), count=2, every_ms=10)
-    of = world(late, Dated("c"), properties=(always("first", begins),))
+    world = toy_world(late, Dated("c"), properties=(always("first", begins),))
     faults = Faults(drop=0.5)
-    seed = next(s for s in range(100) if simulate(of, seed=s, faults=faults).violated)
-    lines = faults_in(of, small(of, traced(of, seed, faults)).trace)
+    seed = next(s for s in range(100) if simulate(world, seed=s, faults=faults).violated)
+    lines = faults_in(world, small(world, traced(world, seed, faults)).trace)
     assert [line.partition(": ")[2] for line in lines] == ["Ping from s to c is lost"]
 
 
 def test_the_reason_is_given_if_a_trace_cannot_be_shrunk() -> None:
-    of = world(Sender("s", ("c",)), Counter("c"))
-    trace = run(of).trace
+    world = toy_world(Sender("s", ("c",)), Counter("c"))
+    trace = run(world).trace
     assert trace is not None
     with pytest.raises(UsageError, match="property"):
-        shrink_in(lambda changed: of, trace)
+        shrink_in(lambda changed: world, trace)
     named = msgspec.structs.replace(trace.header, violated="links never wait for each other (x)")
     with pytest.raises(UsageError, match="deadlock"):
-        shrink_in(lambda changed: of, Trace(named, trace.records))
+        shrink_in(lambda changed: world, Trace(named, trace.records))
     other = msgspec.structs.replace(trace.header, violated="something else")
     with pytest.raises(UsageError, match="something else"):
-        shrink_in(lambda changed: of, Trace(other, trace.records))
+        shrink_in(lambda changed: world, Trace(other, trace.records))
     with pytest.raises(UsageError, match="replay"):
-        shrink_in(lambda changed: of, Trace(other, trace.records[1:]))
+        shrink_in(lambda changed: world, Trace(other, trace.records[1:]))
 
 
 def test_a_limit_on_steps_ends_the_search_with_a_failing_trace() -> None:
@@ -360,7 +374,9 @@ def test_a_crash_within_a_step_can_still_lose_its_write_after_shrinking() -> Non
     none_left = always(
         "something is left", lambda state: all(note.kept for _, note in state.outputs(Note))
     )
-    built = world(Sender("s", ("f",), 1), Forgetful("f"), properties=(none_left,), may_crash="f")
+    built = toy_world(
+        Sender("s", ("f",), 1), Forgetful("f"), properties=(none_left,), may_crash="f"
+    )
     knobs = {"crash_points": 1, "crash_within": 2, "mid_step": 1.0}
     traces = [run(built, seed, **knobs).trace for seed in range(60)]
     cut = [
@@ -395,21 +411,21 @@ class Once(Actor):
 
 def test_a_crash_that_suppresses_an_output_remains() -> None:
     said = eventually("said", lambda state: any(state.outputs(Note)))
-    of = world(Once("a"), properties=(said,), may_crash="a")
+    world = toy_world(Once("a"), properties=(said,), may_crash="a")
     for seed in range(200):
-        run_of = run(of, seed, crash_rate=20, disk_us=50_000, mid_step=0)
+        run_of = run(world, seed, crash_rate=20, disk_us=50_000, mid_step=0)
         if run_of.trace is not None and run_of.violated:
             break
     assert run_of.trace is not None
-    events = [record.event for record in small(of, run_of.trace).trace.records]
+    events = [record.event for record in small(world, run_of.trace).trace.records]
     assert any(isinstance(event, Crash) for event in events)
 
 
-def scripted(of: World, *steps: tuple[NodeId, TraceEvent]) -> Trace:
+def scripted(world: World, *steps: tuple[NodeId, TraceEvent]) -> Trace:
     """A trace of these steps, which violates the world's only property."""
-    execution = Execution(of)
+    execution = Execution(world)
     records = tuple(execution.happen(*step).record(at, None) for at, step in enumerate(steps))
-    return Trace(msgspec.structs.replace(HEADER, violated=of.properties[0].name), records)
+    return Trace(msgspec.structs.replace(HEADER, violated=world.properties[0].name), records)
 
 
 class Announcer(Actor):
@@ -440,9 +456,11 @@ class Announcer(Actor):
     ids=["the step matters", "both matter"],
 )
 def test_a_step_is_not_hidden_in_a_crash(holds: Any, events: list[TraceEvent]) -> None:
-    of = world(Announcer("a"), properties=(always("quiet", holds),), may_crash="a")
-    trace = scripted(of, ("a", Start()), ("a", Crash(Timeout("announce"), 1)), ("a", Start(True)))
-    assert [record.event for record in small(of, trace).trace.records] == events
+    world = toy_world(Announcer("a"), properties=(always("quiet", holds),), may_crash="a")
+    trace = scripted(
+        world, ("a", Start()), ("a", Crash(Timeout("announce"), 1)), ("a", Start(True))
+    )
+    assert [record.event for record in small(world, trace).trace.records] == events
 
 
 class Twice(Actor):
@@ -461,16 +479,16 @@ BOTH_SENT = (("c", Start()), ("s", Start()), ("s", Timeout("second")))
 
 def test_a_needless_delay_is_not_blamed() -> None:
     few = always("few", lambda state: len(state.outputs(Got)) < 2)
-    of = world(Twice("s"), Counter("c", answers=False), properties=(few,))
-    trace = scripted(of, *BOTH_SENT, ("c", Receive("s", Ping(2))), ("c", Receive("s", Ping(1))))
-    assert len(faults_in(of, trace)) == 1
-    assert faults_in(of, small(of, trace).trace) == ()
+    world = toy_world(Twice("s"), Counter("c", answers=False), properties=(few,))
+    trace = scripted(world, *BOTH_SENT, ("c", Receive("s", Ping(2))), ("c", Receive("s", Ping(1))))
+    assert len(faults_in(world, trace)) == 1
+    assert faults_in(world, small(world, trace).trace) == ()
 
 
 def test_a_needless_loss_is_not_blamed_for_a_lack_of_progress() -> None:
     silence = eventually("silence", lambda state: not state.outputs(Got))
-    of = world(Twice("s"), Counter("c", answers=False), properties=(silence,))
-    trace = scripted(of, *BOTH_SENT, ("c", Receive("s", Ping(2))))
-    assert len(faults_in(of, trace)) == 1
-    shrunk = small(of, trace).trace
+    world = toy_world(Twice("s"), Counter("c", answers=False), properties=(silence,))
+    trace = scripted(world, *BOTH_SENT, ("c", Receive("s", Ping(2))))
+    assert len(faults_in(world, trace)) == 1
+    shrunk = small(world, trace).trace
     assert Receive("s", Ping(1)) in [record.event for record in shrunk.records]

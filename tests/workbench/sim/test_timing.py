@@ -11,10 +11,10 @@ from quorate.workbench.sim import Faults, SimulationResult, simulate
 from quorate.workbench.sim.campaigns import Task, campaign
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_options import Timing
-from support.workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, world
+from support.workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, toy_world
 
 BOUND_US = 2_000
-STEADY = world(Sender("s", ("c",), count=2_000, every_ms=1), Counter("c", answers=False))
+STEADY = toy_world(Sender("s", ("c",), count=2_000, every_ms=1), Counter("c", answers=False))
 LONG = {"unsafe_ms": 60_000}
 
 
@@ -84,9 +84,9 @@ class Watcher(Actor):
 
 
 def _suspects(timing: str, stops: bool = False, **knobs: Any) -> bool:
-    of = world(Watcher("w", "c", patience_ms=5), Counter("c"), may_crash="c")
+    world = toy_world(Watcher("w", "c", patience_ms=5), Counter("c"), may_crash="c")
     faults = Faults().with_settings({"timing": timing, "delay_us": (500, BOUND_US), **knobs})
-    simulation = Simulation(of, 0, faults)
+    simulation = Simulation(world, 0, faults)
     simulation.start()
     simulation.run(5_000_000, 100_000)
     if stops:
@@ -139,7 +139,7 @@ class Marcher(Timed):
 
 
 NAMES = ("a", "b", "c")
-MARCH = world(*[Marcher(n, tuple(m for m in NAMES if m != n), round_ms=10) for n in NAMES])
+MARCH = toy_world(*[Marcher(n, tuple(m for m in NAMES if m != n), round_ms=10) for n in NAMES])
 
 
 def _in_step(outcome: SimulationResult) -> bool:
@@ -177,18 +177,18 @@ def _knobs(timing: str, **knobs: Any) -> dict[str, Any]:
 
 
 def test_a_slow_node_handles_everything_late() -> None:
-    of = world(Sender("s", ("c",), count=50, every_ms=10), Counter("c"), may_crash="c")
-    prompt = run(of, delay_us=(100, 100))
-    slow = run(of, delay_us=(100, 100), slow_nodes=1, lag_us=(7_000, 7_000))
+    world = toy_world(Sender("s", ("c",), count=50, every_ms=10), Counter("c"), may_crash="c")
+    prompt = run(world, delay_us=(100, 100))
+    slow = run(world, delay_us=(100, 100), slow_nodes=1, lag_us=(7_000, 7_000))
     first, second = records(prompt, "c", Receive), records(slow, "c", Receive)
     assert [r.event for r in first] == [r.event for r in second]
     assert {b.at_us - a.at_us for a, b in zip(first, second, strict=True)} == {7_000}
 
 
 def test_only_the_allowed_number_of_crashable_nodes_is_slow() -> None:
-    of = world(*map(Counter, "abcdef"), may_crash="a b c d")
+    world = toy_world(*map(Counter, "abcdef"), may_crash="a b c d")
     for count in (0, 2, 4, 6):
-        simulation = Simulation(of, 0, Faults(slow_nodes=count))
+        simulation = Simulation(world, 0, Faults(slow_nodes=count))
         late = [node.me for node in simulation.nodes if node.lag_us]
         assert len(late) == min(count, 4)
         assert set(late) <= set("abcd")

@@ -15,7 +15,7 @@ from quorate.workbench.sim.fault_options import WhenFull
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.partitions import split
 from quorate.workbench.sim.topology import GRAPHS, is_topology, neighbours, routes
-from support.workbench.sim.toys import Counter, Got, Sender, pings, records, run, world
+from support.workbench.sim.toys import Counter, Got, Sender, pings, records, run, toy_world
 
 EIGHT = tuple("abcdefgh")
 
@@ -86,9 +86,9 @@ def test_a_list_of_links_may_have_spaces_and_names_with_hyphens() -> None:
     ],
 )
 def test_an_invalid_graph_is_rejected(topology: str, names: str, text: str) -> None:
-    of = world(*map(Counter, names))
+    world = toy_world(*map(Counter, names))
     with pytest.raises(UsageError, match=text):
-        Simulation(of, 0, Faults(topology=topology))
+        Simulation(world, 0, Faults(topology=topology))
 
 
 @pytest.mark.parametrize(
@@ -114,15 +114,19 @@ def test_a_message_takes_one_delay_for_each_link(name: str, buffer: int) -> None
         processes = [Sender("a", (target,)), *(Counter(n, answers=False) for n in EIGHT[1:])]
         if name == "full" and buffer:
             return
-        outcome = run(world(*processes), delay_us=(1_000, 1_000), topology=name, link_buffer=buffer)
+        outcome = run(
+            toy_world(*processes), delay_us=(1_000, 1_000), topology=name, link_buffer=buffer
+        )
         (arrival,) = records(outcome, target, Receive)
         assert arrival.at_us == 1_000 * DISTANCE[name](0, EIGHT.index(target))
         assert outcome.deliveries == 1
 
 
 def _line(**knobs: Any) -> Simulation:
-    of = world(Sender("a", ("c",), count=9, every_ms=10), Counter("b"), Counter("c", answers=False))
-    simulation = Simulation(of, 0, Faults(delay_us=(100, 100), topology="line", **knobs))
+    world = toy_world(
+        Sender("a", ("c",), count=9, every_ms=10), Counter("b"), Counter("c", answers=False)
+    )
+    simulation = Simulation(world, 0, Faults(delay_us=(100, 100), topology="line", **knobs))
     simulation.start()
     return simulation
 
@@ -153,7 +157,7 @@ def _two_on(count: int, names: tuple[str, ...] = FIVE, circle: bool = True) -> W
     """Each node sends to the second next one. On a ring of five, the route is clockwise."""
     ends = range(len(names) if circle else len(names) - 2)
     far = {names[i]: names[(i + 2) % len(names)] for i in ends}
-    return world(*(Sender(n, (far[n],) if n in far else (), count=count) for n in names))
+    return toy_world(*(Sender(n, (far[n],) if n in far else (), count=count) for n in names))
 
 
 def _deliveries(outcome: Any) -> int:
@@ -192,8 +196,8 @@ def test_links_that_drop_messages_never_deadlock() -> None:
 
 
 def test_any_number_of_messages_may_be_lost_one_after_the_other() -> None:
-    of = world(Sender("s", ("c",), count=1_000), Counter("c"))
-    simulation = Simulation(of, 0, Faults(topology="line", link_buffer=1_000))
+    world = toy_world(Sender("s", ("c",), count=1_000), Counter("c"))
+    simulation = Simulation(world, 0, Faults(topology="line", link_buffer=1_000))
     simulation.start()
     simulation.nemesis.set_cut(split([0], [1]))
     simulation.run(100_000, 100_000)
@@ -201,7 +205,7 @@ def test_any_number_of_messages_may_be_lost_one_after_the_other() -> None:
 
 
 def test_two_nodes_that_send_before_they_receive_deadlock() -> None:
-    both = world(Sender("a", ("b",), count=5), Sender("b", ("a",), count=5))
+    both = toy_world(Sender("a", ("b",), count=5), Sender("b", ("a",), count=5))
     outcome = run(both, topology="line", link_buffer=2, delay_us=(100, 100))
     assert outcome.violated == (
         f"{NO_DEADLOCK} (link b→a waits for node a waits for link a→b "
@@ -212,8 +216,8 @@ def test_two_nodes_that_send_before_they_receive_deadlock() -> None:
 
 def test_a_blocked_node_first_completes_its_sends() -> None:
     quiet = Counter("b", answers=False)
-    of = world(Sender("a", ("b",), count=5), quiet, Sender("c", ("a",), count=3))
-    outcome = run(of, topology="line", link_buffer=1, delay_us=(100, 100))
+    world = toy_world(Sender("a", ("b",), count=5), quiet, Sender("c", ("a",), count=3))
+    outcome = run(world, topology="line", link_buffer=1, delay_us=(100, 100))
     assert outcome.violated is None
     assert pings(outcome, "b") == [1, 2, 3, 4, 5]
     assert pings(outcome, "a") == [1, 2, 3]
@@ -224,7 +228,7 @@ def test_a_blocked_node_first_completes_its_sends() -> None:
 
 def test_healing_frees_the_links() -> None:
     simulation = Simulation(
-        world(Sender("a", ("b",), count=50), Counter("b", answers=False)),
+        toy_world(Sender("a", ("b",), count=50), Counter("b", answers=False)),
         0,
         Faults(topology="line", link_buffer=1, delay_us=(1_000, 1_000)),
     )

@@ -10,9 +10,9 @@ from quorate.kernel import World
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.engine import Simulation
-from support.workbench.sim.toys import Babbler, Chooser, Clumsy, Counter, Sender, world
+from support.workbench.sim.toys import Babbler, Chooser, Clumsy, Counter, Sender, toy_world
 
-TOYS = world(Sender("s", ("c", "nobody"), count=30, every_ms=20), Counter("c"), Chooser("h"))
+TOYS = toy_world(Sender("s", ("c", "nobody"), count=30, every_ms=20), Counter("c"), Chooser("h"))
 WORLDS = {
     "toys": TOYS,
     "paxos": build_world("paxos", "main", {}),
@@ -42,11 +42,11 @@ def test_an_untraced_run_gives_the_same_result(name: str, conditions: str) -> No
     assert end(tracing=False) == end(tracing=True)
 
 
-def stopped(of: World) -> str | None:
-    return simulate(of, seed=0, faults=Faults()).violated
+def stopped(world: World) -> str | None:
+    return simulate(world, seed=0, faults=Faults()).violated
 
 
 def test_an_untraced_run_finds_errors_and_endless_loops() -> None:
-    assert stopped(world(Sender("s", ("c",)), Clumsy("c"))) == "no step fails (c: KeyError: 1)"
+    assert stopped(toy_world(Sender("s", ("c",)), Clumsy("c"))) == "no step fails (c: KeyError: 1)"
     endless = "no step fails (b: ProtocolBug: it sends to itself without end)"
-    assert stopped(world(Sender("s", ("b",)), Babbler("b"))) == endless
+    assert stopped(toy_world(Sender("s", ("b",)), Babbler("b"))) == endless

@@ -28,7 +28,7 @@ from quorate.workbench.mutants import find_mutants
 from quorate.workbench.traces.crash_effects import unheard_steps
 from quorate.workbench.traces.diagram_model import OUTSIDE_MAX, SpaceTime, build_diagram
 from quorate.workbench.traces.logical_clocks import lamport_clocks, precedes, vector_clocks
-from support.workbench.sim.toys import HEADER, Clumsy, Counter, Ping, Sender, run, world
+from support.workbench.sim.toys import HEADER, Clumsy, Counter, Ping, Sender, run, toy_world
 from support.workbench.traces.conditions import WORLDS, diagrams, stormy
 
 SEEDS = 12
@@ -40,8 +40,8 @@ def test_the_diagram_has_the_steps_of_the_trace_without_suppressed_sends(
 ) -> None:
     kept_back = 0
     for seed in range(SEEDS):
-        of, trace = stormy(protocol, name, settings, seed)
-        diagram = build_diagram(trace, of.processes)
+        world, trace = stormy(protocol, name, settings, seed)
+        diagram = build_diagram(trace, world.processes)
         silent = unheard_steps(trace.records)
         for index, (step, record) in enumerate(zip(diagram.steps, trace.records, strict=True)):
             assert diagram.nodes[step.node] == record.node
@@ -122,10 +122,10 @@ def test_the_simulator_says_which_of_equal_messages_arrived() -> None:
             super().on_timer(ctx, timer)
             ctx.broadcast(self.to, Ping(0))
 
-    of = world(Again("s", ("c",), count=20, every_ms=10), Counter("c", answers=False))
-    trace = run(of, delay_us=(35_000, 35_000), duplicate=0.0).trace
+    world = toy_world(Again("s", ("c",), count=20, every_ms=10), Counter("c", answers=False))
+    trace = run(world, delay_us=(35_000, 35_000), duplicate=0.0).trace
     assert trace is not None
-    diagram = build_diagram(trace, of.processes)
+    diagram = build_diagram(trace, world.processes)
     equal = [m for m in diagram.messages if m.msg == Ping(0)]
     assert len(equal) == 20
     for message in equal:
@@ -139,8 +139,8 @@ def test_arrivals_belong_to_the_step_named_by_the_simulator() -> None:
     """This holds with faults of links, disks and nodes, and in a trace that was read back."""
     for protocol, name, settings in WORLDS:
         for seed in range(SEEDS):
-            of, trace = stormy(protocol, name, settings, seed)
-            diagram = build_diagram(trace, of.processes)
+            world, trace = stormy(protocol, name, settings, seed)
+            diagram = build_diagram(trace, world.processes)
             for step, record in zip(diagram.steps, trace.records, strict=True):
                 if step.received is not None:
                     assert diagram.messages[step.received].sent == record.cause
@@ -167,20 +167,22 @@ def test_a_few_nodes_outside_the_trace_have_their_own_lanes() -> None:
 
 
 def test_a_step_that_failed_is_shown_with_its_error() -> None:
-    of = world(Sender("s", ("c",)), Clumsy("c"))
-    trace = run(of).trace
+    world = toy_world(Sender("s", ("c",)), Clumsy("c"))
+    trace = run(world).trace
     assert trace is not None
-    assert build_diagram(trace, of.processes).steps[-1].line.startswith("c raised KeyError(1) in ")
+    assert (
+        build_diagram(trace, world.processes).steps[-1].line.startswith("c raised KeyError(1) in ")
+    )
 
 
 def test_a_trace_of_another_world_is_rejected_with_the_step() -> None:
-    of = world(Sender("s", ("c",)), Counter("c"))
-    trace = run(of).trace
+    world = toy_world(Sender("s", ("c",)), Counter("c"))
+    trace = run(world).trace
     assert trace is not None
     with pytest.raises(UsageError, match="step 1, s: "):
         build_diagram(trace, (Sender("s", ("c",), count=2), Counter("c")))
     with pytest.raises(UsageError, match=r"step 2: .* c$"):
-        build_diagram(trace, of.processes[:1])
+        build_diagram(trace, world.processes[:1])
 
 
 def test_vector_clocks_order_exactly_what_messages_and_nodes_order() -> None:

@@ -30,7 +30,7 @@ from quorate.workbench.traces.jepsen import edn, history, json_lines
 from quorate.workbench.traces.notation import Notation
 from quorate.workbench.traces.reader import read_trace
 from quorate.workbench.traces.shiviz import shiviz
-from support.workbench.sim.toys import Counter, Sender, run, world
+from support.workbench.sim.toys import Counter, Sender, run, toy_world
 from support.workbench.traces.conditions import diagrams, stormy
 
 EVERY = diagrams(6)
@@ -189,11 +189,11 @@ def test_calls_and_returns_become_operations_that_can_be_judged(tmp_path: Path) 
             ctx.output(Returned(None))
             ctx.output(Called("read", key="x"))
 
-    of = world(Caller("s", ()))
-    trace = run(of).trace
+    world = toy_world(Caller("s", ()))
+    trace = run(world).trace
     assert trace is not None
     path = tmp_path / "t.history.jsonl"
-    write_trace(trace, of.processes, path)
+    write_trace(trace, world.processes, path)
     first, second = read_history(path)
     assert (first.name, first.argument, first.key, first.result) == ("write", 3, "x", None)
     assert (second.name, second.returned) == ("read", None)
@@ -204,9 +204,9 @@ def test_a_response_sent_before_a_crash_within_the_step_counts() -> None:
         def on_start(self, ctx, recovered) -> None:  # type: ignore[no-untyped-def]
             ctx.output(Called("read"))
 
-    of = world(Sender("s", ("c",)), Asker("c"))
+    world = toy_world(Sender("s", ("c",)), Asker("c"))
     crash = fault_script.Crash(at=Moment(node="c", event="Ping"), sent=0)
-    operations = history(build_diagram(run_scripted(of, [crash]).trace, of.processes))
+    operations = history(build_diagram(run_scripted(world, [crash]).trace, world.processes))
     assert [each["type"] for each in operations if each["process"] == 0] == ["invoke", "ok"]
 
 
@@ -217,10 +217,10 @@ def test_long_bytes_that_differ_at_the_end_are_different_values(tmp_path: Path) 
                 ctx.output(Called("write", value))
                 ctx.output(Returned())
 
-    of = world(Writer("s", ()))
-    trace = run(of).trace
+    world = toy_world(Writer("s", ()))
+    trace = run(world).trace
     assert trace is not None
-    write_trace(trace, of.processes, tmp_path / "t.history.jsonl")
+    write_trace(trace, world.processes, tmp_path / "t.history.jsonl")
     assert len({op.argument for op in read_history(tmp_path / "t.history.jsonl")}) == 4
 
 
@@ -311,10 +311,10 @@ def test_text_that_would_end_a_line_of_mermaid_is_escaped() -> None:
     class Odd(Counter):
         pass
 
-    of = world(Sender("a;b #1%", ("c",)), Counter("c"))
-    trace = run(of).trace
+    world = toy_world(Sender("a;b #1%", ("c",)), Counter("c"))
+    trace = run(world).trace
     assert trace is not None
-    text = FORMATS[".mmd"](build_diagram(trace, of.processes))
+    text = FORMATS[".mmd"](build_diagram(trace, world.processes))
     assert "participant N0 as a#59;b #35;1#37;\n" in text
 
 
@@ -322,24 +322,24 @@ def test_text_that_would_end_a_line_of_mermaid_is_escaped() -> None:
 
 
 def written(tmp_path: Path, name: str) -> str:
-    of, trace = stormy("paxos", "main", {}, 1)
-    write_trace(trace, of.processes, tmp_path / name)
+    world, trace = stormy("paxos", "main", {}, 1)
+    write_trace(trace, world.processes, tmp_path / name)
     return (tmp_path / name).read_text()
 
 
 @pytest.mark.parametrize("end", FORMATS)
 def test_the_extension_of_a_name_selects_the_format(tmp_path: Path, end: str) -> None:
-    of, trace = stormy("paxos", "main", {}, 1)
+    world, trace = stormy("paxos", "main", {}, 1)
     notation = Notation() if end in FOR_READERS else None
     assert written(tmp_path, f"t{end}") == FORMATS[end](
-        build_diagram(trace, of.processes, notation)
+        build_diagram(trace, world.processes, notation)
     )
     assert not is_replayable(Path(f"t{end}"))
 
 
 def test_a_run_without_calls_has_an_empty_history(tmp_path: Path) -> None:
     path = tmp_path / "t.history.jsonl"
-    trace = run(world(Counter("c"))).trace
+    trace = run(toy_world(Counter("c"))).trace
     assert trace is not None
     write_trace(trace, [Counter("c")], path)
     assert path.read_text() == ""
@@ -347,10 +347,10 @@ def test_a_run_without_calls_has_an_empty_history(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("end", REPLAYABLE_SUFFIXES)
 def test_a_trace_can_be_written_and_read_back(tmp_path: Path, end: str) -> None:
-    of, trace = stormy("paxos", "main", {}, 1)
+    world, trace = stormy("paxos", "main", {}, 1)
     assert trace.notes
-    write_trace(trace, of.processes, tmp_path / f"t{end}")
-    assert read_trace(tmp_path / f"t{end}", messages_of(of.processes)) == trace
+    write_trace(trace, world.processes, tmp_path / f"t{end}")
+    assert read_trace(tmp_path / f"t{end}", messages_of(world.processes)) == trace
 
 
 def test_an_unknown_extension_is_rejected_before_the_run() -> None:

@@ -29,7 +29,7 @@ from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.merge import Departure, merge, starts_of
-from support.workbench.sim.toys import Counter, Sender, run, world
+from support.workbench.sim.toys import Counter, Sender, run, toy_world
 
 
 def apart(processes: tuple[Actor, ...], trace: Trace, clocks_us: dict[str, int]) -> list:
@@ -46,13 +46,13 @@ def apart(processes: tuple[Actor, ...], trace: Trace, clocks_us: dict[str, int])
 
 
 def quiet(protocol: str, **settings: object) -> tuple[tuple[Actor, ...], Trace]:
-    of = build_world(protocol, settings=settings)
+    world = build_world(protocol, settings=settings)
     header = Header(protocol=protocol, executor="sim")
     faults = Faults(unsafe_ms=2_000, drop=0.1)
-    trace = simulate(of, seed=3, faults=faults, header=header).trace
+    trace = simulate(world, seed=3, faults=faults, header=header).trace
     assert trace is not None
     assert not any(isinstance(record.event, Crash) for record in trace.records)
-    return of.processes, trace
+    return world.processes, trace
 
 
 @pytest.mark.parametrize("clocks_us", [{}, {"n1": 40_000, "n2": -70_000, "c1": 3_000}])
@@ -125,10 +125,10 @@ def test_a_single_recording_is_shown_with_the_other_nodes() -> None:
 
 
 def test_a_merged_trace_cannot_be_replayed_itself(tmp_path: Path) -> None:
-    of = world(Sender("s", ("c",)), Counter("c"))
-    trace = run(of).trace
+    world = toy_world(Sender("s", ("c",)), Counter("c"))
+    trace = run(world).trace
     assert trace is not None
-    merge(apart(of.processes, trace, {})).trace.write(tmp_path / "all.json")
+    merge(apart(world.processes, trace, {})).trace.write(tmp_path / "all.json")
     with pytest.raises(UsageError, match="2 recordings"):
         load_recording(tmp_path / "all.json")
 
@@ -163,10 +163,10 @@ def test_recordings_of_one_node_are_one_run_with_a_restart(lost: int) -> None:
 
 
 def test_the_same_recording_twice_is_rejected() -> None:
-    of = world(Sender("s", ("c",)), Counter("c"))
-    trace = run(of).trace
+    world = toy_world(Sender("s", ("c",)), Counter("c"))
+    trace = run(world).trace
     assert trace is not None
-    parts = apart(of.processes, trace, {})
+    parts = apart(world.processes, trace, {})
     with pytest.raises(UsageError, match=r"\bs:"):
         merge([parts[0], parts[0]])
     with pytest.raises(UsageError, match="recording"):
@@ -175,10 +175,10 @@ def test_the_same_recording_twice_is_rejected() -> None:
 
 @pytest.mark.parametrize("recovered", [True, False], ids=["with a disk", "without one"])
 def test_messages_from_before_a_restart_are_accepted(recovered: bool) -> None:
-    of = world(Sender("s", ("c",), count=3, every_ms=10), Counter("c"))
-    trace = run(of).trace
+    world = toy_world(Sender("s", ("c",), count=3, every_ms=10), Counter("c"))
+    trace = run(world).trace
     assert trace is not None
-    (sender, first), counter = apart(of.processes, trace, {})
+    (sender, first), counter = apart(world.processes, trace, {})
     later = {"began_us": first.header.settings["began_us"] + 60_000_000}
     start = msgspec.structs.replace(first.records[0], event=Start(recovered))
     again = msgspec.structs.replace(first.header, settings=later)

@@ -18,7 +18,7 @@ from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 from quorate.workbench.traces.html import html
 from quorate.workbench.traces.logical_clocks import lamport_clocks, precedes, vector_clocks
-from support.workbench.sim.toys import HEADER, Clumsy, Counter, Sender, run, world
+from support.workbench.sim.toys import HEADER, Clumsy, Counter, Sender, run, toy_world
 from support.workbench.traces.conditions import stormy
 from workbench.explanation.test_explanation import counterexample as paxos_counterexample
 
@@ -64,8 +64,8 @@ def shown(page: Page) -> dict[str, Any]:
 
 
 def long_run() -> SpaceTime:
-    of, trace = stormy("multi_paxos", "main", {"nodes": 5, "values": 3}, 2)
-    return build_diagram(trace, of.processes)
+    world, trace = stormy("multi_paxos", "main", {"nodes": 5, "values": 3}, 2)
+    return build_diagram(trace, world.processes)
 
 
 def counterexample() -> SpaceTime:
@@ -94,10 +94,10 @@ def test_a_counterexample_is_drawn_whole(opened: Opened) -> None:
 
 
 def test_the_page_works_if_the_browser_rejects_to_change_the_address(opened: Opened) -> None:
-    of = world(Sender("s", ("c",)), Counter("c"))
-    trace = run(of).trace
+    world = toy_world(Sender("s", ("c",)), Counter("c"))
+    trace = run(world).trace
     assert trace is not None
-    page = opened(build_diagram(trace, of.processes))
+    page = opened(build_diagram(trace, world.processes))
     # Safari and Firefox do this while a key is held down.
     refuse = "() => { throw new DOMException('', 'SecurityError') }"
     page.evaluate(f"() => {{ history.replaceState = {refuse} }}")
@@ -260,10 +260,10 @@ def test_the_logical_clocks_of_all_steps_are_a_key_away(opened: Opened) -> None:
 
 def test_text_of_a_trace_is_never_treated_as_markup(opened: Opened) -> None:
     evil = "</script><script>document.title='gone'</script><b>"
-    of = world(Sender(evil, ("c",)), Clumsy("c"))
-    trace = run(of).trace
+    world = toy_world(Sender(evil, ("c",)), Clumsy("c"))
+    trace = run(world).trace
     assert trace is not None
-    page = opened(build_diagram(trace, of.processes))
+    page = opened(build_diagram(trace, world.processes))
     page.keyboard.press("j")
     shown(page)
     assert page.title() != "gone"
@@ -277,6 +277,6 @@ def test_an_empty_run_has_a_page_too(opened: Opened) -> None:
 
 
 def simulated_nothing() -> Any:
-    trace = simulate(world(), seed=0, faults=Faults(heal_ms=0), header=HEADER).trace
+    trace = simulate(toy_world(), seed=0, faults=Faults(heal_ms=0), header=HEADER).trace
     assert trace is not None
     return trace

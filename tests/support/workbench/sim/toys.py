@@ -182,15 +182,17 @@ class Clumsy(Actor):
         raise KeyError(m.number)
 
 
-def world(*processes: Actor, properties: tuple[Property, ...] = (), may_crash: str = "") -> World:
+def toy_world(
+    *processes: Actor, properties: tuple[Property, ...] = (), may_crash: str = ""
+) -> World:
     """A world in which only the named processes may crash or pause."""
     names = frozenset(may_crash.split())
     return World(processes=processes, properties=properties, crashable=names)
 
 
-def run(of: World, seed: int = 0, **knobs: Any) -> SimulationResult:
+def run(world: World, seed: int = 0, **knobs: Any) -> SimulationResult:
     """A traced run."""
-    return simulate(of, seed=seed, faults=Faults(**knobs), header=HEADER)
+    return simulate(world, seed=seed, faults=Faults(**knobs), header=HEADER)
 
 
 def records(run: SimulationResult, node: NodeId, kind: type) -> list[Record]:

@@ -450,5 +450,5 @@ def test_a_node_that_keeps_making_choices_still_receives_messages() -> None:
     """Messages wait for each choice, but must arrive eventually."""
     greeted = eventually("greeted", lambda state: bool(state.outputs(Greeted)))
     nodes = (Gossip("a"), Gossip("b"))
-    greeting = World(processes=nodes, properties=(greeted,), network=Network.FIFO)
-    assert verdict_of(greeting).verdict == "holds"
+    world = World(processes=nodes, properties=(greeted,), network=Network.FIFO)
+    assert verdict_of(world).verdict == "holds"

@@ -23,14 +23,14 @@ from quorate.workbench.studies.scenarios.builtin import (
     scenarios_of,
 )
 from quorate.workbench.studies.two_generals import GENERALS, chain, groups, histories, patterns
-from support.workbench.sim.toys import HEADER, Counter, Sender, pings, records, world
+from support.workbench.sim.toys import HEADER, Counter, Sender, pings, records, toy_world
 
-STEADY = world(Sender("s", ("c", "d"), count=100, every_ms=10), Counter("c"), Counter("d"))
+STEADY = toy_world(Sender("s", ("c", "d"), count=100, every_ms=10), Counter("c"), Counter("d"))
 KNOBS: dict[str, Any] = {"delay_us": (1_000, 1_000), "unsafe_ms": 2_000}
 
 
-def acted(*acts: Act, of: World = STEADY, **knobs: Any) -> SimulationResult:
-    return simulate(of, seed=0, faults=Faults(**KNOBS | knobs), header=HEADER, acts=acts)
+def acted(*acts: Act, world: World = STEADY, **knobs: Any) -> SimulationResult:
+    return simulate(world, seed=0, faults=Faults(**KNOBS | knobs), header=HEADER, acts=acts)
 
 
 def notes(outcome: SimulationResult) -> list[tuple[int, str]]:
@@ -72,7 +72,7 @@ def test_a_crash_lasts_until_a_restart_and_a_stop_forever() -> None:
 
 
 def test_an_act_happens_at_its_time_even_if_nothing_else_does() -> None:
-    outcome = acted(Act(do=Action.CRASH, at_ms=1_500, nodes=("c",)), of=world(Counter("c")))
+    outcome = acted(Act(do=Action.CRASH, at_ms=1_500, nodes=("c",)), world=toy_world(Counter("c")))
     assert [r.at_us for r in records(outcome, "c", Crash)] == [1_500_000]
 
 
@@ -275,7 +275,7 @@ def test_a_split_brain_needs_disjoint_quorums() -> None:
     voting = build_world("read_one_write_all", settings={"votes": 2})
     scenario = find_scenario("split-brain", "read_one_write_all", voting)
     assert not scenario.violates
-    assert acted(*scenario.acts, of=voting, unsafe_ms=4_000).violated is None
+    assert acted(*scenario.acts, world=voting, unsafe_ms=4_000).violated is None
 
 
 def test_a_scenario_that_does_not_exist_or_does_not_fit_is_rejected() -> None:
