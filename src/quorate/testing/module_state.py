@@ -161,6 +161,7 @@ def _refill(value: Any, content: list[Any]) -> None:
     value.clear()
     half = len(content) // 2
     if type(value) in _MAPPINGS:
-        value.update(zip(content[:half], content[half:], strict=True))
+        # `Counter.update` would count the pairs themselves, so the content must be a mapping.
+        value.update(dict(zip(content[:half], content[half:], strict=True)))
     else:
         (value.update if type(value) is set else value.extend)(content)
