@@ -107,6 +107,8 @@ class Decoder(NamedTuple):
 
 DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
+    "service/api/attachment.py": "decodes only what processes of the same user send locally",
+    "service/api/lock_values.py": "what other processes have written goes through `decode_json`",
     "service/recipes/replicated/idempotency.py": "`campaigns.decoders` fuzzes the records of keys",
     "service/admin/object_export.py": "`campaigns.decoders` fuzzes the files",
     "service/recipes/replicated/stored_schema.py": "`campaigns.decoders` fuzzes schemas",

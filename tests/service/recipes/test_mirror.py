@@ -247,15 +247,15 @@ async def test_a_mirror_is_not_current_before_it_is_complete(world: World) -> No
     """A new leader may send a large store in many pieces, and answer reads in between."""
     watch = WatchBuffer(1, WatchSpec(b"", b""))
     store = mock.MagicMock(begin_watch=lambda *_: watch, catch_up=mock.AsyncMock(), timeout=5)
-    watch.take(messages.Changes(1, 1, True, [(b"a", (b"1", 1, 1, 1), 1, None)]))
+    watch.take(messages.Changes(1, 1, True, [(b"a", (b"1", 1, 1, 1, 0), 1, None)]))
     numbers = await open_mirror(store, b"", dict[str, int], None)
     await asyncio.sleep(3)
     assert numbers.age < 2
     watch.request(LinkProgress())
-    watch.take(messages.Changes(1, 9, True, [(b"a", (b"2", 1, 8, 2), 8, None)], True))
+    watch.take(messages.Changes(1, 9, True, [(b"a", (b"2", 1, 8, 2, 0), 8, None)], True))
     await asyncio.sleep(3)
     assert (numbers.value, numbers.age > 2) == ({"a": 1}, True)
-    watch.take(messages.Changes(1, 9, True, [(b"b", (b"3", 9, 9, 1), 9, None)]))
+    watch.take(messages.Changes(1, 9, True, [(b"b", (b"3", 9, 9, 1, 0), 9, None)]))
     await asyncio.sleep(3)
     assert (numbers.value, numbers.age < 2) == ({"a": 2, "b": 3}, True)
     awake = time.clock_gettime

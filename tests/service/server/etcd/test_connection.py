@@ -38,7 +38,7 @@ def test_a_connection_that_never_begins_is_closed_and_an_idle_one_is_not() -> No
 @pytest.mark.parametrize("protocol", ["etcd", "native"])
 def test_a_client_that_has_vanished_is_noticed(protocol: str) -> None:
     front = Front()
-    handler = mock.Mock(cluster="c", node="n", leads=True, leader_address=str, generation=0)
+    handler = mock.Mock(greeting=lambda: native.messages.Hello(cluster="c", node="n", leads=True))
 
     async def serve() -> None:
         accept = {
