@@ -36,11 +36,12 @@ CHECKER = "tests/workbench/modelcheck"
 PROTOCOLS = ("tests/workbench/mutants", "tests/protocols")
 SIMULATOR = ("tests/workbench/sim", "tests/workbench/adversary")
 GRADER = "tests/workbench/labs"
-SERVICE = "tests/service"
-RECIPES = ("tests/service/recipes", "tests/service/sql")
-APPLICATIONS = "tests/service/server/etcd/applications"
-CONFORMANCE = "tests/service/conformance"
-GUARDS = "tests/service/test_guards.py"
+CODEC = "tests/recipes/codec"
+SERVICE = ("tests/admin", "tests/client", "tests/server", "tests/store", "tests/system", CODEC)
+RECIPES = ("tests/recipes", "tests/sql")
+APPLICATIONS = "tests/server/etcd/applications"
+CONFORMANCE = "tests/system/conformance"
+GUARDS = "tests/system/test_guards.py"
 UPGRADES = "tests/compatibility/test_upgrades.py"
 PACKAGE = "tests/meta/test_packages.py"
 FIRST_HOUR = "tests/meta/test_first_hour.py"
@@ -143,22 +144,22 @@ def nightly_grader(session: Session) -> None:
 def nightly_service(session: Session) -> None:
     """After changing the service."""
     script(session, "mysql")
-    pytest(session, SERVICE, *ignoring(*RECIPES, APPLICATIONS, CONFORMANCE, GUARDS))
+    pytest(session, *SERVICE, *ignoring(APPLICATIONS, CONFORMANCE, GUARDS))
 
 
 @part
 def nightly_recipes(session: Session) -> None:
     """After changing a recipe, the fence, the outbox or two-phase commit."""
     script(session, "mysql")
-    pytest(session, *RECIPES)
+    pytest(session, *RECIPES, *ignoring(CODEC))
 
 
 @part
 def nightly_rest(session: Session) -> None:
     """After changing commands, the runtime or an integration."""
     script(session, "mysql")
-    others = (CHECKER, *PROTOCOLS, *SIMULATOR, GRADER, SERVICE, PACKAGE, FIRST_HOUR, UPGRADES)
-    pytest(session, *ignoring(*others))
+    others = (CHECKER, *PROTOCOLS, *SIMULATOR, GRADER, *SERVICE, *RECIPES)
+    pytest(session, *ignoring(*others, PACKAGE, FIRST_HOUR, UPGRADES))
 
 
 @part
@@ -282,8 +283,8 @@ def nightly_postgres(session: Session) -> None:
         pytest(
             session,
             CONFORMANCE,
-            "tests/service/transports/postgres/live",
-            "tests/service/transports/postgres/test_database.py",
+            "tests/store/transports/postgres/live",
+            "tests/store/transports/postgres/test_database.py",
             "tests/cli/service/test_postgres.py",
             *("-k", "postgres-calm or pgbouncer-calm or not conformance"),
             QUORATE_TEST_POSTGRES=str(ROOT / f"build/postgres-{version}/bin"),

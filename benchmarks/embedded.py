@@ -20,9 +20,9 @@ from typing import Any
 import psutil
 
 from benchmarks.machine import describe_machine
-from quorate.service.admin.cluster_init import init_embedded
+from quorate.admin.cluster_init import init_embedded
 from support.servers.ports import free_port
-from support.service.embedded import kill_replicas, replica_processes
+from support.system.embedded import kill_replicas, replica_processes
 
 SYSTEMS: dict[str, dict[str, Any] | None] = {
     "Quorate": None,

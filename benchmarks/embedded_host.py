@@ -22,8 +22,8 @@ PROBE_S = 0.02
 async def open_quorate() -> tuple[Increment, Callable[[], Awaitable[bool]]]:
     """Open the counter. Also returns a function that tells whether this host has the leader."""
     import quorate
-    from quorate.service.config.location import resolve
-    from quorate.service.transports.native.admin import status
+    from quorate.store.config.location import resolve
+    from quorate.store.transports.native.admin import status
 
     @dataclasses.dataclass
     class Tickets:

@@ -27,8 +27,8 @@ import quorate.sql
 from benchmarks.commit import cpu_s
 from benchmarks.machine import describe_machine
 from benchmarks.speed.distant_cluster import DelayingProxy
-from quorate.service.sql.connection import adapt
-from quorate.service.sql.outbox.schema import SCHEDULED
+from quorate.sql.connection import adapt
+from quorate.sql.outbox.schema import SCHEDULED
 from support.servers.mariadb import MariaDB
 from support.servers.postgres import Postgres
 from support.servers.server import Database

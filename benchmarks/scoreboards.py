@@ -57,9 +57,9 @@ def preload() -> None:
     import django.urls
     import django.utils.log  # noqa: F401
 
-    import quorate.service.recipes.replicated.object_copy
-    import quorate.service.transports.native.folder
-    import quorate.service.transports.postgres.sharing  # noqa: F401
+    import quorate.recipes.objects.object_copy
+    import quorate.store.transports.native.folder
+    import quorate.store.transports.postgres.sharing  # noqa: F401
     from quorate import Client, Replicated  # noqa: F401
 
 

@@ -89,7 +89,7 @@ def wait_for_recovery(plan: Plan, workers: int) -> float | None:
 
 
 def main(workers: int = 100, jobs: int = 1000, starved_s: int = 100, busy_loops: int = 16) -> int:
-    importlib.import_module("quorate.service.recipes.jobs.singleton")
+    importlib.import_module("quorate.recipes.jobs.singleton")
     gc.freeze()  # or else each forked worker would copy the pages of all objects
     with new_store("PostgreSQL") as (store, _), tempfile.NamedTemporaryFile() as log:
         plan = Plan(store, jobs, is_idle=False, log=Path(log.name))

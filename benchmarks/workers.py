@@ -29,8 +29,8 @@ import psutil
 
 import quorate
 from benchmarks.machine import describe_machine
-from quorate.service.api.messages import KeepAlive
-from quorate.service.recipes.core import ClientCore
+from quorate.recipes.keys.core import ClientCore
+from quorate.store.api.messages import KeepAlive
 from support.servers.postgres import Postgres
 
 FLEETS = [(workers, jobs) for workers in (3, 30, 100) for jobs in (20, 1000)]
@@ -210,7 +210,7 @@ def new_store(kind: str) -> Iterator[tuple[str, Callable[[], int] | None]]:
 def measure(kind: str, workers: int, jobs: int) -> dict[str, Any]:
     worker = dbos_worker if kind == "DBOS" else quorate_worker
     sys.path.append(str(Path(__file__).parent / "peers" / "dbos"))
-    importlib.import_module("dbos" if kind == "DBOS" else "quorate.service.recipes.jobs.singleton")
+    importlib.import_module("dbos" if kind == "DBOS" else "quorate.recipes.jobs.singleton")
     gc.freeze()  # or else each forked worker would copy the pages of all objects
     windows = []
     for is_idle in True, False:

@@ -32,12 +32,12 @@ from quorate._platform import shell
 from quorate._platform.processes import OWN_GROUP
 from quorate._platform.servers import check_can_listen
 from quorate._util.terminal import say
+from quorate.admin.dashboard.server import DashboardServer
+from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.supervisor import Supervisor
 from quorate.cli.service.serve import endpoints_of, stop_signal
-from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.admin.supervisor import Supervisor
-from quorate.service.config.addresses import address
-from quorate.service.dashboard.server import DashboardServer
-from quorate.service.transports.native.admin import collect_reports
+from quorate.store.config.addresses import address
+from quorate.store.transports.native.admin import collect_reports
 
 TELLERS = 3
 TRANSFERS = 100

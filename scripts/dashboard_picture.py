@@ -26,7 +26,7 @@ from unittest import mock
 from playwright.sync_api import Page, expect, sync_playwright
 
 import quorate
-from quorate.service.dashboard.server import DashboardServer
+from quorate.admin.dashboard.server import DashboardServer
 
 PICTURE = Path(__file__).parents[1] / "docs" / "assets" / "dashboard.png"
 WIDE = {"width": 1200, "height": 900}

@@ -20,7 +20,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-PACKAGE = "quorate.service.client"
+PACKAGE = "quorate.client"
 FOLDER = Path(__file__).parents[1] / "src" / PACKAGE.replace(".", "/")
 FILES = {
     FOLDER / f"blocking/{name}.py": FOLDER / f"async_{name}.py"

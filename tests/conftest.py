@@ -7,6 +7,7 @@ import gc
 import logging
 import os
 import re
+import shutil
 import signal
 from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
@@ -16,14 +17,17 @@ from unittest import mock
 import pytest
 from hypothesis import settings
 
+import quorate
+from quorate.admin import local_cluster_configs, supervisor
 from quorate.protocols import names
-from quorate.service.admin import local_cluster_configs, supervisor
-from quorate.service.config.files import ETCD_PORT_OFFSET
+from quorate.store.config.files import ETCD_PORT_OFFSET
+from quorate.store.replication import audit_log
 from support.cases import case_of, is_marked
 from support.changes import ChangedTests, changed_files
 from support.left_out import LeftOutTests
 from support.prerequisites import program
 from support.servers.ports import WORKERS_MAX, own_block
+from support.store.audit_events import AuditEvents
 from support.tiers import Tier, TierTests
 from support.waiting import HANG_S
 
@@ -38,7 +42,7 @@ settings.register_profile("gate", deadline=None, derandomize=True)
 settings.register_profile("nightly", deadline=None, max_examples=2_000, print_blob=True)
 settings.load_profile("nightly" if "QUORATE_SEEDS" in os.environ else "gate")
 
-pytest.register_assert_rewrite("support.service.conformance")  # before any test imports it
+pytest.register_assert_rewrite("support.system.conformance")  # before any test imports it
 
 os.environ["container"] = ""  # noqa: SIM112 (programs must print the same in and outside containers)
 
@@ -242,3 +246,26 @@ def mariadb(mariadb_server: Server) -> Database:
 def mysql(mysql_server: Server) -> Database:
     """An empty MySQL database."""
     return mysql_server.create_database()
+
+
+@pytest.fixture
+def folder(tmp_path: Path) -> Iterator[Path]:
+    """A folder that no process serves after the test."""
+    yield tmp_path / "folder"
+    shutil.rmtree(tmp_path, ignore_errors=True)
+
+
+@pytest.fixture(scope="module")
+def endpoints(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """The address of a replica in a process of its own, which the tests of a module share."""
+    with quorate.LocalCluster(tmp_path_factory.mktemp("replica"), nodes=1, port=0) as cluster:
+        yield ",".join(cluster.endpoints)
+
+
+@pytest.fixture
+def audit_events(caplog: pytest.LogCaptureFixture) -> Iterator[AuditEvents]:
+    """The audit events of the replicas that run in this process."""
+    caplog.set_level(logging.INFO, audit_log.log.name)
+    audit_log.log.addHandler(events := AuditEvents())
+    yield events
+    audit_log.log.removeHandler(events)

@@ -28,13 +28,13 @@ from benchmarks.speed.load import Load, load, used_s
 from benchmarks.speed.recorded_user import User
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
+from quorate.admin.local_cluster import LocalCluster
+from quorate.client.async_client import AsyncClient
 from quorate.runtime.event_loop import run
-from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.errors import Unavailable
-from quorate.service.api.messages import Report
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.config.files import Members, Protocol, load_members
-from quorate.service.transports.native.admin import status
+from quorate.store.api.errors import Unavailable
+from quorate.store.api.messages import Report
+from quorate.store.config.files import Members, Protocol, load_members
+from quorate.store.transports.native.admin import status
 from quorate.workbench.adversary import STRATEGIES, strategy_of
 from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history
 

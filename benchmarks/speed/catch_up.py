@@ -26,13 +26,13 @@ import msgspec
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
+from quorate.admin.local_cluster import LocalCluster
+from quorate.client.async_client import AsyncClient
 from quorate.runtime.disk import used_mark
 from quorate.runtime.event_loop import run
-from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.errors import ServiceError
-from quorate.service.api.messages import Report
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.transports.native.admin import status
+from quorate.store.api.errors import ServiceError
+from quorate.store.api.messages import Report
+from quorate.store.transports.native.admin import status
 
 CALLERS = 64
 FILLERS = 256

@@ -11,8 +11,8 @@ from pathlib import Path
 
 from quorate.kernel import NodeId
 from quorate.runtime.disk import Disk
-from quorate.service.api.errors import Unavailable
-from quorate.service.transports.native.admin import status
+from quorate.store.api.errors import Unavailable
+from quorate.store.transports.native.admin import status
 from quorate.testing.cluster import FaultyCluster
 
 ROOT = Path(__file__).resolve().parents[2]

@@ -20,9 +20,9 @@ from benchmarks.machine import describe_machine
 from benchmarks.speed.failing_cluster import FAULTS, FailingCluster
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
+from quorate.client.async_client import AsyncClient
 from quorate.runtime.event_loop import run
-from quorate.service.api.errors import ServiceError
-from quorate.service.client.async_client import AsyncClient
+from quorate.store.api.errors import ServiceError
 
 CLIENTS = 4
 PAUSE_S = 0.02

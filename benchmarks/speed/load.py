@@ -12,9 +12,9 @@ from typing import Any
 
 import msgspec
 
-from quorate.service.api.errors import ServiceError
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.config.files import Members
+from quorate.client.async_client import AsyncClient
+from quorate.store.api.errors import ServiceError
+from quorate.store.config.files import Members
 
 KEYS = 1000
 WARM_S = 1.0

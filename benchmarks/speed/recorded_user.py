@@ -6,8 +6,8 @@ import asyncio
 import random
 from typing import Any
 
-from quorate.service.api.errors import RequestFailed, ServiceError
-from quorate.service.client.async_client import AsyncClient
+from quorate.client.async_client import AsyncClient
+from quorate.store.api.errors import RequestFailed, ServiceError
 from quorate.workbench.history import Recorder
 
 KEYS = "abc"

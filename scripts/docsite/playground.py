@@ -19,7 +19,7 @@ PYODIDE_FILES = (
     "pyodide-lock.json",
     "python_stdlib.zip",
 )
-LEFT_OUT = {"cli", "service", "studies", "testing"}
+LEFT_OUT = {"admin", "cli", "client", "recipes", "server", "sql", "store", "studies", "testing"}
 """The folders of the package that the playground does not import."""
 
 

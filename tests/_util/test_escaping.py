@@ -13,8 +13,8 @@ from quorate._util import terminal
 from quorate._util.escaping import shortened
 from quorate._util.progress import progress_on_stderr
 from quorate.cli import streams
-from quorate.service.api.errors import Code, error_for
-from quorate.service.server.log_format import JsonFormatter, TextFormatter
+from quorate.server.log_format import JsonFormatter, TextFormatter
+from quorate.store.api.errors import Code, error_for
 
 HOSTILE = "é\x1b[2J\x9b2J\x07\x7f\r\u202e\u2028\nforged"
 

@@ -9,8 +9,8 @@ import pytest
 from quorate._util.introspection import annotations_of, signature_of
 from quorate.errors import InvalidType
 from quorate.protocols import configured, load_module
-from quorate.service.recipes.jobs.signature import accepts, bind_run, run_parameter
-from quorate.service.recipes.replicated.definition import ObjectDefinition
+from quorate.recipes.jobs.signature import accepts, bind_run, run_parameter
+from quorate.recipes.objects.schema.definition import ObjectDefinition
 from quorate.testing import simulate
 from quorate.workbench import check, check_spec
 

@@ -8,14 +8,14 @@ import pytest
 from rich.pretty import pretty_repr
 
 from quorate._util.redaction import SECRET_FIELDS
+from quorate.admin.cluster_init import NewCluster
+from quorate.client.async_users import NewToken
 from quorate.runtime import Cluster
-from quorate.service.admin.cluster_init import NewCluster
-from quorate.service.api.messages import ForwardedIdentity, Hello
-from quorate.service.client.async_users import NewToken
-from quorate.service.config.connection_string import ConnectionString
-from quorate.service.config.files import Members
-from quorate.service.transports.etcd.url import EtcdUrl
-from support.meta.source import files, label, tree
+from quorate.store.api.messages import ForwardedIdentity, Hello
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.files import Members
+from quorate.store.transports.etcd.url import EtcdUrl
+from support.meta.source import SERVICE, files, label, tree
 
 SECRET = "open-sesame-0123456789"
 MEMBERS = Members(cluster="orders", replicas={})
@@ -44,7 +44,7 @@ def test_each_class_with_a_secret_field_is_redacted() -> None:
         f"{label(file)}: {node.name}"
         for file in files()
         # The classes in schema.py are replaced with those of protobuf.
-        if label(file).startswith(("service/", "runtime/")) and file.name != "schema.py"
+        if label(file).startswith((*SERVICE, "runtime/")) and file.name != "schema.py"
         for node in tree(file).body
         if isinstance(node, ast.ClassDef) and "Redacted" not in map(ast.unparse, node.bases)
         for field in node.body

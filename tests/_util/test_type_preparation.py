@@ -7,14 +7,14 @@ from typing import Annotated
 import pytest
 
 from quorate._util.type_preparation import prepared
-from quorate.service.api.values import decode
+from quorate.store.api.values import decode
 
 # The annotation of `Inner` is evaluated while the table of `Outer` is unfinished. The delay only
 # gives a missing guard the time to show: with the guard, any timing passes.
 PROGRAM = """
 import os, threading, time
 from dataclasses import dataclass
-from quorate.service.api.values import decode
+from quorate.store.api.values import decode
 
 is_unfinished = threading.Event()
 

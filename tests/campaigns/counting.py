@@ -14,8 +14,8 @@ from collections import Counter
 from pathlib import Path
 
 from quorate._platform.file_locks import holder
-from quorate.service.api.folder_layout import HEALTH_SOCKET, SOCKET
-from quorate.service.client.blocking.client import Client
+from quorate.client.blocking.client import Client
+from quorate.store.api.folder_layout import HEALTH_SOCKET, SOCKET
 from support.servers.process import Process, ProcessFault
 from support.waiting import HANG_S, seconds_until, wait_until
 

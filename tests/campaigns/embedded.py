@@ -25,13 +25,13 @@ from pathlib import Path
 from typing import Any
 
 from campaigns.counting import server_of
-from quorate.service.config.embedded import node_name
+from quorate.store.config.embedded import node_name
 from quorate.workbench.history import UNKNOWN, Counter, RecordedOperation, check_history, report
 from support.meta.source import ROOT
 from support.servers.hosts import HOSTS, create_hosts, run_in_namespaces, shell
 from support.servers.ports import free_port
 from support.servers.process import Process, ProcessFault
-from support.service.embedded import kill_replicas
+from support.system.embedded import kill_replicas
 from support.waiting import HANG_S, wait_until
 
 INSIDE = "--inside"

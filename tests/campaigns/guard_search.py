@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 
 from quorate.errors import ProtocolBug
 from quorate.testing import SimulationError, run_seed
-from support.service.patches import Patch, patched
-from support.service.workload.setting import Violated
+from support.system.patches import Patch, patched
+from support.system.workload.setting import Violated
 
 SEEDS = 1_000
 

@@ -15,16 +15,16 @@ from campaigns.seeded_faults import scenario
 from quorate.kernel import Context, Emit, Send
 from quorate.protocols.paxos import reconfigurable_paxos
 from quorate.protocols.paxos.multi_paxos import CatchUp, Learn
+from quorate.recipes.keys import lease
+from quorate.recipes.locks import lock_queue
 from quorate.runtime import disk, node, wal
-from quorate.service.api import messages
-from quorate.service.recipes import lease
-from quorate.service.recipes.locks import lock_queue
-from quorate.service.replication import watchers
-from quorate.service.replication.paxos import lease_clock
-from quorate.service.store import cursor, keyspace, sessions, state_machine, transaction
-from quorate.service.transports import watch as watching
-from quorate.service.transports.native import connection, dispatcher, session
-from support.service.patches import Patch, nothing, replaced_by, returns
+from quorate.store.api import messages
+from quorate.store.replication import watchers
+from quorate.store.replication.paxos import lease_clock
+from quorate.store.state import cursor, keyspace, sessions, state_machine, transaction
+from quorate.store.transports import watch as watching
+from quorate.store.transports.native import connection, dispatcher, session
+from support.system.patches import Patch, nothing, replaced_by, returns
 
 
 def by_seed(patch: Patch, plan: dict[str, Any], seed: int = 0) -> Guard:

@@ -10,11 +10,11 @@ from typing import Any
 
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_jobs import scenario
-from quorate.service.recipes.jobs import spec
-from quorate.service.recipes.jobs.state import Definition, DueRun, JobState
-from quorate.service.recipes.jobs.versions import JobVersions
-from quorate.service.recipes.jobs.worker import LockHold, Worker
-from support.service.patches import Patch, nothing, replaced_by, returns
+from quorate.recipes.jobs import spec
+from quorate.recipes.jobs.state import Definition, DueRun, JobState
+from quorate.recipes.jobs.versions import JobVersions
+from quorate.recipes.jobs.worker import LockHold, Worker
+from support.system.patches import Patch, nothing, replaced_by, returns
 
 
 def by_seed(patch: Patch, promise: str, seed: int = 0) -> Guard:

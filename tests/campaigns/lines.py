@@ -18,11 +18,11 @@ PACKAGE = Path(quorate.__file__).parent
 SHIPPED = (
     "protocols/paxos/reconfigurable_paxos",
     "runtime",
-    "service/api",
-    "service/transports/native",
-    "service/replication",
-    "service/server",
-    "service/store",
+    "store/api",
+    "store/transports/native",
+    "store/replication",
+    "server",
+    "store/state",
 )
 FILES = [path for folder in SHIPPED for path in sorted((PACKAGE / folder).glob("*.py"))]
 

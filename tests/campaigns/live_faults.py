@@ -36,17 +36,17 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient
 from quorate._util import tls
+from quorate.admin.cluster_init import with_certificate
 from quorate.runtime.disk import used_mark
-from quorate.service.admin.cluster_init import with_certificate
-from quorate.service.api.messages import PAGE_BYTES
-from quorate.service.config.addresses import address
-from quorate.service.config.certificates import CA_FILE, Authority
-from quorate.service.config.connection_string import ConnectionString
-from quorate.service.transports.etcd.url import EtcdUrl
+from quorate.store.api.messages import PAGE_BYTES
+from quorate.store.config.addresses import address
+from quorate.store.config.certificates import CA_FILE, Authority
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.transports.etcd.url import EtcdUrl
 from quorate.testing import FaultyCluster
-from support.service.workload import replicas
-from support.service.workload.clients import Workload
-from support.service.workload.setting import Setting, Violated
+from support.system.workload import replicas
+from support.system.workload.clients import Workload
+from support.system.workload.setting import Setting, Violated
 
 WAIT_MAX_S = 120.0
 RENEWAL_MAX_S = WAIT_MAX_S

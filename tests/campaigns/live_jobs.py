@@ -25,8 +25,8 @@ from pathlib import Path
 
 import quorate
 from quorate import RunOutcome, RunRecord
+from support.recipes.jobs.office import assert_one_outcome_each
 from support.servers.postgres import Postgres
-from support.service.recipes.jobs.office import assert_one_outcome_each
 from support.waiting import HANG_S, wait_until
 
 JOBS = [f"job-{number}" for number in range(6)]

@@ -21,19 +21,19 @@ from quorate.protocols.byzantine.pbft.pending import Pending
 from quorate.protocols.byzantine.pbft.reading import Reading
 from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime.transport import Transport
-from quorate.service.api import messages
-from quorate.service.api.pbft import credentials, signed_config
-from quorate.service.replication.pbft.checkpoints import Checkpoints
-from quorate.service.replication.pbft.execution import Executor
-from quorate.service.replication.pbft.fetcher import Fetcher
-from quorate.service.replication.pbft.reads import FastReads
-from quorate.service.replication.pbft.state_chunks import PieceServer
-from quorate.service.replication.pbft.ticker import Ticker
-from quorate.service.transports import untrusted_status
-from quorate.service.transports.native.connection import ReplicaConnection
-from quorate.service.transports.pbft.watch_quorum import WatchQuorum
-from quorate.service.transports.pbft.watches import QuorumWatches
-from support.service.patches import Patch, patched, replaced_by, returns
+from quorate.store.api import messages
+from quorate.store.api.pbft import credentials, signed_config
+from quorate.store.replication.pbft.checkpoints import Checkpoints
+from quorate.store.replication.pbft.execution import Executor
+from quorate.store.replication.pbft.fetcher import Fetcher
+from quorate.store.replication.pbft.reads import FastReads
+from quorate.store.replication.pbft.state_chunks import PieceServer
+from quorate.store.replication.pbft.ticker import Ticker
+from quorate.store.transports import untrusted_status
+from quorate.store.transports.native.connection import ReplicaConnection
+from quorate.store.transports.pbft.watch_quorum import WatchQuorum
+from quorate.store.transports.pbft.watches import QuorumWatches
+from support.system.patches import Patch, patched, replaced_by, returns
 
 
 def by_seed(patch: Patch, liar: str, seed: int = 0, **plan: Any) -> Guard:

@@ -22,13 +22,13 @@ from collections.abc import Iterable, Sequence
 from functools import partial
 from typing import Any
 
-from quorate.service.api.messages import Report
-from quorate.service.config.files import Members
-from quorate.service.transports.etcd.url import EtcdUrl
+from quorate.store.api.messages import Report
+from quorate.store.config.files import Members
+from quorate.store.transports.etcd.url import EtcdUrl
 from quorate.testing import FaultKind, SeedRun, World, run_seed
 from quorate.testing.service import RESTART_S, run_replica
-from support.service.members import ADDRESSES
-from support.service.simulated import (
+from support.system.members import ADDRESSES
+from support.system.simulated import (
     ENDPOINTS,
     ETCD_PORT,
     NAMES,
@@ -39,9 +39,9 @@ from support.service.simulated import (
     limits,
     start_replicas,
 )
-from support.service.workload import replicas
-from support.service.workload.clients import HOLDERS, PARTS, TELLERS, WRITERS, Workload
-from support.service.workload.setting import Setting, Violated
+from support.system.workload import replicas
+from support.system.workload.clients import HOLDERS, PARTS, TELLERS, WRITERS, Workload
+from support.system.workload.setting import Setting, Violated
 
 CONNECT_S = 1.0
 THINK_S = 0.25

@@ -21,12 +21,12 @@ from typing import Any
 from quorate import AsyncClient, RunOutcome, RunRecord, ServiceError
 from quorate.errors import UsageError
 from quorate.testing import Fault, FaultKind, World, run_seed, start_service
-from support.service.job_workload import oracle
-from support.service.job_workload.fleet import Fleet
-from support.service.job_workload.journal import Journal, Span
-from support.service.job_workload.plan import JOB, Plan
-from support.service.simulated import NAMES, TIMEOUT_S
-from support.service.workload.setting import Violated
+from support.system.job_workload import oracle
+from support.system.job_workload.fleet import Fleet
+from support.system.job_workload.journal import Journal, Span
+from support.system.job_workload.plan import JOB, Plan
+from support.system.simulated import NAMES, TIMEOUT_S
+from support.system.workload.setting import Violated
 
 KINDS = (
     FaultKind.CRASH,

@@ -21,25 +21,25 @@ from typing import Any
 from unittest import mock
 
 from campaigns.seeded_faults import summary
+from quorate.admin.doctor.findings import FindingCode
+from quorate.admin.store_admin import admin_of
 from quorate.kernel import NodeId, Output
 from quorate.protocols.byzantine.pbft.messages import ReadAccepted
 from quorate.protocols.byzantine.pbft.shipped import TIMEOUT_DELAYS
-from quorate.service.admin.doctor.findings import FindingCode
-from quorate.service.admin.store_admin import admin_of
-from quorate.service.api import messages
-from quorate.service.api.auth_tokens import new_token
-from quorate.service.api.pbft import credentials
-from quorate.service.config.files import Clocks
-from quorate.service.replication.pbft import state_chunks
-from quorate.service.transports.kinds import find_target
-from quorate.service.transports.pbft.quorum_connection import QuorumConnection
+from quorate.store.api import messages
+from quorate.store.api.auth_tokens import new_token
+from quorate.store.api.pbft import credentials
+from quorate.store.config.files import Clocks
+from quorate.store.replication.pbft import state_chunks
+from quorate.store.transports.kinds import find_target
+from quorate.store.transports.pbft.quorum_connection import QuorumConnection
 from quorate.testing import FaultKind, World, run_seed
-from support.service.liars import adversaries, forgery, operations, reads, state, watches
-from support.service.liars import time as time_liars
-from support.service.simulated_pbft import NAMES, SimulatedCluster
-from support.service.workload.clients import HOLDERS, WRITERS, Client, Workload
-from support.service.workload.setting import Setting, Violated
-from support.service.workload.witness import Tenant, Witness
+from support.system.liars import adversaries, forgery, operations, reads, state, watches
+from support.system.liars import time as time_liars
+from support.system.simulated_pbft import NAMES, SimulatedCluster
+from support.system.workload.clients import HOLDERS, WRITERS, Client, Workload
+from support.system.workload.setting import Setting, Violated
+from support.system.workload.witness import Tenant, Witness
 
 LIARS = (
     adversaries.LIARS

@@ -23,9 +23,9 @@ from unittest import mock
 from quorate import AsyncClient, ServiceError
 from quorate.kernel import Event
 from quorate.runtime import Node
-from quorate.service.config.files import Members
+from quorate.store.config.files import Members
 from quorate.testing import World, run_seed, start_service
-from support.service.simulated_pbft import NAMES, SimulatedCluster
+from support.system.simulated_pbft import NAMES, SimulatedCluster
 
 TIMEOUT_S = 10.0
 THINK_S = 0.5

@@ -11,7 +11,7 @@ from typing import Any
 
 from campaigns import live_faults
 from quorate.testing import FaultyCluster
-from support.service.footprints import Footprints, check_flat
+from support.system.footprints import Footprints, check_flat
 
 PLAN = live_faults.Plan(
     survivors=("n1", "n2"),

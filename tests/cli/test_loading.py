@@ -29,7 +29,7 @@ HEAVY = {
     "rich",
     "quorate.kernel",
     "quorate.protocols",
-    "quorate.service.server",
+    "quorate.server",
     "quorate.workbench",
 }
 
@@ -104,9 +104,9 @@ import sys; sys.modules["cryptography"] = None
 import asyncio, tempfile
 from msgspec.structs import replace
 from quorate import AsyncClient
-from quorate.service.admin.cluster_init import replicas_on, with_keys
-from quorate.service.config.files import Members
-from quorate.service.server.replica import Server
+from quorate.admin.cluster_init import replicas_on, with_keys
+from quorate.store.config.files import Members
+from quorate.server.replica import Server
 
 async def main(endpoint, directory):
     [config] = with_keys(Members(cluster="c", replicas=replicas_on([endpoint]))).configs

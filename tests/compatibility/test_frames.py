@@ -7,8 +7,8 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorate.service.api import messages
-from quorate.service.config.connection_string import ConnectionString
+from quorate.store.api import messages
+from quorate.store.config.connection_string import ConnectionString
 from support.compatibility import formats, record
 from support.compatibility.formats import FORMATS
 from support.compatibility.samples import RECEIVER, SENDER

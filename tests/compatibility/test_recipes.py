@@ -13,7 +13,7 @@ import quorate
 from quorate.sql import FileDirectory
 from support.compatibility.recipes import BRANCH, TEA, UNREACHABLE, Article, Shop, group_keys
 from support.compatibility.versions import VERSIONS, recorded
-from support.service.recipes.bank import Counter
+from support.recipes.bank import Counter
 from support.waiting import HANG_S
 
 pytestmark = pytest.mark.parametrize("version", VERSIONS)

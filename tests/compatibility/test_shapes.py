@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from quorate.service.api.store_format import ADDED_IN, FIRST_FORMAT, FORMAT
+from quorate.store.api.store_format import ADDED_IN, FIRST_FORMAT, FORMAT
 from support.compatibility.shapes import (
     RECORD,
     current_shape,

@@ -12,16 +12,16 @@ from msgspec.structs import replace
 
 from campaigns.counting import stop_server
 from quorate import AsyncClient, PermissionDenied
+from quorate.admin.restore import restore
+from quorate.admin.store_admin import admin_of
 from quorate.errors import UsageError
 from quorate.runtime import wal_segment
-from quorate.service.admin.restore import restore
-from quorate.service.admin.store_admin import admin_of
-from quorate.service.api.auth_tokens import hash_token
-from quorate.service.api.errors import QuotaExceeded, StoreRetired
-from quorate.service.config.files import CLUSTER_FILE, Auth, Replica, load_config, save_config
-from quorate.service.server.folder_daemon import folder_config
-from quorate.service.server.replica import Server
-from quorate.service.transports.kinds import find_target
+from quorate.server.folder_daemon import folder_config
+from quorate.server.replica import Server
+from quorate.store.api.auth_tokens import hash_token
+from quorate.store.api.errors import QuotaExceeded, StoreRetired
+from quorate.store.config.files import CLUSTER_FILE, Auth, Replica, load_config, save_config
+from quorate.store.transports.kinds import find_target
 from quorate.testing import World
 from support.compatibility.formats import ROOT_TOKEN
 from support.compatibility.stores import WAIT_S, beside_cluster, connection_of, describe

@@ -12,9 +12,9 @@ import pytest
 
 import quorate
 import quorate.sql
-from quorate.service.sql.connection import adapt
-from quorate.service.sql.outbox.scheduled import ScheduledTable
-from quorate.service.sql.outbox.table import MessageTable
+from quorate.sql.connection import adapt
+from quorate.sql.outbox.scheduled import ScheduledTable
+from quorate.sql.outbox.table import MessageTable
 from support.compatibility.versions import (
     RECORDINGS,
     VERSIONS,
@@ -23,7 +23,7 @@ from support.compatibility.versions import (
     recorded,
 )
 from support.servers.server import Database
-from support.service.sql.two_phase.accounts import Accounts
+from support.sql.two_phase.accounts import Accounts
 from support.waiting import HANG_S
 
 each_version = pytest.mark.parametrize("version", VERSIONS)

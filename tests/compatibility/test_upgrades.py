@@ -18,7 +18,7 @@ import pytest
 import quorate
 from campaigns.live_faults import check_logs
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.service.api.folder_layout import SOCKET
+from quorate.store.api.folder_layout import SOCKET
 from support.compatibility import shapes
 from support.compatibility.deployments import Broken, Cluster, Deployment
 from support.compatibility.next_release import (

@@ -23,8 +23,8 @@ from opentelemetry.trace import StatusCode
 from quorate import Client, InvalidType, JobRun, SingletonRun
 from quorate.contrib.opentelemetry import instrument, trace_headers
 from quorate.sql import Outbox, create_outbox
+from support.client.programs import Program
 from support.meta.source import BLOCK, ROOT
-from support.service.client.programs import Program
 from support.waiting import HANG_S, wait_until
 
 NEVER = 10**9

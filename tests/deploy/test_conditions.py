@@ -17,22 +17,22 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from msgspec.structs import replace
 
 from quorate import AsyncClient, StoreFull
-from quorate.service.admin.doctor.cluster import diagnose_each_replica
-from quorate.service.admin.doctor.jobs import diagnose_statuses
-from quorate.service.admin.doctor.objects import examine_objects
-from quorate.service.api.messages import Put, ReplicaRole, Report, ScrubStatus, SetUser
-from quorate.service.api.users import User
-from quorate.service.conditions import OBJECT_CONDITIONS, REPLICA_CONDITIONS, STATUS_CONDITIONS
-from quorate.service.config.files import Tls
-from quorate.service.config.trust import Trust, to_pem
-from quorate.service.recipes.state_machine.snapshotter import Snapshotter
-from quorate.service.server.metrics import ReplicaCollector
-from quorate.service.sql.status import InDoubtStatus, OutboxStatus
+from quorate.admin.doctor.cluster import diagnose_each_replica
+from quorate.admin.doctor.jobs import diagnose_statuses
+from quorate.admin.doctor.objects import examine_objects
+from quorate.recipes.state_machines.snapshotter import Snapshotter
+from quorate.server.conditions import OBJECT_CONDITIONS, REPLICA_CONDITIONS, STATUS_CONDITIONS
+from quorate.server.metrics import ReplicaCollector
+from quorate.sql.status import InDoubtStatus, OutboxStatus
+from quorate.store.api.messages import Put, ReplicaRole, Report, ScrubStatus, SetUser
+from quorate.store.api.users import User
+from quorate.store.config.files import Tls
+from quorate.store.config.trust import Trust, to_pem
 from support.meta.source import ROOT
 from support.prerequisites import program
-from support.service.monitored import monitored_replica
-from support.service.recipes.bank import Bank
-from support.service.store.machines import run
+from support.recipes.bank import Bank
+from support.server.monitored import monitored_replica
+from support.store.state.machines import run
 
 HEALTHY = {"role": "leader", "disk_free": 1 << 40, "clients_max": 60_000}
 SMALL = {"memory_bytes": 512 << 20}

@@ -20,9 +20,9 @@ import yaml
 
 from quorate import Client, Unauthenticated
 from quorate.cli import run as quorate
-from quorate.service.config.addresses import DEFAULT_PORT
-from quorate.service.config.files import load_config
-from quorate.service.store.backup_file import read_backup
+from quorate.store.config.addresses import DEFAULT_PORT
+from quorate.store.config.files import load_config
+from quorate.store.state.backup_file import read_backup
 from quorate.testing import temporary_store
 from support.deploy import files
 from support.deploy.files import Deployment, Replica

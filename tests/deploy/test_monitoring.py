@@ -15,12 +15,12 @@ from urllib.parse import urlencode
 import pytest
 
 from quorate import LocalCluster
-from quorate.service.admin.local_cluster_configs import prepare
+from quorate.admin.local_cluster_configs import prepare
 from support.meta.source import ROOT
 from support.prerequisites import program
+from support.server.monitored import fetch, monitored_replica
 from support.servers.ports import free_port
 from support.servers.process import Process
-from support.service.monitored import fetch, monitored_replica
 from support.waiting import wait_until
 
 MONITORING = ROOT / "deploy" / "monitoring"

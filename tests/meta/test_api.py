@@ -23,7 +23,11 @@ def test_each_public_name_exists_and_is_documented(module: ModuleType) -> None:
 
 @pytest.mark.parametrize(
     ("module", "file"),
-    [(quorate, "__init__.py"), (quorate.sql, "sql.py"), (quorate.testing, "testing/__init__.py")],
+    [
+        (quorate, "__init__.py"),
+        (quorate.sql, "sql/__init__.py"),
+        (quorate.testing, "testing/__init__.py"),
+    ],
 )
 def test_type_checkers_see_the_names_that_programs_find(module: ModuleType, file: str) -> None:
     block = next(node for node in tree(PACKAGE / file).body if isinstance(node, ast.If))
@@ -66,4 +70,4 @@ def test_the_pytest_plugin_loads_nothing_until_a_fixture_is_used() -> None:
 
 def test_a_client_loads_no_kernel() -> None:
     loaded = modules_after("from quorate import AsyncClient, Client")
-    assert not {"quorate.kernel", "quorate.service.server", "django", "numpy", "click"} & loaded
+    assert not {"quorate.kernel", "quorate.server", "django", "numpy", "click"} & loaded

@@ -14,8 +14,8 @@ import pytest
 
 from bank_demo import choose_cluster, verify
 from examples.replicated_bank import Bank
-from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config.addresses import DEFAULT_PORT, address
+from quorate.admin.local_cluster_configs import prepare
+from quorate.store.config.addresses import DEFAULT_PORT, address
 from support.meta.source import ROOT
 from support.servers.process import Process
 from support.waiting import HANG_S, wait_until

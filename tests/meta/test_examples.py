@@ -25,8 +25,8 @@ import pytest
 import quorate
 import quorate.sql
 from lint_docstrings import public_objects
+from support.recipes.bank import Bank, Counter
 from support.servers.server import Server
-from support.service.recipes.bank import Bank, Counter
 
 OBJECTS = {
     name: thing for name, thing in public_objects().items() if ">>>" in (thing.__doc__ or "")
@@ -89,8 +89,8 @@ def test_an_example_prints_what_it_shows(
     source = "".join(example.source for example in test.examples)
     is_of_a_client = getattr(OBJECTS[name], "__module__", "").startswith(
         tuple(
-            f"quorate.service.{part}"
-            for part in ("client", "health", "recipes", "transports", "sql.fence")
+            f"quorate.{part}"
+            for part in ("client", "recipes", "store.health", "store.transports", "sql.fence")
         )
     )
     runner = asyncio.Runner()

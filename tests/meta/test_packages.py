@@ -131,7 +131,7 @@ def check_files(wheel: Path) -> None:
     package = {
         str(path.relative_to(PACKAGE.parent)) for path in tracked() if PACKAGE in path.parents
     }
-    assert {"quorate/py.typed", "quorate/service/dashboard/static/index.html"} < package
+    assert {"quorate/py.typed", "quorate/admin/dashboard/static/index.html"} < package
     name = f"quorate-{__version__}"
     metadata = ("METADATA", "RECORD", "WHEEL", "entry_points.txt", "licenses/LICENSE")
     with zipfile.ZipFile(wheel) as archive:

@@ -1,4 +1,4 @@
-"""Only `service/transports` and `admin/store_admin` decide what to do by the kind of store."""
+"""Only `store/transports` and `admin/store_admin` decide what to do by the kind of store."""
 
 from __future__ import annotations
 
@@ -14,11 +14,10 @@ from support.meta.source import files, label, tree
 SCOPE = (
     "cli/",
     "contrib/",
-    "service/admin/",
-    "service/client/",
-    "service/dashboard/",
-    "service/recipes/",
-    "service/sql/",
+    "admin/",
+    "client/",
+    "recipes/",
+    "sql/",
 )
 KIND_TEST = re.compile(
     r"""
@@ -39,15 +38,15 @@ ALLOWED = {
     "cli/service/init.py": 1,
     "cli/service/rotation.py": 1,
     "cli/service/serve.py": 1,
-    "service/admin/directory_rebuild.py": 1,
-    "service/admin/local_cluster_configs.py": 3,
-    "service/admin/cluster_init.py": 5,
-    "service/admin/local_cluster.py": 1,
-    "service/admin/pbft_rekey.py": 1,
-    "service/admin/restore.py": 1,
-    "service/admin/rotation.py": 1,
+    "admin/directory_rebuild.py": 1,
+    "admin/local_cluster_configs.py": 3,
+    "admin/cluster_init.py": 5,
+    "admin/local_cluster.py": 1,
+    "admin/pbft_rekey.py": 1,
+    "admin/restore.py": 1,
+    "admin/rotation.py": 1,
     # A local Byzantine cluster has no operator key, and is examined like a Paxos cluster.
-    "service/admin/store_admin.py": 1,
+    "admin/store_admin.py": 1,
     # The source of `quorate import` must be etcd.
     "cli/service/etcd_import.py": 1,
 }

@@ -9,7 +9,17 @@ import re
 from collections import defaultdict
 from pathlib import Path
 
-from support.meta.source import NEED_A_PROJECT, PACKAGE, ROOT, files, label, module, tracked, tree
+from support.meta.source import (
+    NEED_A_PROJECT,
+    PACKAGE,
+    ROOT,
+    SERVICE,
+    files,
+    label,
+    module,
+    tracked,
+    tree,
+)
 from support.paths import CAMPAIGNS, SUPPORT, TESTS
 
 CATALOGUE = PACKAGE / "protocols"
@@ -108,7 +118,7 @@ def test_a_class_name_occurs_once_in_the_service() -> None:
     """A search for a name, or a name in a traceback, then leads to one place."""
     places = defaultdict(list)
     for path in files():
-        if label(path).startswith("service/"):
+        if label(path).startswith(SERVICE):
             for node in ast.walk(tree(path)):
                 if isinstance(node, ast.ClassDef):
                     places[node.name].append(label(path))

@@ -1,4 +1,4 @@
-"""The conformance suite, without faults. tests/service/conformance has them, on Linux."""
+"""The conformance suite, without faults. tests/system/conformance has them, on Linux."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from pathlib import Path
 import pytest
 
 from quorate import LocalCluster
-from quorate.service.admin import supervisor
+from quorate.admin import supervisor
 from support.programs import QUORATE, TIMEOUT, output_of
-from support.service.conformance.backends import DIFFERENCES, Backend
-from support.service.conformance.suite import run_suite
+from support.system.conformance.backends import DIFFERENCES, Backend
+from support.system.conformance.suite import run_suite
 from support.waiting import HANG_S
 
 pytestmark = pytest.mark.nightly

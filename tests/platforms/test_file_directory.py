@@ -15,8 +15,8 @@ import pytest
 from quorate import UsageError
 from quorate._platform import files
 from quorate._platform.confined_tree import ConfinedTree
-from quorate.service.sql.two_phase import file_directory
 from quorate.sql import FileDirectory
+from quorate.sql.two_phase import file_directory
 
 
 @pytest.fixture

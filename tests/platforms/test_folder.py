@@ -17,9 +17,9 @@ import pytest
 
 from quorate import Client, Fenced, fence_file
 from quorate._platform import file_locks, files, local_sockets, processes
-from quorate.service.api import folder_layout
-from quorate.service.api.folder_layout import LOCK_FILE, SOCKET, data_directories
-from quorate.service.replication.snapshots import SAVING_FILE
+from quorate.store.api import folder_layout
+from quorate.store.api.folder_layout import LOCK_FILE, SOCKET, data_directories
+from quorate.store.replication.snapshots import SAVING_FILE
 from support.meta.source import BLOCK
 from support.paths import ROOT
 from support.programs import is_running, running, with_descendants

@@ -20,7 +20,7 @@ from quorate.runtime import Address, Node, Tls, Transport, Wal, run
 from quorate.runtime.node import COMPACTION_BYTES, FULL_DISK_SHARE, LOCAL_EVENTS_MAX
 from quorate.runtime.rejections import Rejection
 from quorate.runtime.wal import SPARE_BYTES
-from quorate.service.config.certificates import Authority
+from quorate.store.config.certificates import Authority
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from support.runtime.fixtures import (

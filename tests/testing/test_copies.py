@@ -11,7 +11,7 @@ from unittest import mock
 import pytest
 
 from quorate.testing import World, run_seed
-from support.service.profiling import CallCounter
+from support.system.profiling import CallCounter
 
 LAZY_COPIES = {
     "new variable": "def bind(): globals().setdefault('clock', time.monotonic)",

@@ -10,10 +10,10 @@ from enum import StrEnum
 from typing import Any
 
 from quorate._version import __version__
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.blocking.client import Client
-from quorate.service.recipes.jobs.context import JobRun, SingletonRun
-from quorate.service.sql.outbox.message import OutboxMessage
+from quorate.client.async_client import AsyncClient
+from quorate.client.blocking.client import Client
+from quorate.recipes.jobs.context import JobRun, SingletonRun
+from quorate.sql.outbox.message import OutboxMessage
 
 try:
     from opentelemetry import metrics, propagate, trace

@@ -15,14 +15,14 @@ import msgspec
 
 from quorate._util.clock import use_boot_clock
 from quorate._util.contexts import needs_with
+from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.supervisor import LEADER_TIMEOUT_S
+from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.fault_proxy import FaultProxy, Link
-from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.admin.supervisor import LEADER_TIMEOUT_S
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.config.addresses import address
-from quorate.service.config.files import save_config
+from quorate.store.config.addresses import address
+from quorate.store.config.files import save_config
 
 CLIENTS = "clients"
 TCP_SOCKETS = Path("/proc/net/tcp")

@@ -15,18 +15,18 @@ from typing import Any
 
 from quorate._platform.processes import OWN_GROUP
 from quorate._util.fork import PerProcess, this_process
-from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import (
+from quorate.client.async_client import (
     AsyncClient,
     core_of,
     live_async_clients,
     scheduler_of,
 )
-from quorate.service.client.blocking.client import live_clients, loop_of
-from quorate.service.recipes.core import TEST_STORE_VARIABLE
-from quorate.service.recipes.mirror import restart_mirrors
-from quorate.service.sql.two_phase.coordinator import reset_coordinators
-from quorate.service.transports.native.folder_launcher import module_command
+from quorate.client.blocking.client import live_clients, loop_of
+from quorate.recipes.keys.core import TEST_STORE_VARIABLE
+from quorate.recipes.keys.mirror import restart_mirrors
+from quorate.sql.two_phase.coordinator import reset_coordinators
+from quorate.store.api.errors import Unavailable
+from quorate.store.transports.native.folder_launcher import module_command
 
 VARIABLES = (TEST_STORE_VARIABLE, "QUORATE")
 """The environment variables that name a test's store.

@@ -9,18 +9,18 @@ from types import SimpleNamespace
 from typing import Any, cast
 
 from quorate.errors import InvalidType, InvalidValue
-from quorate.service.api.store_ids import fencing_token, new_id
-from quorate.service.api.values import as_int, as_str
-from quorate.service.recipes.jobs.context import (
+from quorate.recipes.jobs.context import (
     JobRun,
     RunContext,
     SingletonRun,
     StopReason,
     StopSignal,
 )
-from quorate.service.recipes.jobs.schedule import timestamp_of
-from quorate.service.recipes.jobs.state import DueRun
-from quorate.service.recipes.locks.lock_queue import Contender, LockSpec
+from quorate.recipes.jobs.schedule import timestamp_of
+from quorate.recipes.jobs.state import DueRun
+from quorate.recipes.locks.lock_queue import Contender, LockSpec
+from quorate.store.api.store_ids import fencing_token, new_id
+from quorate.store.api.values import as_int, as_str
 
 
 class _Tokens:

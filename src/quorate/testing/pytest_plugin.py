@@ -47,7 +47,7 @@ def quorate_store() -> Iterator[str]:
 
 @pytest.fixture(scope="session")
 def _quorate_processes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FaultyCluster]:
-    from quorate.service.recipes.core import TEST_STORE_VARIABLE
+    from quorate.recipes.keys.core import TEST_STORE_VARIABLE
     from quorate.testing.cluster import FaultyCluster
 
     with contextlib.ExitStack() as stack:
@@ -67,7 +67,7 @@ def quorate_cluster(
     pytest-xdist, each worker has its own cluster. If clients are redirected to a temporary store,
     as with `quorate_store`, every client connects to this cluster instead.
     """
-    from quorate.service.recipes.core import TEST_STORE_VARIABLE
+    from quorate.recipes.keys.core import TEST_STORE_VARIABLE
     from quorate.testing.isolation import redirect_clients
 
     with contextlib.ExitStack() as stack:

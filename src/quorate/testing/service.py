@@ -9,8 +9,8 @@ from collections.abc import Sequence
 import msgspec
 
 from quorate.errors import ProtocolBug, QuorateError
-from quorate.service.config.files import Etcd, Limits, Members, Replica
-from quorate.service.server.main import serve
+from quorate.server.main import serve
+from quorate.store.config.files import Etcd, Limits, Members, Replica
 from quorate.testing.host import Host
 from quorate.testing.world import World
 

@@ -26,10 +26,10 @@ import msgspec
 from quorate._platform.processes import enter_directory
 from quorate.runtime.disk import Disk
 from quorate.runtime.event_loop import run
-from quorate.service.api import store_ids
-from quorate.service.replication.paxos import proposals
-from quorate.service.server.folder_daemon import folder_config
-from quorate.service.server.replica import Server
+from quorate.server.folder_daemon import folder_config
+from quorate.server.replica import Server
+from quorate.store.api import store_ids
+from quorate.store.replication.paxos import proposals
 
 LINEAGE = 1
 """The random part of the id of every temporary store. A fence accepts tokens of only one lineage,

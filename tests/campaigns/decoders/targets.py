@@ -22,29 +22,30 @@ import pydantic
 from msgspec import Raw, msgpack
 
 from quorate import IncompatibleVersion
+from quorate.admin import object_export, object_import
+from quorate.admin.object_export import MachineExport, ObjectExport, encode_export
 from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
-from quorate.service.admin import object_export, object_import
-from quorate.service.admin.object_export import MachineExport, ObjectExport, encode_export
-from quorate.service.api.codec import Codec, KeyCodec
-from quorate.service.api.codec.schema import Schema
-from quorate.service.api.items import Item
-from quorate.service.recipes.replicated import idempotency, outcomes
-from quorate.service.recipes.replicated import transactions as records
-from quorate.service.recipes.replicated.control import ObjectContents
-from quorate.service.recipes.replicated.definition import definition_of
-from quorate.service.recipes.replicated.deltas import Delta, apply_delta, delta_between
-from quorate.service.recipes.replicated.document import Document
-from quorate.service.recipes.replicated.journal import JournaledCall
-from quorate.service.recipes.replicated.runner import Runner
-from quorate.service.recipes.replicated.stored_schema import (
+from quorate.recipes.codec import Codec, KeyCodec
+from quorate.recipes.codec.schema import Schema
+from quorate.recipes.objects.calls import idempotency
+from quorate.recipes.objects.calls.runner import Runner
+from quorate.recipes.objects.commit import transactions as records
+from quorate.recipes.objects.commit.deltas import Delta, apply_delta, delta_between
+from quorate.recipes.objects.commit.document import Document
+from quorate.recipes.objects.commit.workspace import Workspace
+from quorate.recipes.objects.maintenance.control import ObjectContents
+from quorate.recipes.objects.offline.journal import JournaledCall
+from quorate.recipes.objects.offline.tentative import TentativeLog
+from quorate.recipes.objects.schema import outcomes
+from quorate.recipes.objects.schema.definition import definition_of
+from quorate.recipes.objects.schema.stored_schema import (
     SCHEMA_FIELD,
     StoredSchema,
     decode_schema,
 )
-from quorate.service.recipes.replicated.tentative import TentativeLog
-from quorate.service.recipes.replicated.workspace import Workspace
-from quorate.service.recipes.state_machine import log
-from support.service.recipes.releases import SharedObject, change_nothing, migrated, shop
+from quorate.recipes.state_machines import log
+from quorate.store.api.items import Item
+from support.recipes.releases import SharedObject, change_nothing, migrated, shop
 
 T = TypeVar("T")
 

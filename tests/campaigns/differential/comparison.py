@@ -15,11 +15,11 @@ from urllib.parse import urlsplit
 from campaigns.differential import locks
 from campaigns.differential.player import EPILOGUE, PROLOGUE, SILENCE, Player
 from campaigns.differential.sequences import Step, sequence
-from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config.files import load_config
-from quorate.service.server.replica import Server
+from quorate.admin.local_cluster_configs import prepare
+from quorate.server.replica import Server
+from quorate.store.config.files import load_config
+from support.server.etcd_wire import GrpcClient
 from support.servers.etcd import Etcd
-from support.service.etcd_wire import GrpcClient
 from support.waiting import HANG_S
 
 LOCKS_EVERY = 4

@@ -12,10 +12,10 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from campaigns.differential.sequences import STEPS, UNKNOWN_LEASE, Fields, Step
-from quorate.service.etcd.grpc import StatusCode
-from quorate.service.etcd.schema import Method
-from support.service.etcd_locks import go_campaign, go_lock, newest_key, oldest_key
-from support.service.etcd_wire import GrpcClient
+from quorate.store.etcd.grpc import StatusCode
+from quorate.store.etcd.schema import Method
+from support.server.etcd_locks import go_campaign, go_lock, newest_key, oldest_key
+from support.server.etcd_wire import GrpcClient
 
 NAMES = b"l", b"m/\xff"
 GO_NAME = b"go"

@@ -20,10 +20,10 @@ from campaigns.differential.sequences import (
     Step,
 )
 from campaigns.differential.watches import Watches
-from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import GrpcError, StatusCode
-from quorate.service.etcd.schema import Method
-from support.service.etcd_wire import GrpcClient
+from quorate.store.etcd import schema
+from quorate.store.etcd.grpc import GrpcError, StatusCode
+from quorate.store.etcd.schema import Method
+from support.server.etcd_wire import GrpcClient
 from support.waiting import HANG_S
 
 SILENCE = f"no answer, or not all events, within {HANG_S:.0f} s"

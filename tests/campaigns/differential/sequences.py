@@ -9,7 +9,7 @@ import random
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.service.etcd.schema import (
+from quorate.store.etcd.schema import (
     CompareResult,
     CompareTarget,
     FilterType,

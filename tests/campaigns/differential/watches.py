@@ -9,9 +9,9 @@ from functools import partial
 from typing import Any
 
 from campaigns.differential.sequences import NO_END
-from quorate.service.etcd import schema
-from quorate.service.etcd.schema import EventType, FilterType, Method
-from support.service.etcd_wire import GrpcClient
+from quorate.store.etcd import schema
+from quorate.store.etcd.schema import EventType, FilterType, Method
+from support.server.etcd_wire import GrpcClient
 
 NO_WATCH = -1
 PROBE_ID = 1

@@ -22,7 +22,7 @@ from campaigns.groups.member import BURST, GROUP, Entry
 from campaigns.live_faults import check_logs, check_processes, main
 from quorate import Client, LocalCluster
 from support.servers.process import Process
-from support.service.workload.setting import Violated
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S, wait_until
 
 TTLS_S = 3600, 4, 4, 4, 4

@@ -7,11 +7,11 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from quorate.service.recipes.lease import LeasedKey
-from quorate.service.recipes.multicast.inbox import Inbox
-from quorate.service.recipes.multicast.incarnation import Incarnation, MessageBatch
-from quorate.service.recipes.multicast.sender import Sender
-from support.service.patches import Patch, nothing
+from quorate.recipes.groups.inbox import Inbox
+from quorate.recipes.groups.incarnation import Incarnation, MessageBatch
+from quorate.recipes.groups.sender import Sender
+from quorate.recipes.keys.lease import LeasedKey
+from support.system.patches import Patch, nothing
 
 
 def _around(owner: type, name: str, wrapper: Any) -> Patch:

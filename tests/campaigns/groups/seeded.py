@@ -20,12 +20,12 @@ from campaigns.groups.history import WITNESS, GroupHistory
 from campaigns.groups.mutants import MUTANTS
 from campaigns.seeded_faults import summary
 from quorate import AsyncClient, Unavailable
-from quorate.service.server.etcd import kv_commands
-from quorate.service.store.leases import Leases
+from quorate.server.etcd import kv_commands
+from quorate.store.state.leases import Leases
 from quorate.testing import FaultKind, World, run_seed, start_service
-from support.service.patches import patched
-from support.service.simulated_pbft import NAMES, SimulatedCluster
-from support.service.workload.setting import Violated
+from support.system.patches import patched
+from support.system.simulated_pbft import NAMES, SimulatedCluster
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S
 
 STORES = (*("one replica", "etcd's API", "one replica", "paxos", "one replica") * 4, "pbft")

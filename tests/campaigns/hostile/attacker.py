@@ -36,17 +36,17 @@ from campaigns.hostile.payloads import (
 )
 from quorate import LocalCluster
 from quorate._util import tls
+from quorate.admin.local_cluster_configs import prepare
 from quorate.kernel import Authenticated
 from quorate.protocols.byzantine.pbft.messages import Read, Request
 from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import MessageCodec
-from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.api import messages
-from quorate.service.api.pbft import signed_config
-from quorate.service.api.pbft.credentials import client_name, node_credentials
-from quorate.service.config.addresses import address
+from quorate.store.api import messages
+from quorate.store.api.pbft import signed_config
+from quorate.store.api.pbft.credentials import client_name, node_credentials
+from quorate.store.config.addresses import address
 from support.prerequisites import require_linux
 from support.waiting import HANG_S, wait_until
 
@@ -57,7 +57,7 @@ BURST_REQUESTS = 100
 """A connection repeats its request until it has reached either amount."""
 _DASHBOARD = """
 import sys
-from quorate.service.dashboard.server import DashboardServer
+from quorate.admin.dashboard.server import DashboardServer
 with DashboardServer(sys.stdin.readline().strip()) as server:
     print(server.url, flush=True)
     sys.stdin.read()

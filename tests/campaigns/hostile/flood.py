@@ -26,8 +26,8 @@ from campaigns.hostile.attacker import Attacker, Target, attacked_cluster, cpu_s
 from campaigns.hostile.fuzzer import Corpus, load_corpus, pause, per_byte
 from campaigns.hostile.payloads import HANDSHAKE, Attack, Wire
 from quorate import Client, LocalCluster
-from quorate.service.config.connection_string import ConnectionString
-from quorate.service.transports.native.admin import status
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.transports.native.admin import status
 from support.waiting import HANG_S
 
 CPU_SHARE_MAX = 0.35

@@ -14,10 +14,10 @@ import hpack
 import msgspec
 from msgspec import Raw
 
-from quorate.service.api import messages
-from quorate.service.etcd.schema import Method
-from quorate.service.server.etcd.http2 import PREFACE
-from support.service.etcd_wire import grpc_headers, post
+from quorate.server.etcd.http2 import PREFACE
+from quorate.store.api import messages
+from quorate.store.etcd.schema import Method
+from support.server.etcd_wire import grpc_headers, post
 
 pack = msgspec.msgpack.encode
 

@@ -121,7 +121,7 @@ def main() -> int:
         help="the time for the tests of each mutant; 0 runs nothing, and lists the survivors",
     )
     parser.add_argument(
-        "--tests", nargs="+", help="use only these folders, files or patterns below tests/service"
+        "--tests", nargs="+", help="use only these folders, files or patterns below tests/"
     )
     options = parser.parse_args()
     tests = find_tests(options.tests or PARTS[options.part].tests)

@@ -49,7 +49,7 @@ class Mutant(NamedTuple):
     """One change to one function.
 
     Attributes:
-        file: The path of the source file below `src/quorate/service`.
+        file: The path of the source file below `src/quorate`.
         function: The qualified name of the outermost function.
         change: The kind and the code that is changed, such as `false: tag == self._tag`.
         kind: How the node is changed.

@@ -9,9 +9,9 @@ from typing import NamedTuple
 from campaigns.mutation.mutants import Mutant
 
 ROOT = next(each for each in Path(__file__).parents if (each / "pyproject.toml").exists())
-PACKAGE = "quorate.service"
-SOURCE_ROOT = ROOT / "src/quorate/service"
-TESTS_ROOT = ROOT / "tests/service"
+PACKAGE = "quorate"
+SOURCE_ROOT = ROOT / "src/quorate"
+TESTS_ROOT = ROOT / "tests"
 ACCEPTED = Path(__file__).with_name("accepted")
 WHOLE_FUNCTION = "*"
 
@@ -20,9 +20,9 @@ class Part(NamedTuple):
     """Source that is mutated in one run, with its own journal and its own accepted survivors.
 
     Attributes:
-        sources: Folders or files below `src/quorate/service`. A folder includes its subfolders,
+        sources: Folders or files below `src/quorate`. A folder includes its subfolders,
             except those that another part names.
-        tests: Folders, files or patterns below `tests/service`. Tests that are marked `nightly`
+        tests: Folders, files or patterns below `tests`. Tests that are marked `nightly`
             are left out, because `make test-all` must notice a missing guard.
         budget_s: The time for the tests of one mutant. Only a survivor uses all of it.
     """
@@ -34,26 +34,35 @@ class Part(NamedTuple):
 
 PARTS = {
     "store": Part(
-        ("store",),
+        ("store/state",),
         (
-            "store",
-            "transports/native/test_session*.py",
-            "replication/paxos/test_lease_clock.py",
+            "store/state",
+            "store/transports/native/test_session*.py",
+            "store/replication/paxos/test_lease_clock.py",
             "server/test_rights.py",
             "server/test_auth*.py",
             "server/etcd/test_kv.py",
             "server/etcd/test_users.py",
         ),
     ),
-    "replication": Part(("replication",), ("replication", "test_audit_log.py")),
+    "replication": Part(("store/replication",), ("store/replication", "system/test_audit_log.py")),
     "paxos": Part(
-        ("replication/paxos",), ("replication/paxos", "replication/test_memory_limit.py")
+        ("store/replication/paxos",),
+        ("store/replication/paxos", "store/replication/test_memory_limit.py"),
     ),
-    "pbft": Part(("replication/pbft",), ("replication/pbft", "replication/test_memory_limit.py")),
-    "recipes": Part(("recipes",), ("recipes/test_*.py", "recipes/locks", "recipes/multicast")),
+    "pbft": Part(
+        ("store/replication/pbft",),
+        ("store/replication/pbft", "store/replication/test_memory_limit.py"),
+    ),
+    "recipes": Part(("recipes",), ("recipes/keys", "recipes/locks/test_*.py", "recipes/groups")),
     "objects": Part(
-        ("recipes/replicated", "recipes/state_machine", "api/codec", "recipes/consensus.py"),
-        ("recipes/replicated", "recipes/state_machine", "api/codec", "recipes/test_consensus.py"),
+        ("recipes/objects", "recipes/state_machines", "recipes/codec", "recipes/keys/consensus.py"),
+        (
+            "recipes/objects",
+            "recipes/state_machines",
+            "recipes/codec",
+            "recipes/keys/test_consensus.py",
+        ),
     ),
     # What programs and operators use to reach replicated objects.
     "object-tools": Part(
@@ -63,7 +72,7 @@ PARTS = {
             "admin/object_check.py",
             "admin/object_export.py",
             "admin/object_import.py",
-            "api/schema_changes.py",
+            "recipes/codec/schema_changes.py",
             "client/assignment_guard.py",
             "client/async_replicated.py",
             "client/async_state_machine.py",
@@ -71,27 +80,33 @@ PARTS = {
         ),
         (
             "admin/test_object_*.py",
-            "api/test_schema_changes.py",
+            "recipes/codec/test_schema_changes.py",
             "client/test_object_handles.py",
-            "recipes/replicated/test_examination.py",
-            "recipes/replicated/test_mistakes.py",
+            "recipes/objects/maintenance/test_examination.py",
+            "recipes/objects/test_mistakes.py",
             "server/test_object_scan.py",
-            "../cli/service/test_object*.py",
+            "cli/service/test_object*.py",
         ),
     ),
     "jobs": Part(("recipes/jobs",), ("recipes/jobs",)),
     "postgres": Part(
-        ("transports/postgres", "transports/native/loss_notice.py"), ("transports/postgres",)
+        ("store/transports/postgres", "store/transports/native/loss_notice.py"),
+        ("store/transports/postgres",),
     ),
-    "two-phase": Part(("sql/two_phase",), ("sql/two_phase", "../platforms/test_file_directory.py")),
+    "two-phase": Part(("sql/two_phase",), ("sql/two_phase", "platforms/test_file_directory.py")),
     "outbox": Part(("sql/outbox",), ("sql/outbox",)),
     # The client's side of sessions, authentication, and the fences.
     "rest": Part(
-        ("transports/native/session.py", "server/auth.py", "recipes/fencing", "sql/fence.py"),
         (
-            "transports/native/test_session*.py",
-            "transports/native/test_dispatcher.py",
-            "recipes/fencing",
+            "store/transports/native/session.py",
+            "server/auth.py",
+            "recipes/locks/fencing",
+            "sql/fence.py",
+        ),
+        (
+            "store/transports/native/test_session*.py",
+            "store/transports/native/test_dispatcher.py",
+            "recipes/locks/fencing",
             "sql/test_fence*.py",
             "server/test_rights.py",
             "server/test_auth*.py",
@@ -101,12 +116,16 @@ PARTS = {
 }
 
 
-NOT_MUTATED = ("recipes/core.py", "transports/postgres/target.py", "transports/postgres/url.py")
+NOT_MUTATED = (
+    "recipes/keys/core.py",
+    "store/transports/postgres/target.py",
+    "store/transports/postgres/url.py",
+)
 """Files in these folders that only find a store or pass requests on. Their tests are elsewhere."""
 
 
 def part_of(file: str) -> str | None:
-    """The name of the part that mutates a file below `src/quorate/service`, if there is one."""
+    """The name of the part that mutates a file below `src/quorate`, if there is one."""
     if file in NOT_MUTATED:
         return None
     owners = {source: name for name, part in PARTS.items() for source in part.sources}
@@ -115,13 +134,13 @@ def part_of(file: str) -> str | None:
 
 
 def files_of(part: str) -> list[str]:
-    """The source files of a part, relative to `src/quorate/service`."""
+    """The source files of a part, relative to `src/quorate`."""
     files = (path.relative_to(SOURCE_ROOT).as_posix() for path in SOURCE_ROOT.rglob("*.py"))
     return sorted(file for file in files if part_of(file) == part)
 
 
 def find_tests(patterns: tuple[str, ...] | list[str]) -> list[Path]:
-    """The test files that these folders, files or patterns below `tests/service` stand for.
+    """The test files that these folders, files or patterns below `tests` stand for.
 
     Raises:
         FileNotFoundError: A pattern matches no test file.

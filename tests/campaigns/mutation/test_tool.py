@@ -23,9 +23,9 @@ def test_second(): assert 3
 
 
 def test_a_new_file_belongs_to_the_part_of_its_nearest_folder() -> None:
-    assert part_of("replication/new.py") == "replication"
-    assert part_of("replication/new/new.py") == "replication"
-    assert part_of("replication/paxos/new.py") == "paxos"
+    assert part_of("store/replication/new.py") == "replication"
+    assert part_of("store/replication/new/new.py") == "replication"
+    assert part_of("store/replication/paxos/new.py") == "paxos"
     assert part_of("server/auth.py") == "rest"
     assert part_of("server/new.py") is None
 

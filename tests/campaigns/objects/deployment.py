@@ -33,7 +33,7 @@ from support.frameworks.processes import Project
 from support.meta.source import ROOT
 from support.servers.ports import free_port
 from support.servers.process import Process
-from support.service.workload.setting import Violated
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S, seconds_until, wait_until
 
 SERVERS = 3

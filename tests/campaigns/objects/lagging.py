@@ -22,16 +22,16 @@ from campaigns.objects.workload import lagging_on_etcd
 from campaigns.postgres.seeded import fail_over
 from campaigns.seeded_faults import summary
 from quorate import AsyncClient, ObjectDeleted, OutcomeUnknown, PermissionDenied, WritesLost
-from quorate.service.api.auth_tokens import new_token
-from quorate.service.api.messages import Compact
-from quorate.service.client.async_client import core_of
-from quorate.service.recipes.state_machine.log import MachineLog
-from quorate.service.recipes.state_machine.pacer import BUSY_ENTRIES
+from quorate.client.async_client import core_of
+from quorate.recipes.state_machines.log import MachineLog
+from quorate.recipes.state_machines.pacer import BUSY_ENTRIES
+from quorate.store.api.auth_tokens import new_token
+from quorate.store.api.messages import Compact
 from quorate.testing import World, run_seed
-from support.service.recipes.bank import Bank
-from support.service.recipes.object_faults import balance, deposit, store_snapshot
-from support.service.recipes.objects import copy_of
-from support.service.recipes.simulated_stores import ETCD_API, PACING_STORES, simulated_store
+from support.recipes.bank import Bank
+from support.recipes.object_faults import balance, deposit, store_snapshot
+from support.recipes.objects import copy_of
+from support.recipes.simulated_stores import ETCD_API, PACING_STORES, simulated_store
 from support.waiting import HANG_S, eventually
 
 Action = Callable[[], Awaitable[Any]]

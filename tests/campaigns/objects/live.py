@@ -30,8 +30,8 @@ from quorate.cli.service.serve import ALLOW_BYZANTINE
 from support.servers.etcd import Etcd
 from support.servers.postgres import Postgres, role_url
 from support.servers.process import Process, ProcessFault
-from support.service.conformance.services import running
-from support.service.workload.setting import Violated
+from support.system.conformance.services import running
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S, seconds_until
 
 STORES = ("folder", "multi_paxos", "pbft", "postgres", "etcd")

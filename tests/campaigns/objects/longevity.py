@@ -21,11 +21,11 @@ from unittest import mock
 
 import quorate
 from quorate import AsyncClient
-from quorate.service.recipes.replicated import idempotency
+from quorate.recipes.objects.calls import idempotency
+from support.recipes.objects import copy_of
+from support.recipes.releases import migrated
 from support.servers.postgres import Postgres, role_url
-from support.service.recipes.objects import copy_of
-from support.service.recipes.releases import migrated
-from support.service.workload.setting import Violated
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S
 
 WORKERS = 3

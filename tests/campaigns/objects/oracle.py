@@ -21,7 +21,7 @@ from campaigns.objects.subjects import (
 from quorate import AsyncClient
 from quorate.properties.history.linearizability import check_history
 from quorate.properties.history.models import UNKNOWN, Model, RecordedOperation
-from support.service.workload.setting import Violated
+from support.system.workload.setting import Violated
 
 READS = ("read", "read_local")
 WRITES = ("call", "tentative call")

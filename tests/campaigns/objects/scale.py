@@ -28,11 +28,11 @@ import psutil
 
 import quorate
 from quorate import AsyncClient, AsyncReplicated, LocalCluster
-from quorate.service.recipes.state_machine import snapshotter
-from quorate.service.recipes.state_machine.follower import MachineFollower
-from support.service.recipes.bank import Bank
-from support.service.recipes.objects import copy_of
-from support.service.workload.setting import Violated
+from quorate.recipes.state_machines import snapshotter
+from quorate.recipes.state_machines.follower import MachineFollower
+from support.recipes.bank import Bank
+from support.recipes.objects import copy_of
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S
 
 CALLERS = 500

@@ -19,22 +19,22 @@ from campaigns.objects.oracle import Record, Subject, check
 from campaigns.objects.workload import HISTORY_CHANGES, Program, small_scale
 from campaigns.seeded_faults import summary
 from quorate import AsyncClient
-from quorate.service.recipes.replicated.document import Document
-from quorate.service.recipes.replicated.object_copy import ObjectCopy
-from quorate.service.recipes.replicated.transactions import (
+from quorate.recipes.objects.commit.document import Document
+from quorate.recipes.objects.commit.transactions import (
     FieldRead,
     ObjectTransaction,
     write_footprint,
 )
-from quorate.service.recipes.state_machine import log
-from quorate.service.recipes.state_machine.follower import MachineFollower
-from quorate.service.server.etcd import kv
+from quorate.recipes.objects.object_copy import ObjectCopy
+from quorate.recipes.state_machines import log
+from quorate.recipes.state_machines.follower import MachineFollower
+from quorate.server.etcd import kv
 from quorate.testing import FaultKind, World, run_seed
-from support.service.liars import adversaries, forgery, reads, watches
-from support.service.patches import Patch, nothing, patched
-from support.service.recipes.simulated_stores import simulated_store
-from support.service.simulated_pbft import NAMES, Liar
-from support.service.workload.setting import Violated
+from support.recipes.simulated_stores import simulated_store
+from support.system.liars import adversaries, forgery, reads, watches
+from support.system.patches import Patch, nothing, patched
+from support.system.simulated_pbft import NAMES, Liar
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S
 
 STORES = (

@@ -19,9 +19,9 @@ from typing import Any
 
 import quorate
 from quorate import AsyncClient
-from quorate.service.store.history import HISTORY_MAX
+from quorate.store.state.history import HISTORY_MAX
 from support.servers.postgres import Postgres, role_url
-from support.service.workload.setting import Violated
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S
 
 SHOPPERS = 4

@@ -25,11 +25,13 @@ from campaigns.objects.subjects import (
     View,
 )
 from quorate import AsyncClient, OutcomeUnknown, Unavailable, WritesLost
-from quorate.service.recipes.replicated import instance, mapping_field, turns
-from quorate.service.recipes.replicated.turns import Turns
-from quorate.service.recipes.state_machine import appender, log, pacer, snapshotter
-from quorate.service.recipes.state_machine.follower import MachineFollower
-from quorate.service.transports.etcd.transport import EtcdTransport
+from quorate.recipes.objects.calls import instance
+from quorate.recipes.objects.commit import turns
+from quorate.recipes.objects.commit.turns import Turns
+from quorate.recipes.objects.fields import mapping_field
+from quorate.recipes.state_machines import appender, log, pacer, snapshotter
+from quorate.recipes.state_machines.follower import MachineFollower
+from quorate.store.transports.etcd.transport import EtcdTransport
 from support.waiting import HANG_S
 
 CALLERS = 3

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any
 
 import quorate
-from quorate.service.recipes.replicated import tentative
+from quorate.recipes.objects.offline import tentative
 
 PROGRAMS = ("a", "b", "c")
 TIMEOUT_S = 120

@@ -23,8 +23,8 @@ import quorate
 from campaigns.objects.workload import small_scale
 from quorate.properties.convergence import Dot, Held, converged
 from quorate.properties.sessions import Read, Sessions, Wrote
-from quorate.service.recipes.replicated import tentative
-from quorate.service.store import history
+from quorate.recipes.objects.offline import tentative
+from quorate.store.state import history
 from quorate.testing import World, run_seed, start_service
 
 PROGRAMS = ("a", "b", "c")

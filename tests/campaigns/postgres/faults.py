@@ -27,9 +27,9 @@ from support.servers.pgbouncer import PgBouncer
 from support.servers.postgres import LAZY_WAL, ROLE, Postgres, SynchronousPair, role_url
 from support.servers.process import Process, ProcessFault
 from support.servers.server import Database
-from support.service.workload.clients import PARTS, Workload
-from support.service.workload.remote_client import RemoteClient
-from support.service.workload.setting import Setting, Violated
+from support.system.workload.clients import PARTS, Workload
+from support.system.workload.remote_client import RemoteClient
+from support.system.workload.setting import Setting, Violated
 from support.waiting import eventually
 
 log = logging.getLogger(__name__)

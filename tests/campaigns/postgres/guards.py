@@ -18,16 +18,16 @@ from msgspec.structs import replace
 from campaigns.guard_search import Guard, main
 from campaigns.postgres.seeded import GRACE_S, URL, database, fail_over
 from quorate import AsyncClient, AsyncLock, OutcomeUnknown, Unavailable, WritesLost
-from quorate.service.transports.native.loss_notice import LossNotice
-from quorate.service.transports.postgres import epochs, follower, link, log_reader, notifications
-from quorate.service.transports.postgres.connection import SILENCE_S
-from quorate.service.transports.postgres.store_clock import StoreClock
-from quorate.service.transports.postgres.store_copy import StoreCopy
-from quorate.service.transports.postgres.target import PostgresDatabase
+from quorate.store.transports.native.loss_notice import LossNotice
+from quorate.store.transports.postgres import epochs, follower, link, log_reader, notifications
+from quorate.store.transports.postgres.connection import SILENCE_S
+from quorate.store.transports.postgres.store_clock import StoreClock
+from quorate.store.transports.postgres.store_copy import StoreCopy
+from quorate.store.transports.postgres.target import PostgresDatabase
 from quorate.testing import World
-from support.service.patches import nothing, replaced_by, returns
-from support.service.transports.postgres.model import ModelServer
-from support.service.workload.setting import Violated
+from support.store.transports.postgres.model import ModelServer
+from support.system.patches import nothing, replaced_by, returns
+from support.system.workload.setting import Violated
 
 
 class Program:

@@ -31,13 +31,13 @@ from unittest import mock
 
 from campaigns.seeded_faults import summary
 from quorate import AsyncClient, AsyncLock, OutcomeUnknown, RequestFailed, WritesLost
-from quorate.service.api import messages
-from quorate.service.transports.postgres import snapshots
-from quorate.service.transports.postgres.entries import decode_entry
+from quorate.store.api import messages
+from quorate.store.transports.postgres import snapshots
+from quorate.store.transports.postgres.entries import decode_entry
 from quorate.testing import World, run_seed
-from support.service.transports.postgres.model import ModelServer, Tables, clients_of
-from support.service.workload.clients import HOLDERS, Workload
-from support.service.workload.setting import Setting, Violated
+from support.store.transports.postgres.model import ModelServer, Tables, clients_of
+from support.system.workload.clients import HOLDERS, Workload
+from support.system.workload.setting import Setting, Violated
 
 GRACE_S = 2.0
 URL = f"postgresql://db/shop?failover_grace={GRACE_S}"

@@ -21,11 +21,11 @@ import psutil
 
 from campaigns.live_faults import main
 from quorate import Client
-from quorate.service.transports.postgres.schema import TABLES
-from quorate.service.transports.postgres.snapshots import KEPT_LOG_MS
+from quorate.store.transports.postgres.schema import TABLES
+from quorate.store.transports.postgres.snapshots import KEPT_LOG_MS
 from support.servers.postgres import Postgres, role_url
 from support.servers.server import Database
-from support.service.workload.setting import Violated
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S
 
 PHASES = {

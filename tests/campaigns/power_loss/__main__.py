@@ -23,8 +23,8 @@ import psutil
 
 from campaigns.power_loss.disks import TOOLS, Disk, tool
 from campaigns.power_loss.ledger import Contents, Event, Ledger
-from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config.files import Protocol
+from quorate.admin.local_cluster_configs import prepare
+from quorate.store.config.files import Protocol
 from support.waiting import wait_until
 
 Kind = Protocol | Literal["folder"]
@@ -76,7 +76,7 @@ class Store:
         """Start the replicas and the program, and return what the program has found."""
         for file, disk in zip(self._files, self._disks, strict=False):
             data = str(disk.path / "data")
-            self._spawn(Path(os.devnull), "quorate.service.server", file, QUORATE_DIRECTORY=data)
+            self._spawn(Path(os.devnull), "quorate.server", file, QUORATE_DIRECTORY=data)
         self._spawn(self._output, "campaigns.power_loss.program", self._address, seed)
         contents = msgspec.json.decode(wait_until(self._lines)[0], type=Contents)
         if self._is_control:  # so that the store loses writes, and not its very existence

@@ -30,14 +30,14 @@ from campaigns.recovery.workload import (
     Workload,
 )
 from quorate import LocalCluster
-from quorate.service.transports.native import connection
+from quorate.store.transports.native import connection
 from support.servers.etcd import Etcd
 from support.servers.pgbouncer import PgBouncer
 from support.servers.ports import HOST
 from support.servers.postgres import Postgres, Standby, role_url
 from support.servers.process import ProcessFault
 from support.servers.wire import Wire
-from support.service.conformance.services import running
+from support.system.conformance.services import running
 
 LASTS_S = 30.0
 SLOW_LASTS_S = 60.0

@@ -23,10 +23,10 @@ from campaigns.recovery.workload import (
     Recovery,
     Workload,
 )
-from quorate.service.server.etcd import kv_commands
-from quorate.service.store.leases import Leases
+from quorate.server.etcd import kv_commands
+from quorate.store.state.leases import Leases
 from quorate.testing import World, start_service
-from support.service import simulated, simulated_pbft
+from support.system import simulated, simulated_pbft
 
 SERVERS = {
     "folder": ("n1",),

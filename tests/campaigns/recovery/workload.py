@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 
 from campaigns.recovery.fleet import Survivor
 from quorate import AsyncClient, OutcomeUnknown, Unavailable
-from support.service.workload.setting import Violated
+from support.system.workload.setting import Violated
 from support.waiting import HANG_S, eventually
 
 GRACE_S = 20.0

@@ -15,7 +15,7 @@ import psycopg
 import pymysql
 
 from support.servers.server import Database
-from support.service.sql.two_phase.accounts import xa_branches
+from support.sql.two_phase.accounts import xa_branches
 
 ACCOUNTS = 200
 BALANCE = 1000

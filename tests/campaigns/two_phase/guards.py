@@ -15,16 +15,16 @@ from campaigns.two_phase.bank import Order
 from campaigns.two_phase.site import ACCOUNT, DECISION, LIMIT_S, STUCK_S, Servers, Site
 from campaigns.two_phase.steps import Step
 from campaigns.two_phase.teller import Settings, Teller
-from quorate.service.client.operations import Key
-from quorate.service.sql.two_phase import recovery, retries
-from quorate.service.sql.two_phase.branch import Branch
-from quorate.service.sql.two_phase.commit import Commit
-from quorate.service.sql.two_phase.decision_log import CounterRecord, Decision, DecisionLog
-from quorate.service.sql.two_phase.dialects import MariaDb
-from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
-from quorate.service.sql.two_phase.recovery import Outcome
+from quorate.client.operations import Key
+from quorate.sql.two_phase import recovery, retries
+from quorate.sql.two_phase.branch import Branch
+from quorate.sql.two_phase.commit import Commit
+from quorate.sql.two_phase.decision_log import CounterRecord, Decision, DecisionLog
+from quorate.sql.two_phase.dialects import MariaDb
+from quorate.sql.two_phase.garbage_collector import GarbageCollector
+from quorate.sql.two_phase.recovery import Outcome
 from support.servers.server import Server
-from support.service.patches import Patch, nothing, patched, replaced_by, returns
+from support.system.patches import Patch, nothing, patched, replaced_by, returns
 from support.waiting import wait_until
 
 # No database ends an idle branch during a scenario, which would hide what recovery fails to do.

@@ -16,8 +16,8 @@ from campaigns.two_phase.bank import ACCOUNTS, Answer, Audit, Bank, Order, Told
 from campaigns.two_phase.steps import Step
 from campaigns.two_phase.teller import Addresses, Method, Settings, Teller
 from campaigns.two_phase.transfers import Style, Urls
-from quorate.service.sql.two_phase.decision_log import log_prefix
-from quorate.service.sql.two_phase.ids import is_key_id
+from quorate.sql.two_phase.decision_log import log_prefix
+from quorate.sql.two_phase.ids import is_key_id
 from support.servers.mariadb import MariaDB
 from support.servers.ports import HOST
 from support.servers.postgres import Postgres

@@ -8,10 +8,10 @@ from typing import Any
 
 from sqlalchemy import Connection
 
-from quorate.service.sql.two_phase.commit import Commit
-from quorate.service.sql.two_phase.decision_log import DecisionLog
-from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
-from quorate.service.sql.two_phase.recovery import Recovery
+from quorate.sql.two_phase.commit import Commit
+from quorate.sql.two_phase.decision_log import DecisionLog
+from quorate.sql.two_phase.garbage_collector import GarbageCollector
+from quorate.sql.two_phase.recovery import Recovery
 
 
 class Step(enum.StrEnum):

@@ -37,7 +37,7 @@ PROCESSES.set_forkserver_preload(
         "django.db.models",
         "psycopg",
         "pymysql",
-        "quorate.service.sql.two_phase.coordinator",
+        "quorate.sql.two_phase.coordinator",
         "sqlalchemy.dialects.mysql",
         "sqlalchemy.dialects.postgresql",
         "sqlalchemy.ext.asyncio",

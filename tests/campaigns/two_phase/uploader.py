@@ -14,9 +14,9 @@ import psycopg
 
 import quorate
 from quorate._platform.confined_tree import ConfinedTree
-from quorate.service.sql.two_phase.commit import Commit
-from quorate.service.sql.two_phase.decision_log import DecisionLog
 from quorate.sql import Coordinator, FileDirectory, StagedFiles
+from quorate.sql.two_phase.commit import Commit
+from quorate.sql.two_phase.decision_log import DecisionLog
 from support.waiting import HANG_S
 
 CONTENTS = {"cat.jpg": b"cat" * 50_000, "small/cat.jpg": b"cat"}

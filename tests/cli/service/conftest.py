@@ -8,8 +8,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.client.blocking.client import Client
+from quorate.admin.local_cluster import LocalCluster
+from quorate.client.blocking.client import Client
 from support.cli.service.processes import Spawn
 from support.waiting import HANG_S
 

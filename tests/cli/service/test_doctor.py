@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from quorate.admin.local_cluster import LocalCluster
 from quorate.cli import run
-from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.messages import Report
-from support.service.reports import wait_for_report
+from quorate.store.api.messages import Report
+from support.system.reports import wait_for_report
 
 
 def is_settled(report: Report) -> bool:

@@ -12,11 +12,11 @@ from datetime import timedelta
 import pytest
 
 from quorate import AsyncClient, Key
+from quorate.admin.local_cluster import LocalCluster
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service.keys import UpdateFilter, item_to_json
-from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.items import Change, Item, KeyEvent
-from quorate.service.client.blocking.client import Client
+from quorate.client.blocking.client import Client
+from quorate.store.api.items import Change, Item, KeyEvent
 from support.cli.service.processes import Spawn, first_line
 from support.waiting import HANG_S
 

@@ -20,7 +20,7 @@ import pytest
 from quorate._platform import watchdog
 from quorate.cli import run
 from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN
-from quorate.service.client.blocking.client import Client
+from quorate.client.blocking.client import Client
 from support.cli.service.processes import Spawn, first_line
 from support.servers.process import is_alive
 from support.waiting import HANG_S, wait_until

@@ -12,15 +12,15 @@ import msgspec
 import pytest
 
 from quorate._util import terminal
+from quorate.admin import reconfigure
+from quorate.admin.local_cluster_configs import prepare
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service import failures, members
-from quorate.service.admin import reconfigure
-from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.api.errors import Unavailable
-from quorate.service.api.messages import Done, Report
-from quorate.service.config.files import Members, Replica, load_config, load_members, save_config
-from quorate.service.transports.native import admin
-from quorate.service.transports.native.dispatcher import Dispatcher
+from quorate.store.api.errors import Unavailable
+from quorate.store.api.messages import Done, Report
+from quorate.store.config.files import Members, Replica, load_config, load_members, save_config
+from quorate.store.transports.native import admin
+from quorate.store.transports.native.dispatcher import Dispatcher
 
 NAMES = ("n1", "n2", "n3")
 
@@ -201,7 +201,7 @@ def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
         versions = {"version": f"0.{node[1]}.0", "format": 1, "newest_format": int(node[1])}
         return Report(node, "c", role, "n2", "", 1, 1, 1, 1, 0, endpoints, {}, members, **versions)
 
-    monkeypatch.setattr("quorate.service.transports.native.admin.status", status)
+    monkeypatch.setattr("quorate.store.transports.native.admin.status", status)
     monkeypatch.setattr(Dispatcher, "read", AsyncMock(side_effect=Unavailable))
     monkeypatch.setattr(terminal, "width", lambda: 200)
     assert run(["status", "--endpoints", "host1"]) == 0
@@ -233,7 +233,7 @@ def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
             await asyncio.Event().wait()
         return Done()
 
-    monkeypatch.setattr("quorate.service.transports.native.target.survey_cluster", survey_cluster)
+    monkeypatch.setattr("quorate.store.transports.native.target.survey_cluster", survey_cluster)
     monkeypatch.setattr(reconfigure, "send_request", ask)
     monkeypatch.setattr(reconfigure, "LEADER_TIMEOUT_S", 0.0)
     monkeypatch.setattr(reconfigure, "POLL_INTERVAL_S", 0.01)

@@ -15,7 +15,7 @@ from quorate import Client, IncompatibleVersion, command, schema_changes
 from quorate.cli import BAD_ARGUMENTS
 from quorate.testing import temporary_store
 from support.cli.runner import Quorate
-from support.service.recipes.bank import Counter
+from support.recipes.bank import Counter
 from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow

@@ -15,7 +15,7 @@ from quorate.cli import BAD_ARGUMENTS
 from quorate.testing import temporary_store
 from support.cli.runner import Quorate
 from support.meta.source import BLOCK, ROOT
-from support.service.recipes.bank import Bank, Counter
+from support.recipes.bank import Bank, Counter
 from support.waiting import HANG_S
 
 

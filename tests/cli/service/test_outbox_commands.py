@@ -14,14 +14,14 @@ import pytest
 
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import NOT_FOUND, UNAVAILABLE, UNKNOWN
-from quorate.service.sql.connection import adapt
-from quorate.service.sql.outbox import relay_connection
-from quorate.service.sql.outbox.schema import now_ms
-from quorate.service.sql.outbox.table import NEVER, Claim, MessageTable
 from quorate.sql import Outbox, create_outbox
+from quorate.sql.connection import adapt
+from quorate.sql.outbox import relay_connection
+from quorate.sql.outbox.schema import now_ms
+from quorate.sql.outbox.table import NEVER, Claim, MessageTable
 from support.cli.runner import Quorate
 from support.servers.drivers import DRIVERS
-from support.service.sql.outbox.faulty_relay import connect
+from support.sql.outbox.faulty_relay import connect
 
 HOSTILE = "a\x1b[2J\x9b\x7f\N{RIGHT-TO-LEFT OVERRIDE}\rb"
 

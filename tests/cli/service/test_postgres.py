@@ -12,13 +12,13 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import Client, LocalCluster, StoreRetired, UsageError, fence_file
+from quorate.admin.doctor.findings import FindingCode
+from quorate.admin.doctor.postgres import diagnose_database, survey_database
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.service.admin.doctor.findings import FindingCode
-from quorate.service.admin.doctor.postgres import diagnose_database, survey_database
-from quorate.service.store.backup_file import read_backup
-from quorate.service.transports.postgres.url import PostgresUrl
-from quorate.service.transports.target import StoreAccess
+from quorate.store.state.backup_file import read_backup
+from quorate.store.transports.postgres.url import PostgresUrl
+from quorate.store.transports.target import StoreAccess
 from support.cli.runner import Quorate
 from support.servers.pgbouncer import PgBouncer
 from support.servers.ports import free_port

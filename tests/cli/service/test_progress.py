@@ -12,9 +12,9 @@ import pytest
 from quorate import Client
 from quorate._util import progress
 from quorate.cli import run as quorate
-from quorate.service.api.messages import ReplicaRole, Report, SnapshotTransfer
-from quorate.service.store import cursor
-from quorate.service.transports.replica_status import ReplicaStatus
+from quorate.store.api.messages import ReplicaRole, Report, SnapshotTransfer
+from quorate.store.state import cursor
+from quorate.store.transports.replica_status import ReplicaStatus
 
 pytestmark = pytest.mark.slow
 
@@ -70,9 +70,7 @@ def test_status_says_how_far_a_replica_has_caught_up(capsys: pytest.CaptureFixtu
         "n3", "orders", ReplicaRole.FOLLOWER, "n1", "", 0, 0, 0, 0, 0, {}, catching_up=transfer
     )
     answer = ReplicaStatus("127.0.0.1:7003", report=report)
-    with mock.patch(
-        "quorate.service.transports.native.target.survey_cluster", return_value=[answer]
-    ):
+    with mock.patch("quorate.store.transports.native.target.survey_cluster", return_value=[answer]):
         quorate(["status", "--endpoints", answer.endpoint])
     assert (
         capsys.readouterr().err

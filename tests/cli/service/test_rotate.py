@@ -20,9 +20,9 @@ import pytest
 
 from quorate import Client, LocalCluster, TlsError, Unauthenticated
 from quorate.cli import run
-from quorate.service.api import messages
-from quorate.service.config.connection_string import ConnectionString
-from quorate.service.transports.native.admin import send_request, status
+from quorate.store.api import messages
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.transports.native.admin import send_request, status
 from support.prerequisites import program
 from support.waiting import HANG_S, wait_until
 

@@ -13,10 +13,10 @@ import msgspec
 import pytest
 
 from quorate import AsyncClient, LocalCluster
-from quorate.service.api.messages import Put
-from quorate.service.client.async_client import core_of
-from quorate.service.dashboard.views import VIEWS
-from quorate.service.recipes.state_machine.log import LogPosition, Manifest, ObjectKind
+from quorate.admin.dashboard.views import VIEWS
+from quorate.client.async_client import core_of
+from quorate.recipes.state_machines.log import LogPosition, Manifest, ObjectKind
+from quorate.store.api.messages import Put
 from support.cli.runner import Quorate
 
 TEXT = "\x1b[2J\x9b\x07\r\u202e[/bold]"

@@ -8,7 +8,7 @@ from unittest import mock
 import pytest
 
 from quorate.contrib.django import locks
-from quorate.service.recipes.locks.lock_ownership import Hold
+from quorate.recipes.locks.lock_ownership import Hold
 from support.contrib.django_project import manage, write_project
 from support.servers.server import HOST, Database
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from quorate.properties.history.models import MODELS
-from quorate.service.api.messages import (
+from quorate.store.api.messages import (
     Delete,
     Get,
     OpenSession,
@@ -16,8 +16,8 @@ from quorate.service.api.messages import (
     Write,
     compare_and_set,
 )
-from quorate.service.api.results import WriteResult
-from quorate.service.store.state_machine import StateMachine
+from quorate.store.api.results import WriteResult
+from quorate.store.state.state_machine import StateMachine
 from quorate.workbench.history import (
     UNKNOWN,
     CasRegister,

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 import quorate
-from quorate.service.api.messages import ReplicaRole, Report
-from quorate.service.transports.kinds import find_target
-from quorate.service.transports.native.admin import reports_in
+from quorate.store.api.messages import ReplicaRole, Report
+from quorate.store.transports.kinds import find_target
+from quorate.store.transports.native.admin import reports_in
 from support.compatibility.next_release import NEXT_FORMAT, Release
 from support.paths import SUPPORT
 from support.servers.ports import free_port

@@ -14,38 +14,38 @@ from quorate.kernel import Authenticated, messages_of
 from quorate.protocols.byzantine import pbft
 from quorate.protocols.byzantine.pbft import state as pbft_state
 from quorate.protocols.paxos import reconfigurable_paxos
+from quorate.recipes.jobs.repository import JobRepository
+from quorate.recipes.jobs.roster import Version
+from quorate.recipes.jobs.state import DueRun, JobState
+from quorate.recipes.jobs.status import RunRecord
+from quorate.recipes.locks.fencing.tokens import storage_name
+from quorate.recipes.locks.lock_queue import Holder
+from quorate.recipes.objects.commit.transactions import fingerprint
 from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.runtime.message_codec import MessageCodec
 from quorate.runtime.send_queue import ARRAY_OF_1
-from quorate.service.api import messages, users
-from quorate.service.api.auth_tokens import hash_token
-from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
-from quorate.service.api.items import Item
-from quorate.service.api.pbft import credentials, signed_config
-from quorate.service.api.pbft.signatures import public_key
-from quorate.service.api.pbft.watch_messages import FeedLost, Push
-from quorate.service.api.results import RangeResult, StoreInfo
-from quorate.service.api.store_ids import fencing_token
-from quorate.service.config.connection_string import ConnectionString
-from quorate.service.config.files import Clocks, Members, Replica
-from quorate.service.recipes.fencing.tokens import storage_name
-from quorate.service.recipes.jobs.repository import JobRepository
-from quorate.service.recipes.jobs.roster import Version
-from quorate.service.recipes.jobs.state import DueRun, JobState
-from quorate.service.recipes.jobs.status import RunRecord
-from quorate.service.recipes.locks.lock_queue import Holder
-from quorate.service.recipes.replicated.transactions import fingerprint
-from quorate.service.server.auth import Principal
-from quorate.service.server.etcd.lock_queue import EtcdHolder
-from quorate.service.server.replica import initial_state, replicator_class
-from quorate.service.sql.outbox.timing import Repetition
-from quorate.service.sql.status import InDoubtStatus, OutboxStatus, status_key
-from quorate.service.sql.two_phase import decision_log
-from quorate.service.sql.two_phase.ids import TransactionId, key_id
-from quorate.service.store.log_entry import Entry
-from quorate.service.store.state_machine import Header, SnapshotChunk
-from quorate.service.transports.postgres import notifications, store_copy
-from quorate.service.transports.postgres.entries import DatabaseEntry
+from quorate.server.auth import Principal
+from quorate.server.etcd.lock_queue import EtcdHolder
+from quorate.server.replica import initial_state, replicator_class
+from quorate.sql.outbox.timing import Repetition
+from quorate.sql.status import InDoubtStatus, OutboxStatus, status_key
+from quorate.sql.two_phase import decision_log
+from quorate.sql.two_phase.ids import TransactionId, key_id
+from quorate.store.api import messages, users
+from quorate.store.api.auth_tokens import hash_token
+from quorate.store.api.etcd_queue_keys import QueueKey, queue_of
+from quorate.store.api.items import Item
+from quorate.store.api.pbft import credentials, signed_config
+from quorate.store.api.pbft.signatures import public_key
+from quorate.store.api.pbft.watch_messages import FeedLost, Push
+from quorate.store.api.results import RangeResult, StoreInfo
+from quorate.store.api.store_ids import fencing_token
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.files import Clocks, Members, Replica
+from quorate.store.state.log_entry import Entry
+from quorate.store.state.state_machine import Header, SnapshotChunk
+from quorate.store.transports.postgres import notifications, store_copy
+from quorate.store.transports.postgres.entries import DatabaseEntry
 from support.compatibility.samples import RECEIVER, SENDER, Sampler
 from support.compatibility.versions import meaning
 

@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import quorate
-from quorate.service.api.store_format import FORMAT, RELEASE
+from quorate.store.api.store_format import FORMAT, RELEASE
 
 NEXT_VERSION = f"{RELEASE[0]}.{RELEASE[1] + 1}.0"
 NEXT_FORMAT = FORMAT + 1
@@ -31,40 +31,40 @@ ADDITIONS = "Increment", "CountKeys", "EntryKind.MARK", "Action.MARK"
 _END = r"\Z"
 _EDITS = [
     ("_version.py", r'__version__ = ".*"', f'__version__ = "{NEXT_VERSION}"'),
-    ("service/api/store_format.py", r"^FORMAT = \d+", f"FORMAT = {NEXT_FORMAT}"),
+    ("store/api/store_format.py", r"^FORMAT = \d+", f"FORMAT = {NEXT_FORMAT}"),
     (
-        "service/api/messages.py",
+        "store/api/messages.py",
         r"^Command = \(",
         "class Increment(StrictStruct, frozen=True, tag=98):\n    key: bytes\n"
         r"\g<0>Increment |",
     ),
     (
-        "service/api/messages.py",
+        "store/api/messages.py",
         r"^Read = \(?",
         "class CountKeys(StrictStruct, frozen=True, tag=98):\n    pass\n"
         r"\g<0>CountKeys | ",
     ),
     (
-        "service/store/permissions.py",
+        "store/state/permissions.py",
         _END,
         "_RULES[messages.Increment] = _RULES[messages.CountKeys] = Permissions._admins\n",
     ),
-    ("service/store/log_entry.py", r"^    WRITES = 0$", r"    MARK = 98\n\g<0>"),
+    ("store/state/log_entry.py", r"^    WRITES = 0$", r"    MARK = 98\n\g<0>"),
     (
-        "service/store/state_machine.py",
+        "store/state/state_machine.py",
         r"^        if entry.kind is EntryKind.RESTORED:$",
         "        if entry.kind is EntryKind.MARK:\n"
         f"            _increment(self, messages.Increment({MARKS_KEY!r}))\n"
         r"\g<0>",
     ),
     (
-        "service/store/state_machine.py",
+        "store/state/state_machine.py",
         r"^            case messages.Info\(\):$",
         "            case messages.CountKeys():\n                return [len(self.keyspace)]\n"
         r"\g<0>",
     ),
     (
-        "service/store/state_machine.py",
+        "store/state/state_machine.py",
         _END,
         "def _increment(machine, command):\n"
         "    old = machine.keyspace.get(command.key) or (b'0',)\n"
@@ -72,26 +72,26 @@ _EDITS = [
         "_EXECUTORS[messages.Increment] = _increment\n",
     ),
     (
-        "service/replication/paxos/replicator.py",
+        "store/replication/paxos/replicator.py",
         r"^            case multi_paxos.Leading\(\):$",
         r"\g<0>\n"
-        "                from quorate.service.store.log_entry import EntryKind\n"
+        "                from quorate.store.state.log_entry import EntryKind\n"
         "                self._proposals._propose(EntryKind.MARK)",
     ),
-    ("service/transports/postgres/entries.py", r"^    WRITES = 0$", r"    MARK = 98\n\g<0>"),
+    ("store/transports/postgres/entries.py", r"^    WRITES = 0$", r"    MARK = 98\n\g<0>"),
     (
-        "service/transports/postgres/log_reader.py",
+        "store/transports/postgres/log_reader.py",
         r"DatabaseEntry\(Action.WRITES,",
         "DatabaseEntry(Action.MARK if writes and includes(copy.machine.format, Action.MARK) "
         "else Action.WRITES,",
     ),
     (
-        "service/transports/postgres/log_reader.py",
+        "store/transports/postgres/log_reader.py",
         _END,
-        "from quorate.service.api.store_format import includes\n",
+        "from quorate.store.api.store_format import includes\n",
     ),
     (
-        "service/transports/postgres/store_copy.py",
+        "store/transports/postgres/store_copy.py",
         r"^        if entry.action is Action.EPOCH_CHANGE:$",
         "        if entry.action is Action.MARK:\n"
         "            machine.apply(Entry(0, 0, 0, [], EntryKind.MARK))\n"
@@ -134,7 +134,7 @@ def build_next_release(directory: Path, *, is_gated: bool = True) -> Release:
     package = directory / "quorate"
     shutil.copytree(Path(quorate.__file__).parent, package)
     gate = f"ADDED_IN |= {dict.fromkeys(ADDITIONS, NEXT_FORMAT)}\n" if is_gated else ""
-    for name, pattern, replacement in (*_EDITS, ("service/api/store_format.py", _END, gate)):
+    for name, pattern, replacement in (*_EDITS, ("store/api/store_format.py", _END, gate)):
         file = package / name
         source, count = re.subn(pattern, replacement, file.read_text(), flags=re.MULTILINE)
         assert count == 1, f"{pattern!r} matches {count} times in {name}: update {__name__}"

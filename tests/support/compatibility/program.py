@@ -14,7 +14,7 @@ import signal
 import sys
 
 import quorate
-from quorate.service.api import messages
+from quorate.store.api import messages
 
 WAIT_MAX_S = 120
 PAUSE_S = 0.05

@@ -17,11 +17,11 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 import quorate
-from quorate.service.api import messages
-from quorate.service.recipes.replicated.journal import DATABASE_FILE
-from quorate.service.recipes.state_machine import snapshotter
+from quorate.recipes.objects.offline.journal import DATABASE_FILE
+from quorate.recipes.state_machines import snapshotter
 from quorate.sql import FileDirectory
-from support.service.recipes.bank import Counter as Visits
+from quorate.store.api import messages
+from support.recipes.bank import Counter as Visits
 
 UNREACHABLE = "127.0.0.1:1"
 BRANCH = "a-branch"

@@ -42,25 +42,25 @@ from msgspec.structs import replace
 import quorate
 import quorate.sql
 from quorate import AsyncClient, Key
-from quorate.service.admin.store_admin import admin_of
-from quorate.service.api import messages
-from quorate.service.api.auth_tokens import hash_token
-from quorate.service.api.errors import QuotaExceeded
-from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
-from quorate.service.client import async_users
-from quorate.service.config.files import CLUSTER_FILE, Auth, Members, save_config
-from quorate.service.config.location import Where
-from quorate.service.replication import log_compaction
-from quorate.service.replication.pbft import checkpoints
-from quorate.service.server.etcd.lock_queue import EtcdHolder, enqueue_command
-from quorate.service.server.folder_daemon import folder_config
-from quorate.service.server.replica import Server
-from quorate.service.sql.connection import adapt
-from quorate.service.sql.outbox.scheduled import ScheduledTable
-from quorate.service.sql.status import InDoubtStatus, OutboxStatus, StatusPublisher
-from quorate.service.sql.two_phase.databases import TABLES
-from quorate.service.transports.kinds import find_target
-from quorate.service.transports.postgres import snapshots
+from quorate.admin.store_admin import admin_of
+from quorate.client import async_users
+from quorate.server.etcd.lock_queue import EtcdHolder, enqueue_command
+from quorate.server.folder_daemon import folder_config
+from quorate.server.replica import Server
+from quorate.sql.connection import adapt
+from quorate.sql.outbox.scheduled import ScheduledTable
+from quorate.sql.status import InDoubtStatus, OutboxStatus, StatusPublisher
+from quorate.sql.two_phase.databases import TABLES
+from quorate.store.api import messages
+from quorate.store.api.auth_tokens import hash_token
+from quorate.store.api.errors import QuotaExceeded
+from quorate.store.api.pbft.credentials import CHECKPOINT_INTERVAL
+from quorate.store.config.files import CLUSTER_FILE, Auth, Members, save_config
+from quorate.store.config.location import Where
+from quorate.store.replication import log_compaction
+from quorate.store.replication.pbft import checkpoints
+from quorate.store.transports.kinds import find_target
+from quorate.store.transports.postgres import snapshots
 from quorate.testing import World
 from support.compatibility import formats, recipes
 from support.compatibility.stores import (
@@ -317,7 +317,7 @@ def record(target: Path) -> None:
     with Postgres() as server:
         record_postgres(target, server)
     # On the machine whose clock has measured them, leases would go on running after the recording.
-    with mock.patch("quorate.service.replication.paxos.lease_clock._clock_id", return_value=1):
+    with mock.patch("quorate.store.replication.paxos.lease_clock._clock_id", return_value=1):
         record_folder(target)
         for members in formats.PAXOS, formats.PBFT:
             with tempfile.TemporaryDirectory() as directory:

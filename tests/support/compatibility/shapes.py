@@ -14,13 +14,13 @@ from typing import Any, get_args
 
 from msgspec import inspect
 
-from quorate.service.api import messages, users
-from quorate.service.api.pbft.credentials import OrderedRequest, Responses
-from quorate.service.api.results import RangeResult, StoreInfo
-from quorate.service.api.store_format import FORMAT
-from quorate.service.store.log_entry import Entry
-from quorate.service.store.state_machine import Header, SnapshotChunk
-from quorate.service.transports.postgres.entries import DatabaseEntry
+from quorate.store.api import messages, users
+from quorate.store.api.pbft.credentials import OrderedRequest, Responses
+from quorate.store.api.results import RangeResult, StoreInfo
+from quorate.store.api.store_format import FORMAT
+from quorate.store.state.log_entry import Entry
+from quorate.store.state.state_machine import Header, SnapshotChunk
+from quorate.store.transports.postgres.entries import DatabaseEntry
 from support.paths import TESTS
 
 SHAPES = TESTS / "compatibility/formats"

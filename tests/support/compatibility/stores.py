@@ -11,10 +11,10 @@ from typing import Any, TypeVar
 from unittest import mock
 
 from quorate import AsyncClient
-from quorate.service.config.connection_string import ConnectionString, Credentials
-from quorate.service.config.files import CLUSTER_FILE, load_config, load_members
-from quorate.service.server.main import serve
-from quorate.service.sql.status import read_statuses
+from quorate.server.main import serve
+from quorate.sql.status import read_statuses
+from quorate.store.config.connection_string import ConnectionString, Credentials
+from quorate.store.config.files import CLUSTER_FILE, load_config, load_members
 from quorate.testing import World, run_seed
 from support.compatibility.formats import ROOT_TOKEN
 from support.compatibility.versions import meaning

@@ -17,6 +17,8 @@ from support.paths import ROOT
 from support.prerequisites import PACKAGE_OF
 
 PACKAGE = ROOT / "src" / "quorate"
+SERVICE = ("admin/", "client/", "recipes/", "server/", "sql/", "store/")
+"""The folders of the package that make up the service."""
 BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 """A code block in Markdown: its language, the rest of its first line, and its text."""
 NEED_A_PROJECT = {f"quorate.contrib.django.{name}" for name in ("admin", "models")}

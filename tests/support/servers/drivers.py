@@ -17,7 +17,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from quorate.service.sql.connection import adapt
+from quorate.sql.connection import adapt
 
 Body = Callable[[Any], Coroutine[Any, Any, Any]]
 SQLITE_TIMEOUT_S = 120

@@ -11,7 +11,7 @@ import tempfile
 from pathlib import Path
 from typing import Self
 
-from quorate.service.config.certificates import Authority
+from quorate.store.config.certificates import Authority
 from support.prerequisites import program
 from support.servers.ports import HOST, free_port
 from support.servers.process import Process

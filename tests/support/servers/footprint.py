@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 import psycopg
 
-from quorate.service.transports.postgres.abandoned_sessions import SESSIONS_MAX
+from quorate.store.transports.postgres.abandoned_sessions import SESSIONS_MAX
 from support.servers.postgres import ROLE, Postgres, Standby
 from support.servers.server import Database
 from support.waiting import wait_until

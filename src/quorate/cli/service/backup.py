@@ -18,31 +18,31 @@ from quorate._util.files import explain_os_errors
 from quorate._util.parameters import Argument, Json, Option
 from quorate._util.progress import progress_on_stderr
 from quorate._util.sizes import format_count
-from quorate.cli.service.databases import read_url
-from quorate.cli.service.failures import exit_on_service_error
-from quorate.cli.service.init import Insecure, print_embedded, print_next_steps, print_replicas
-from quorate.cli.service.options import Endpoints, Timeout, require_store
-from quorate.cli.units import time_option
-from quorate.errors import UsageError
-from quorate.service.admin.backup import save_store
-from quorate.service.admin.cluster_init import init_embedded
-from quorate.service.admin.force_new_cluster import salvage
-from quorate.service.admin.restore import (
+from quorate.admin.backup import save_store
+from quorate.admin.cluster_init import init_embedded
+from quorate.admin.force_new_cluster import salvage
+from quorate.admin.restore import (
     ClusterRestore,
     lock_wait_s,
     restore,
     restore_embedded,
     restore_new_cluster,
 )
-from quorate.service.admin.store_admin import admin_of
-from quorate.service.api.messages import RaiseTokens
-from quorate.service.config.addresses import URL, redact
-from quorate.service.config.connection_string import ConnectionString
-from quorate.service.config.files import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
-from quorate.service.config.location import split_endpoints
-from quorate.service.recipes.core import ClientCore
-from quorate.service.store.backup_file import BackupInfo, read_backup
-from quorate.service.transports.kinds import find_target
+from quorate.admin.store_admin import admin_of
+from quorate.cli.service.databases import read_url
+from quorate.cli.service.failures import exit_on_service_error
+from quorate.cli.service.init import Insecure, print_embedded, print_next_steps, print_replicas
+from quorate.cli.service.options import Endpoints, Timeout, require_store
+from quorate.cli.units import time_option
+from quorate.errors import UsageError
+from quorate.recipes.keys.core import ClientCore
+from quorate.store.api.messages import RaiseTokens
+from quorate.store.config.addresses import URL, redact
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.files import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
+from quorate.store.config.location import split_endpoints
+from quorate.store.state.backup_file import BackupInfo, read_backup
+from quorate.store.transports.kinds import find_target
 
 DATED_NAME = "quorate-%Y%m%dT%H%M%SZ.backup"
 DATED_PATTERN = "quorate-????????T??????Z.backup"

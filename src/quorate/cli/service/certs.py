@@ -9,17 +9,17 @@ from typing import Annotated
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors, write_file
 from quorate._util.parameters import Argument, Json, Option
+from quorate.admin import directory_audit
+from quorate.admin.cluster_init import checked_name, hosts_of
 from quorate.cli.service.init import DEFAULT_DIRECTORY
-from quorate.service.admin import directory_audit
-from quorate.service.admin.cluster_init import checked_name, hosts_of
-from quorate.service.api.errors import Unsupported
-from quorate.service.config.connection_string import (
+from quorate.store.api.errors import Unsupported
+from quorate.store.config.connection_string import (
     NO_CLIENT_CERTIFICATES,
     ConnectionString,
     Credentials,
 )
-from quorate.service.config.files import CLUSTER_FILE, load_members, read_config
-from quorate.service.replication.audit_log import AuditEvent
+from quorate.store.config.files import CLUSTER_FILE, load_members, read_config
+from quorate.store.replication.audit_log import AuditEvent
 
 Directory = Annotated[Path, Option("--dir", help="The directory created by `quorate init`.")]
 Days = Annotated[int, Option(min=1, max=3650, help="Days until the certificate expires.")]
@@ -39,7 +39,7 @@ def renew_command(
     A running replica reloads the file within seconds, without dropping its connections.
     """
     # Imported here, so that --help works without the `server` extra.
-    from quorate.service.config.certificates import Authority
+    from quorate.store.config.certificates import Authority
 
     authority = Authority.load(directory)
     known = [file.stem for file in sorted(directory.glob("*.toml")) if file.name != CLUSTER_FILE]
@@ -71,7 +71,7 @@ def issue_command(
     The command prints a connection string that uses the certificate. The PEM file also contains the
     private key.
     """
-    from quorate.service.config.certificates import Authority
+    from quorate.store.config.certificates import Authority
 
     authority = Authority.load(directory)
     members = load_members(directory / CLUSTER_FILE)
@@ -91,8 +91,8 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
 
     The command reads only the cluster's directory, and does not contact the replicas.
     """
-    from quorate.service.admin.rollout import Rollout
-    from quorate.service.config.certificates import read_issued
+    from quorate.admin.rollout import Rollout
+    from quorate.store.config.certificates import read_issued
 
     rollout = Rollout(directory, lambda: None, 0)
     config = rollout.configs()[0]
@@ -125,7 +125,7 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
 
 
 def _write(file: Path, pem: bytes, directory: Path) -> None:
-    from quorate.service.config.certificates import read_issued, record_issued
+    from quorate.store.config.certificates import read_issued, record_issued
 
     with explain_os_errors(f"cannot write to {directory}"):
         record_issued(directory, pem)

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.options import require_store
-from quorate.service.client.blocking.client import Client
-from quorate.service.transports.target import StoreAccess
+from quorate.client.blocking.client import Client
+from quorate.store.transports.target import StoreAccess
 
 
 @contextlib.contextmanager

@@ -14,7 +14,7 @@ from click.exceptions import Exit
 from quorate._util.parameters import Option
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.errors import InvalidValue, UsageError
-from quorate.service.sql.sources import source_dialect
+from quorate.sql.sources import source_dialect
 
 DRIVERS = {"psycopg", "pymysql", "sqlite3", "django"}
 _NAMED = re.compile(r"([\w.-]+)=(.*)", re.DOTALL)

@@ -8,17 +8,17 @@ from typing import Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json
+from quorate.admin.doctor.findings import Finding, FindingCode, retired_finding
+from quorate.admin.doctor.jobs import examine_jobs
+from quorate.admin.doctor.objects import examine_objects
+from quorate.admin.store_admin import admin_of
 from quorate.cli.service.databases import exit_on_database_error, read_source, read_url
 from quorate.cli.service.options import Endpoints, Namespace, require_store
 from quorate.cli.service.outbox import Database
 from quorate.cli.units import time_option
-from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
-from quorate.service.admin.doctor.jobs import examine_jobs
-from quorate.service.admin.doctor.objects import examine_objects
-from quorate.service.admin.store_admin import admin_of
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.sql import two_phase
-from quorate.service.transports.target import StoreAccess
+from quorate.sql import two_phase
+from quorate.store.config.files import DEFAULT_FOLDER
+from quorate.store.transports.target import StoreAccess
 
 Url = Annotated[
     str | None,

@@ -10,15 +10,15 @@ from quorate._util.progress import progress_on_stderr
 from quorate._util.sizes import format_count
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
+from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
-from quorate.service.api.errors import ServiceError
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.transports.etcd.target import EtcdCluster
-from quorate.service.transports.kinds import find_target
+from quorate.store.api.errors import ServiceError
+from quorate.store.config.files import DEFAULT_FOLDER
+from quorate.store.transports.etcd.target import EtcdCluster
+from quorate.store.transports.kinds import find_target
 
 if TYPE_CHECKING:
-    from quorate.service.admin.etcd_import import ImportReport
+    from quorate.admin.etcd_import import ImportReport
 
 INCOMPLETE = 1
 KEY_BYTES_SHOWN = 200
@@ -52,7 +52,7 @@ def import_command(
     if set(require_store(endpoints, may_create=True).endpoints) & set(etcd.endpoints):
         raise UsageError("the source and the target must differ; set the target with --endpoints")
     etcd.check_client()
-    from quorate.service.admin.etcd_import import EtcdImport  # needs the extra
+    from quorate.admin.etcd_import import EtcdImport  # needs the extra
 
     target = AsyncClient(endpoints, namespace=namespace, timeout=timeout)
     copy = EtcdImport(etcd.url, target, overwrite=overwrite, timeout_s=timeout)

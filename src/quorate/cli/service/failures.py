@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from click.exceptions import Exit
 
 from quorate.errors import UsageError
-from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.transports.kinds import find_target
+from quorate.store.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.store.transports.kinds import find_target
 
 NOT_FOUND = 1
 UNKNOWN = 2  # the write may or may not have been applied

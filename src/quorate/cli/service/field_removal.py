@@ -11,18 +11,18 @@ from quorate._util import terminal
 from quorate._util.escaping import escaped, shortened
 from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_count
+from quorate.admin.field_removal import FieldRemoval, plan_removal
 from quorate.cli.service.connection import connect
 from quorate.cli.service.object_check import CHECK_FAILED, import_class
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.client.async_client import core_of
+from quorate.client.blocking.client import async_client_of, loop_of
 from quorate.errors import UsageError
-from quorate.service.admin.field_removal import FieldRemoval, plan_removal
-from quorate.service.api.errors import IncompatibleVersion, PermissionDenied
-from quorate.service.client.async_client import core_of
-from quorate.service.client.blocking.client import async_client_of, loop_of
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.recipes.replicated.examination import ExaminationAborted
-from quorate.service.recipes.state_machine.inspection import MESSAGE_CHARACTERS_SHOWN
-from quorate.service.recipes.state_machine.log import MachineLog
+from quorate.recipes.objects.maintenance.examination import ExaminationAborted
+from quorate.recipes.state_machines.inspection import MESSAGE_CHARACTERS_SHOWN
+from quorate.recipes.state_machines.log import MachineLog
+from quorate.store.api.errors import IncompatibleVersion, PermissionDenied
+from quorate.store.config.files import DEFAULT_FOLDER
 
 _COLUMNS = "object", "field", "values", "example"
 

@@ -11,7 +11,7 @@ from quorate._util import terminal
 from quorate._util.parameters import Json, Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
-from quorate.service.health.heartbeat import DIRECTORY_VARIABLE, WorkerReport, read_reports
+from quorate.store.health.heartbeat import DIRECTORY_VARIABLE, WorkerReport, read_reports
 
 UNHEALTHY = 1
 """The only failure code that Docker's HEALTHCHECK allows."""

@@ -8,18 +8,18 @@ from typing import Annotated
 from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
+from quorate.admin.cluster_init import init_cluster, init_embedded, is_local
 from quorate.errors import UsageError
-from quorate.service.admin.cluster_init import init_cluster, init_embedded, is_local
-from quorate.service.config.connection_string import ConnectionString
-from quorate.service.config.embedded import replicas_of
-from quorate.service.config.files import (
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.embedded import replicas_of
+from quorate.store.config.files import (
     CLUSTER_FILE,
     CONNECTION_FILE,
     OPERATOR_KEY_FILE,
     Protocol,
     load_members,
 )
-from quorate.service.config.location import resolve, split_endpoints
+from quorate.store.config.location import resolve, split_endpoints
 
 DEFAULT_DIRECTORY = Path("cluster")
 TWO_REPLICAS = "With two replicas, the cluster is unavailable if either fails. Three tolerate one."

@@ -14,8 +14,8 @@ from quorate._util.escaping import escaped
 from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.recipes.jobs.status import JobKind, JobStatus, RunOutcome, RunRecord
+from quorate.recipes.jobs.status import JobKind, JobStatus, RunOutcome, RunRecord
+from quorate.store.config.files import DEFAULT_FOLDER
 
 Name = Annotated[str, Argument(help="The name of the job.")]
 

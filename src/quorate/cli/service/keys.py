@@ -22,19 +22,19 @@ from quorate.cli.service.failures import MISSED, NOT_FOUND, exit_on_service_erro
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.cli.streams import write_bytes
 from quorate.cli.units import time_option
+from quorate.client import operations
+from quorate.client.async_client import AsyncClient
+from quorate.client.blocking.client import Client
 from quorate.errors import UsageError
-from quorate.service.api.errors import Compacted, ResultTruncated
-from quorate.service.api.items import Change, Item
-from quorate.service.api.messages import NAMED_DATA_PREFIXES, Operation
-from quorate.service.api.results import WriteResult
-from quorate.service.api.values import prefix_end
-from quorate.service.client import operations
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.blocking.client import Client
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.recipes.names import name_in
-from quorate.service.transports.target import StoreAccess
-from quorate.service.transports.watch import AsyncChangeStream
+from quorate.recipes.keys.names import name_in
+from quorate.store.api.errors import Compacted, ResultTruncated
+from quorate.store.api.items import Change, Item
+from quorate.store.api.messages import NAMED_DATA_PREFIXES, Operation
+from quorate.store.api.results import WriteResult
+from quorate.store.api.values import prefix_end
+from quorate.store.config.files import DEFAULT_FOLDER
+from quorate.store.transports.target import StoreAccess
+from quorate.store.transports.watch import AsyncChangeStream
 
 Key = Annotated[str, Argument(help="The key.")]
 Prefix = Annotated[bool, Option("--prefix", help="Treat the key as a prefix.")]

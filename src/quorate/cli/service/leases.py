@@ -13,9 +13,9 @@ from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import NOT_FOUND, fail
 from quorate.cli.service.options import Endpoints, Timeout
 from quorate.errors import UsageError
-from quorate.service.api.errors import Code, InvalidArgument
-from quorate.service.api.users import LeaseInfo
-from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.store.api.errors import Code, InvalidArgument
+from quorate.store.api.users import LeaseInfo
+from quorate.store.config.files import DEFAULT_FOLDER
 
 KEY_CHARACTERS_SHOWN = 40
 

@@ -12,7 +12,7 @@ from quorate._util.sizes import format_size
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Timeout
 from quorate.cli.units import size_option
-from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.store.config.files import DEFAULT_FOLDER
 
 
 def limits_command(

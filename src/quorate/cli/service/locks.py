@@ -20,13 +20,13 @@ from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.cli.units import time_option
+from quorate.client.async_client import AsyncClient
+from quorate.client.blocking.client import Client
 from quorate.errors import UsageError
-from quorate.service.api.errors import LockLost, ServiceError
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.blocking.client import Client
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.recipes.locks.async_lock import AsyncLock
-from quorate.service.recipes.locks.lock_queue import GracePeriod, QueueEntry
+from quorate.recipes.locks.async_lock import AsyncLock
+from quorate.recipes.locks.lock_queue import GracePeriod, QueueEntry
+from quorate.store.api.errors import LockLost, ServiceError
+from quorate.store.config.files import DEFAULT_FOLDER
 
 # The exit codes of `quorate lock` itself. The first three follow sysexits.h, and the others follow
 # the convention of shells.

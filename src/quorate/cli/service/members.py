@@ -11,17 +11,17 @@ from typing import Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Option
+from quorate.admin.connection_update import ConnectionUpdate
+from quorate.admin.reconfigure import reconfigure, reports_by_node
 from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN, exit_on_service_error
 from quorate.cli.service.options import Endpoints, embedded_cluster, require_store
 from quorate.errors import UsageError
-from quorate.service.admin.connection_update import ConnectionUpdate
-from quorate.service.admin.reconfigure import reconfigure, reports_by_node
-from quorate.service.api.errors import OutcomeUnknown, RequestFailed
-from quorate.service.api.messages import MemberAction, Reconfigure, ReplicaRole, Report
-from quorate.service.config.addresses import client_address
-from quorate.service.config.connection_string import ConnectionString, Credentials
-from quorate.service.config.embedded import node_name, replica_folder
-from quorate.service.config.files import (
+from quorate.store.api.errors import OutcomeUnknown, RequestFailed
+from quorate.store.api.messages import MemberAction, Reconfigure, ReplicaRole, Report
+from quorate.store.config.addresses import client_address
+from quorate.store.config.connection_string import ConnectionString, Credentials
+from quorate.store.config.embedded import node_name, replica_folder
+from quorate.store.config.files import (
     CONNECTION_FILE,
     DEFAULT_FOLDER,
     Config,
@@ -29,8 +29,8 @@ from quorate.service.config.files import (
     load_config,
     read_config,
 )
-from quorate.service.config.location import locate
-from quorate.service.transports.kinds import find_target
+from quorate.store.config.location import locate
+from quorate.store.transports.kinds import find_target
 
 DEFAULT_DIRECTORY = Path("quorate-data")
 Name = Annotated[str, Argument(metavar="NODE", help="The name of the member.")]
@@ -58,8 +58,8 @@ def add_command(
     The command prints the new connection string, and saves it in the file that QUORATE names and
     in the cluster's file `connection`. Running programs learn of the new member by themselves.
     """
-    from quorate.service.admin.cluster_init import checked_name
-    from quorate.service.admin.member_change_files import authority_beside, create_config_file
+    from quorate.admin.cluster_init import checked_name
+    from quorate.admin.member_change_files import authority_beside, create_config_file
 
     # Validate the arguments before changing the membership.
     if require_store(endpoints).connection_string().secret is not None:
@@ -141,13 +141,13 @@ def replace_command(
     environment variables as the replica.
     """
     # Imported lazily, because loading the runtime would slow down the other commands' startup.
-    from quorate.runtime.disk import used_mark
-    from quorate.service.admin.member_change_files import (
+    from quorate.admin.member_change_files import (
         add_replicas,
         check_data_directory,
         find_config_file,
     )
-    from quorate.service.server.data_directory import has_data, move_data_aside
+    from quorate.runtime.disk import used_mark
+    from quorate.server.data_directory import has_data, move_data_aside
 
     if directory is None and (connection := embedded_cluster()) is not None:
         raise UsageError(

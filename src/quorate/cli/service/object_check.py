@@ -12,17 +12,17 @@ from quorate._util import terminal
 from quorate._util.escaping import escaped
 from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_count
+from quorate.admin.object_check import CheckStatus, ObjectCheck, check_object
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.cli.service.user_modules import import_target
+from quorate.client.async_client import core_of
+from quorate.client.blocking.client import Client, async_client_of, loop_of
 from quorate.errors import UsageError
-from quorate.service.admin.object_check import CheckStatus, ObjectCheck, check_object
-from quorate.service.api.codec import is_record
-from quorate.service.client.async_client import core_of
-from quorate.service.client.blocking.client import Client, async_client_of, loop_of
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.recipes.replicated.definition import ObjectDefinition, definition_of
-from quorate.service.recipes.state_machine.log import MachineLog
+from quorate.recipes.codec import is_record
+from quorate.recipes.objects.schema.definition import ObjectDefinition, definition_of
+from quorate.recipes.state_machines.log import MachineLog
+from quorate.store.config.files import DEFAULT_FOLDER
 
 CHECK_FAILED = 1
 

@@ -14,25 +14,25 @@ from quorate._util.escaping import escaped, escaped_json
 from quorate._util.files import explain_os_errors, write_file
 from quorate._util.parameters import Argument, Json, Option
 from quorate._util.progress import progress_on_stderr
-from quorate.cli.service.connection import connect
-from quorate.cli.service.failures import exit_on_service_error
-from quorate.cli.service.options import Endpoints, Namespace, Timeout
-from quorate.errors import UsageError
-from quorate.service.admin.object_export import (
+from quorate.admin.object_export import (
     encode_export,
     export_from_backup,
     export_object,
     read_export,
 )
-from quorate.service.admin.object_import import ImportEffect, import_object
-from quorate.service.api.values import qualified_name
-from quorate.service.client.async_client import core_of
-from quorate.service.client.blocking.client import Client, async_client_of, loop_of
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.recipes.replicated import control
-from quorate.service.recipes.state_machine.inspection import ObjectSummary
-from quorate.service.recipes.state_machine.log import MachineLog, ObjectKind
-from quorate.service.transports.namespaces import checked_namespace, default_namespace
+from quorate.admin.object_import import ImportEffect, import_object
+from quorate.cli.service.connection import connect
+from quorate.cli.service.failures import exit_on_service_error
+from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.client.async_client import core_of
+from quorate.client.blocking.client import Client, async_client_of, loop_of
+from quorate.errors import UsageError
+from quorate.recipes.objects.maintenance import control
+from quorate.recipes.state_machines.inspection import ObjectSummary
+from quorate.recipes.state_machines.log import MachineLog, ObjectKind
+from quorate.store.api.values import qualified_name
+from quorate.store.config.files import DEFAULT_FOLDER
+from quorate.store.transports.namespaces import checked_namespace, default_namespace
 
 T = TypeVar("T")
 Name = Annotated[str, Argument(help="The name of the object.")]

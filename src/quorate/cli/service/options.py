@@ -8,11 +8,11 @@ from typing import Annotated
 from quorate._util.parameters import Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
-from quorate.service.config.connection_string import ConnectionString
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.config.location import STRAY_CHARACTERS, default_location
-from quorate.service.transports.kinds import find_target
-from quorate.service.transports.target import StoreTarget
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.files import DEFAULT_FOLDER
+from quorate.store.config.location import STRAY_CHARACTERS, default_location
+from quorate.store.transports.kinds import find_target
+from quorate.store.transports.target import StoreTarget
 
 Endpoints = Annotated[
     str,

@@ -15,13 +15,13 @@ from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.databases import exit_on_database_error, read_source
 from quorate.cli.service.failures import NOT_FOUND, UNKNOWN, fail
 from quorate.errors import UsageError
-from quorate.service.sql.connection import run_blocking
-from quorate.service.sql.outbox.message import OutboxMessage, as_datetime
-from quorate.service.sql.outbox.relay_connection import RelayConnection
-from quorate.service.sql.outbox.scheduled import ScheduledTable
-from quorate.service.sql.outbox.schema import SCHEDULED, explaining_missing_tables
-from quorate.service.sql.outbox.table import NEVER, MessageTable
-from quorate.service.sql.sources import connector
+from quorate.sql.connection import run_blocking
+from quorate.sql.outbox.message import OutboxMessage, as_datetime
+from quorate.sql.outbox.relay_connection import RelayConnection
+from quorate.sql.outbox.scheduled import ScheduledTable
+from quorate.sql.outbox.schema import SCHEDULED, explaining_missing_tables
+from quorate.sql.outbox.table import NEVER, MessageTable
+from quorate.sql.sources import connector
 
 T = TypeVar("T")
 TEXT_MAX = 200

@@ -10,8 +10,8 @@ from typing import Annotated
 
 from quorate._util.parameters import Option
 from quorate.errors import InvalidValue, UsageError
-from quorate.service.sql.two_phase.file_directory import FileDirectory
-from quorate.service.sql.two_phase.participant import AnyParticipant
+from quorate.sql.two_phase.file_directory import FileDirectory
+from quorate.sql.two_phase.participant import AnyParticipant
 
 NamedDirectories = Annotated[
     list[str] | None,

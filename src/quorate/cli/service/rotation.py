@@ -11,19 +11,19 @@ from typing import TYPE_CHECKING, Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
+from quorate.admin import directory_audit
 from quorate.cli.service.certs import Directory
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
 from quorate.cli.units import time_option
+from quorate.client.blocking.client import Client
 from quorate.errors import UsageError
-from quorate.service.admin import directory_audit
-from quorate.service.api.errors import Unavailable
-from quorate.service.client.blocking.client import Client
-from quorate.service.config.files import CONNECTION_FILE
-from quorate.service.replication.audit_log import AuditEvent
+from quorate.store.api.errors import Unavailable
+from quorate.store.config.files import CONNECTION_FILE
+from quorate.store.replication.audit_log import AuditEvent
 
 if TYPE_CHECKING:
-    from quorate.service.admin.rollout import Rollout
+    from quorate.admin.rollout import Rollout
 
 TIMEOUT_S = 600.0
 STEPS = {
@@ -84,7 +84,7 @@ def rotate_command(
     continue.
     """
     # Imported here, so that --help works without the `server` extra.
-    from quorate.service.admin.rotation import Rotation
+    from quorate.admin.rotation import Rotation
 
     ca, secret = Credential.CA in what, Credential.SECRET in what
     subject = " and ".join(["CA"] * ca + ["secret"] * secret)
@@ -138,7 +138,7 @@ def revoke_command(
     Exits with 3 if a replica has not loaded its files in time. That replica then still accepts the
     revoked certificates.
     """
-    from quorate.service.admin import revocation
+    from quorate.admin import revocation
 
     if not (certificates or user or replica):
         raise UsageError("name a certificate file or an ID, or use --user or --replica")
@@ -184,7 +184,7 @@ def rebuild_command(
     new token, which replaces the lost one, runs --deploy, and waits until all replicas have loaded
     their files. The key of the CA cannot be rebuilt, so run `quorate rotate ca secret` next.
     """
-    from quorate.service.admin.directory_rebuild import rebuild
+    from quorate.admin.directory_rebuild import rebuild
 
     rebuild(directory)
     connection = directory / CONNECTION_FILE
@@ -206,7 +206,7 @@ def rebuild_command(
 def _rollout(
     directory: Path, command: str | None, timeout_s: float, skip: list[str] | None
 ) -> Rollout:
-    from quorate.service.admin.rollout import Rollout
+    from quorate.admin.rollout import Rollout
 
     def deploy() -> None:
         if command is None:

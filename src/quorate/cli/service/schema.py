@@ -6,8 +6,8 @@ from typing import Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
-from quorate.service.transports.postgres.schema import create_sql, grant_sql
-from quorate.service.transports.postgres.url import DEFAULT_SCHEMA, check_name
+from quorate.store.transports.postgres.schema import create_sql, grant_sql
+from quorate.store.transports.postgres.url import DEFAULT_SCHEMA, check_name
 
 
 def schema_command(

@@ -19,13 +19,14 @@ import msgspec
 from quorate._platform import shell
 from quorate._platform.signals import STOP_SIGNALS, existing
 from quorate._util.parameters import Option
+from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.supervisor import Supervisor
 from quorate.cli.service.init import Etcd
 from quorate.cli.service.options import embedded_cluster
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId
-from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.admin.supervisor import Supervisor
-from quorate.service.config.files import (
+from quorate.server.main import MISSING_HTTP_PACKAGES, can_serve_http, run_replica
+from quorate.store.config.files import (
     CLUSTER_FILE,
     CONNECTION_FILE,
     Config,
@@ -33,7 +34,6 @@ from quorate.service.config.files import (
     Protocol,
     load_config,
 )
-from quorate.service.server.main import MISSING_HTTP_PACKAGES, can_serve_http, run_replica
 
 ALLOW_BYZANTINE = "--allow-byzantine"
 AllowByzantine = Annotated[
@@ -154,7 +154,7 @@ def serve_command(
     machine's replica of that cluster. Use this on a host that has no permanent program.
     """
     if config is None and (connection := embedded_cluster()) is not None:
-        from quorate.service.server.permanent_replica import run_permanent
+        from quorate.server.permanent_replica import run_permanent
 
         if record or adversary:
             raise UsageError("--record and --adversary require --config")
@@ -215,7 +215,7 @@ def _dashboard(directory: Path) -> Iterator[str]:
     if importlib.util.find_spec("aiohttp") is None:
         yield "not installed; pip install 'quorate[server]' adds it"
         return
-    from quorate.service.dashboard.server import DashboardServer
+    from quorate.admin.dashboard.server import DashboardServer
 
     with DashboardServer(directory) as server:
         yield server.url

@@ -7,11 +7,11 @@ from typing import Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json
+from quorate.admin.store_admin import admin_of
 from quorate.cli.service.failures import UNAVAILABLE, exit_on_service_error
 from quorate.cli.service.options import Endpoints, Timeout, require_store
-from quorate.service.admin.store_admin import admin_of
-from quorate.service.api.messages import RaiseFormat, validate
-from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.store.api.messages import RaiseFormat, validate
+from quorate.store.config.files import DEFAULT_FOLDER
 
 
 def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: Json = False) -> int:

@@ -18,16 +18,16 @@ from quorate.cli.service.databases import NamedUrls, exit_on_database_error, rea
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.cli.service.participants import NamedDirectories, NamedParticipants, read_participants
+from quorate.client.blocking.client import loop_of
 from quorate.errors import UsageError
-from quorate.service.api.messages import STATUS_PREFIX
-from quorate.service.client.blocking.client import loop_of
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.sql.status import InDoubtStatus, decode_statuses
-from quorate.service.sql.two_phase.coordinator import Coordinator
-from quorate.service.sql.two_phase.errors import DatabaseUnsuitable, ParticipantError
-from quorate.service.sql.two_phase.ids import DEFAULT_LOG, TransactionId
-from quorate.service.sql.two_phase.participant import AnyParticipant
-from quorate.service.sql.two_phase.recovery import Outcome, PreparedBranch
+from quorate.sql.status import InDoubtStatus, decode_statuses
+from quorate.sql.two_phase.coordinator import Coordinator
+from quorate.sql.two_phase.errors import DatabaseUnsuitable, ParticipantError
+from quorate.sql.two_phase.ids import DEFAULT_LOG, TransactionId
+from quorate.sql.two_phase.participant import AnyParticipant
+from quorate.sql.two_phase.recovery import Outcome, PreparedBranch
+from quorate.store.api.messages import STATUS_PREFIX
+from quorate.store.config.files import DEFAULT_FOLDER
 
 CANNOT_RESOLVE = 1
 

@@ -10,8 +10,8 @@ from quorate._util import local_page, terminal
 from quorate._util.parameters import Json, Option
 from quorate._util.threads import Event
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.transports.target import StoreAccess
+from quorate.store.config.files import DEFAULT_FOLDER
+from quorate.store.transports.target import StoreAccess
 
 
 def ui_command(
@@ -31,7 +31,7 @@ def ui_command(
     The dashboard listens only on the loopback interface, and runs until you press Ctrl-C. Anyone on
     this machine who knows its URL can act with your permissions, so keep the URL secret.
     """
-    from quorate.service.dashboard.server import DashboardServer  # --help needs no aiohttp
+    from quorate.admin.dashboard.server import DashboardServer  # --help needs no aiohttp
 
     where = require_store(endpoints).with_access(endpoints, StoreAccess.WATCH)
     with (

@@ -15,9 +15,9 @@ from quorate.cli.service.failures import NOT_FOUND, fail
 from quorate.cli.service.options import Endpoints, Timeout
 from quorate.cli.units import size_option, time_option
 from quorate.errors import UsageError
-from quorate.service.api.users import Identity, Role, Usage
-from quorate.service.config.files import DEFAULT_FOLDER
-from quorate.service.transports.kinds import find_target
+from quorate.store.api.users import Identity, Role, Usage
+from quorate.store.config.files import DEFAULT_FOLDER
+from quorate.store.transports.kinds import find_target
 
 UserName = Annotated[str, Argument(metavar="USER", help="The name of the user.")]
 RoleName = Annotated[str, Argument(metavar="ROLE", help="The name of the role.")]

@@ -13,12 +13,12 @@ from quorate._util.parameters import Argument, Option
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.user_modules import import_target
 from quorate.cli.units import time_option
+from quorate.client.async_client import AsyncClient, scheduler_of
+from quorate.client.blocking.client import Client, async_client_of
 from quorate.errors import UsageError
-from quorate.service.api.errors import ServiceError
-from quorate.service.client.async_client import AsyncClient, scheduler_of
-from quorate.service.client.blocking.client import Client, async_client_of
-from quorate.service.recipes.jobs.shutdown import GRACE_S
-from quorate.service.transports.namespaces import NAMESPACE_VARIABLE, checked_namespace
+from quorate.recipes.jobs.shutdown import GRACE_S
+from quorate.store.api.errors import ServiceError
+from quorate.store.transports.namespaces import NAMESPACE_VARIABLE, checked_namespace
 
 LOG_FORMAT = "%(asctime)s %(levelname)s %(name)s: %(message)s"
 IN_DJANGO = "in a Django project, run `python manage.py quorate_worker`, which sets Django up"

@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING
 
 from django.utils.functional import SimpleLazyObject
 
+from quorate.client.blocking.client import Client
 from quorate.contrib.django.conf import create_client, create_coordinator
-from quorate.service.client.blocking.client import Client
 
 if TYPE_CHECKING:
-    from quorate.service.sql.two_phase.coordinator import Coordinator
+    from quorate.sql.two_phase.coordinator import Coordinator
 
 __all__ = ["client", "coordinator"]
 

@@ -14,17 +14,17 @@ from django.http import HttpResponseBadRequest, HttpResponseRedirect
 from django.template.response import TemplateResponse
 from django.urls import path, reverse
 
+from quorate.client.async_client import core_of
+from quorate.client.blocking.client import async_client_of
 from quorate.contrib.django import client
 from quorate.contrib.django.models import DeadMessage, Job
 from quorate.errors import QuorateError
-from quorate.service.api.errors import OutcomeUnknown
-from quorate.service.client.async_client import core_of
-from quorate.service.client.blocking.client import async_client_of
-from quorate.service.sql.connection import SqlConnection, adapt, run_blocking
-from quorate.service.sql.outbox.catalog import count_dead, display_name
-from quorate.service.sql.outbox.outbox import relayed_aliases
-from quorate.service.sql.outbox.scheduled import ScheduledTable
-from quorate.service.sql.outbox.table import MessageTable
+from quorate.sql.connection import SqlConnection, adapt, run_blocking
+from quorate.sql.outbox.catalog import count_dead, display_name
+from quorate.sql.outbox.outbox import relayed_aliases
+from quorate.sql.outbox.scheduled import ScheduledTable
+from quorate.sql.outbox.table import MessageTable
+from quorate.store.api.errors import OutcomeUnknown
 
 ACTIONS = {"trigger": "Triggered", "pause": "Paused", "resume": "Resumed"}
 """The methods of `client.jobs` that the buttons call, and their entries in the admin's log."""

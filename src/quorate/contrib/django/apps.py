@@ -16,12 +16,12 @@ from django.db import connections
 from django.db.models.signals import pre_migrate
 from django.utils.module_loading import autodiscover_modules
 
+from quorate.client.async_client import scheduler_of
+from quorate.client.blocking.client import async_client_of
 from quorate.contrib.django.conf import reconfigure, store_is_in_database
 from quorate.contrib.django.locks import hold_locks_until_commit
 from quorate.contrib.django.outboxes import check_sqlite, create_unmigrated_tables
-from quorate.service.client.async_client import scheduler_of
-from quorate.service.client.blocking.client import async_client_of
-from quorate.service.config.location import set_project_directory
+from quorate.store.config.location import set_project_directory
 
 
 class QuorateConfig(AppConfig):

@@ -11,16 +11,16 @@ from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
 from quorate._util.introspection import signature_of
+from quorate.client.async_client import core_of
+from quorate.client.blocking.client import Client, async_client_of, loop_of
 from quorate.contrib.django.database_url import url_of_alias
 from quorate.errors import InvalidValue, UsageError
-from quorate.service.client.async_client import core_of
-from quorate.service.client.blocking.client import Client, async_client_of, loop_of
-from quorate.service.config.location import default_location
-from quorate.service.recipes.core import TEST_STORE_VARIABLE
-from quorate.service.transports.namespaces import NAMESPACE_VARIABLE
+from quorate.recipes.keys.core import TEST_STORE_VARIABLE
+from quorate.store.config.location import default_location
+from quorate.store.transports.namespaces import NAMESPACE_VARIABLE
 
 if TYPE_CHECKING:
-    from quorate.service.sql.two_phase.coordinator import Coordinator
+    from quorate.sql.two_phase.coordinator import Coordinator
 
 T = TypeVar("T")
 
@@ -86,7 +86,7 @@ def create_coordinator(client: Client) -> Coordinator:
     """Return the coordinator that the settings describe. Raises ImproperlyConfigured."""
     from django.db import connections
 
-    from quorate.service.sql.two_phase.coordinator import Coordinator
+    from quorate.sql.two_phase.coordinator import Coordinator
 
     @functools.wraps(functools.partial(Coordinator, client))
     def create(databases: list[str] | None = None, **options: Any) -> Coordinator:

@@ -20,12 +20,12 @@ from weakref import WeakKeyDictionary
 from django.db import connections, transaction
 from django.db.backends.base.base import BaseDatabaseWrapper
 
+from quorate.client.blocking.lock import set_lock_scope
 from quorate.errors import InvalidType
-from quorate.service.api.errors import LockLost
-from quorate.service.client.blocking.lock import set_lock_scope
-from quorate.service.recipes.locks.lock_ownership import Hold
-from quorate.service.recipes.locks.lock_queue import Contender
-from quorate.service.sql.drivers import in_transaction
+from quorate.recipes.locks.lock_ownership import Hold
+from quorate.recipes.locks.lock_queue import Contender
+from quorate.sql.drivers import in_transaction
+from quorate.store.api.errors import LockLost
 
 
 class TransactionScope:

@@ -10,7 +10,7 @@ from typing import Any
 
 from django.db import models
 
-from quorate.service.sql.outbox.schema import INBOX, MESSAGES, SCHEDULED
+from quorate.sql.outbox.schema import INBOX, MESSAGES, SCHEDULED
 
 
 class _NoRows(models.Manager):

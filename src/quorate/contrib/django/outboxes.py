@@ -7,8 +7,8 @@ from typing import Any
 from django.core import checks
 from django.db import connections, router
 
-from quorate.service.sql.outbox.inbox import create_inbox
-from quorate.service.sql.outbox.outbox import create_outbox, relayed_aliases
+from quorate.sql.outbox.inbox import create_inbox
+from quorate.sql.outbox.outbox import create_outbox, relayed_aliases
 
 
 def check_sqlite(**_: Any) -> list[Any]:

@@ -10,7 +10,7 @@ import warnings
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from quorate.service.recipes.core import TEST_STORE_VARIABLE
+from quorate.recipes.keys.core import TEST_STORE_VARIABLE
 from quorate.testing.loaded_modules import LoadedModules
 from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.clocks import clock_patches

@@ -5,13 +5,13 @@ from typing import Any
 
 from django.db import migrations, models
 
-from quorate.service.sql import fence
-from quorate.service.sql.outbox.inbox import create_inbox
-from quorate.service.sql.outbox.outbox import create_outbox
-from quorate.service.sql.outbox.schema import INBOX, KEYS, MESSAGES, SCHEDULED
-from quorate.service.sql.two_phase.databases import TABLES, create_tables
-from quorate.service.sql.two_phase.dialects import dialect_of
-from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
+from quorate.sql import fence
+from quorate.sql.outbox.inbox import create_inbox
+from quorate.sql.outbox.outbox import create_outbox
+from quorate.sql.outbox.schema import INBOX, KEYS, MESSAGES, SCHEDULED
+from quorate.sql.two_phase.databases import TABLES, create_tables
+from quorate.sql.two_phase.dialects import dialect_of
+from quorate.sql.two_phase.errors import DatabaseUnsuitable
 
 
 def _create(_: Any, editor: Any) -> None:

@@ -12,7 +12,7 @@ from django.db import connection
 
 from quorate import cli
 from quorate.contrib.django.conf import export_settings
-from quorate.service.sql.drivers import DIALECT_NAMES
+from quorate.sql.drivers import DIALECT_NAMES
 
 
 class Command(BaseCommand):

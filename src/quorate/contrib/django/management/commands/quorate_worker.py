@@ -14,7 +14,7 @@ from quorate._util.escaping import stderr_handler
 from quorate.cli.units import parse_time
 from quorate.contrib.django import client, coordinator
 from quorate.errors import QuorateError
-from quorate.service.recipes.jobs.shutdown import GRACE_S
+from quorate.recipes.jobs.shutdown import GRACE_S
 
 
 class Command(BaseCommand):

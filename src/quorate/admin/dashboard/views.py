@@ -1,0 +1,181 @@
+"""What the panels of the dashboard read from the store, and what their buttons do.
+
+A new panel needs an entry in `VIEWS`, a section with that id in static/index.html, and a subclass
+of `Panel` (static/panel.js) in the list of static/main.js.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Mapping
+from itertools import groupby
+from typing import Any
+from urllib.parse import quote, unquote_to_bytes
+
+from quorate._util.escaping import LAYOUT, escaped_bytes, shortened
+from quorate._util.sizes import format_size
+from quorate.admin.doctor.objects import diagnose_objects, read_usages
+from quorate.client.async_client import AsyncClient, core_of
+from quorate.client.async_jobs import AsyncJobs
+from quorate.errors import UsageError
+from quorate.recipes.jobs.control import JobControl
+from quorate.recipes.locks.lock_queue import QueueEntry
+from quorate.recipes.objects.maintenance.control import state_preview
+from quorate.recipes.objects.maintenance.examination import REPLAY_BUDGET, ExaminationAborted
+from quorate.recipes.state_machines.inspection import MESSAGE_CHARACTERS_SHOWN, ObjectSummary
+from quorate.recipes.state_machines.log import MachineLog
+from quorate.sql.status import Status, read_statuses
+from quorate.store.api.errors import IncompatibleVersion
+from quorate.store.api.items import Item
+from quorate.store.api.name_patterns import NamePattern
+from quorate.store.api.values import prefix_end, qualified_name
+
+RUNS_SHOWN = 20
+KEYS_PER_PAGE = 50
+VALUE_BYTES_SHOWN = 1000
+STATE_BYTES_SHOWN = 20_000
+OBJECT_BYTES_MAX = 8 << 20
+"""The state of a larger object is not shown, because each refresh would download all of it."""
+
+Query = Mapping[str, str]
+View = Callable[[AsyncClient, Query], Awaitable[object]]
+"""Returns what a panel shows, as anything that msgspec can encode."""
+
+
+async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
+    """Return the client's user, and the prefixes at which it can begin to browse."""
+    me = await client.users.whoami()
+    root = qualified_name(client.namespace, "").encode()
+    prefixes = [
+        pattern.text[len(root) :]
+        for pattern in map(NamePattern.parse, () if me.admin else me.read)
+        if pattern.is_prefix and pattern.text.startswith(root)
+    ]
+    readable = [_key(prefix) for prefix in prefixes if prefix]
+    return {"name": me.user, "admin": me.admin, "readable": readable, "namespace": client.namespace}
+
+
+async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
+    """Return the jobs with their latest runs.
+
+    `may_control` only greys out buttons: replicas decide.
+    """
+    me = await client.users.whoami()
+    histories = await JobControl(core_of(client), None).histories(RUNS_SHOWN)
+
+    def may_control(job: str) -> bool:
+        name = qualified_name(client.namespace, job)
+        return me.admin or any(NamePattern.parse(pattern).matches(name) for pattern in me.lock)
+
+    return [
+        {"status": status, "runs": runs, "may_control": may_control(status.name)}
+        for status, runs in histories
+    ]
+
+
+async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
+    """Return the locks that are held, with their holders and waiters."""
+    queues = groupby(await client.locks(), key=lambda entry: entry.lock)
+    return [_lock(name, list(entries)) for name, entries in queues]
+
+
+async def objects(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
+    """Return the objects and state machines, and the state of the one that `open` names."""
+    return [
+        {
+            "summary": usage.summary,
+            "findings": list(diagnose_objects([usage])),
+            "state": await _state(client, usage.summary)
+            if usage.summary.name == query.get("open")
+            else None,
+        }
+        for usage in await read_usages(client, verifies=False)
+    ]
+
+
+async def transactions(client: AsyncClient, query: Query) -> list[Status]:
+    """Return the latest reports of outboxes, and of the databases of two-phase commits."""
+    return await read_statuses(core_of(client))
+
+
+async def keys(client: AsyncClient, query: Query) -> dict[str, Any]:
+    """Return a page of the keys below `prefix`, from `start` on. Both are percent-encoded.
+
+    Keys with a further slash are shown as one folder, however many there are.
+    """
+    prefix = unquote_to_bytes(query.get("prefix", ""))
+    total = await client.count(prefix=prefix)
+    cursor = max(prefix, unquote_to_bytes(query.get("start", "")))
+    end = prefix_end(prefix)
+    entries: list[dict[str, Any]] = []
+    while len(entries) <= KEYS_PER_PAGE and (not end or cursor < end):
+        items = await client.range(cursor, end, limit=KEYS_PER_PAGE + 1 - len(entries))
+        if not items:
+            break
+        for item in items:
+            if item.key >= cursor:
+                entry, cursor = _entry(item, prefix)
+                entries.append(entry)
+    following = entries[KEYS_PER_PAGE]["key"]["quoted"] if len(entries) > KEYS_PER_PAGE else None
+    return {"total": total, "entries": entries[:KEYS_PER_PAGE], "next": following}
+
+
+VIEWS: dict[str, View] = {
+    "user": user,
+    "jobs": jobs,
+    "locks": locks,
+    "objects": objects,
+    "transactions": transactions,
+    "keys": keys,
+}
+JOB_ACTIONS: dict[str, Callable[[AsyncJobs, str], Awaitable[None]]] = {
+    "trigger-job": AsyncJobs.trigger,
+    "pause-job": AsyncJobs.pause,
+    "resume-job": AsyncJobs.resume,
+}
+
+
+async def _state(client: AsyncClient, summary: ObjectSummary) -> dict[str, str]:
+    """Return the beginning of an object's state as `text`, and what is left out as `note`."""
+    advice = "`quorate objects show NAME --state` prints the whole state."
+    if summary.damage:
+        return {}
+    if summary.size_bytes > OBJECT_BYTES_MAX:
+        return {"note": f"The object has more than {format_size(OBJECT_BYTES_MAX)}. {advice}"}
+    try:
+        log = MachineLog(core_of(client), summary.name, None)
+        text, is_truncated = await state_preview(log, STATE_BYTES_SHOWN, REPLAY_BUDGET)
+    except ExaminationAborted as error:
+        return {"note": f"The state is not shown, because {error}. {advice}"}
+    except (UsageError, IncompatibleVersion) as error:
+        return {"note": shortened(str(error), MESSAGE_CHARACTERS_SHOWN)}
+    return {"text": text, "note": f"This is only the beginning. {advice}" if is_truncated else ""}
+
+
+def _lock(name: str, entries: list[QueueEntry]) -> dict[str, Any]:
+    holders: list[object] = []
+    waiters: list[object] = []
+    for entry in entries:
+        # JavaScript would round a token of 64 bits.
+        contender = {"process": entry.holder, "token": str(entry.token)}
+        (holders if entry.holds else waiters).append(contender)
+    return {"name": name, "holders": holders, "waiters": waiters}
+
+
+def _entry(item: Item, prefix: bytes) -> tuple[dict[str, Any], bytes]:
+    """Return the line for a key or for its folder, and the first key after that line."""
+    slash = item.key.find(b"/", len(prefix))
+    if slash >= 0:
+        folder = item.key[: slash + 1]
+        return {"key": _key(folder)}, prefix_end(folder)
+    value = {
+        "text": escaped_bytes(item.value[:VALUE_BYTES_SHOWN], LAYOUT),
+        "truncated": len(item.value) > VALUE_BYTES_SHOWN,
+        "size": len(item.value),
+        "revision": item.mod_revision,
+        "leased": bool(item.lease),
+    }
+    return {"key": _key(item.key), "value": value}, item.key + b"\0"
+
+
+def _key(key: bytes) -> dict[str, str]:
+    return {"text": escaped_bytes(key), "quoted": quote(key)}

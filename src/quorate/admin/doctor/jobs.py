@@ -1,0 +1,101 @@
+"""Finds the problems of background work: of jobs, outboxes and transactions in doubt."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable, Iterator
+
+from quorate.admin.doctor.findings import Finding, FindingCode, retired_finding
+from quorate.admin.doctor.outboxes import examine_outboxes
+from quorate.client.async_client import AsyncClient, core_of
+from quorate.recipes.jobs.name_clash import CLASH_REMEDY, describe_clash
+from quorate.recipes.jobs.status import JobStatus, RunOutcome, job_argument
+from quorate.server.conditions import STATUS_CONDITIONS
+from quorate.sql.status import Status, read_statuses
+from quorate.store.api.errors import RequestFailed, StoreRetired
+from quorate.store.config.location import Where
+
+FAILURES_MIN = 2
+"""The number of consecutive failures that is reported. One may be just a crashed worker."""
+
+
+async def examine_jobs(
+    where: Where, namespace: str | None, timeout_s: float, database: str | None = None
+) -> list[Finding]:
+    """Return the problems of the background work in a store, or in one of its namespaces.
+
+    `database` is the URL or the Django alias of a database whose outboxes should have relays.
+    """
+    try:
+        async with AsyncClient(where, namespace=namespace, timeout=timeout_s) as client:
+            jobs = await client.jobs.list()
+            statuses = await read_statuses(core_of(client))
+            findings = [*diagnose_jobs(jobs, client.namespace), *diagnose_statuses(statuses)]
+            if database is not None:  # in a thread, because Django rejects calls on an event loop
+                findings += await asyncio.to_thread(
+                    examine_outboxes, database, jobs, client.namespace
+                )
+            return findings
+    except StoreRetired:
+        return [retired_finding()]
+    except RequestFailed as error:
+        problem = f"the jobs could not be checked: {error}"
+        return [Finding(FindingCode.JOBS_UNAVAILABLE, problem, "run `quorate jobs`")]
+
+
+def diagnose_statuses(statuses: Iterable[Status]) -> Iterator[Finding]:
+    """Yield the problems that outbox relays and the recovery of transactions have reported."""
+    for status in statuses:
+        for condition in STATUS_CONDITIONS:
+            for problem in condition.problems(status):
+                yield Finding(FindingCode(condition.name), problem, condition.advice)
+
+
+def diagnose_jobs(jobs: Iterable[JobStatus], namespace: str = "") -> Iterator[Finding]:
+    """Yield the problems of all jobs. A paused job is reported only if a run hangs."""
+    for job in jobs:
+        argument = job_argument(job.name, namespace)
+        if job.overdue:
+            yield _hanging(job, argument)
+        if job.paused:
+            continue
+        if clash := describe_clash(job.modules):
+            yield Finding(FindingCode.JOB_NAME_CLASH, f"job {job.name!r} {clash}", CLASH_REMEDY)
+        if job.workers == 0:
+            yield _without_worker(job, argument)
+        elif job.failures >= FAILURES_MIN:
+            yield _failing(job, argument)
+
+
+def _hanging(job: JobStatus, argument: str) -> Finding:
+    assert job.holder is not None
+    return Finding(
+        FindingCode.RUN_OVERDUE,
+        f"job {job.name!r} seems to hang: it has been running in {job.holder.host}:"
+        f"{job.holder.pid} since {job.running_since:%Y-%m-%d %H:%M:%S} UTC, and is blocking later "
+        "runs",
+        "restart that process, or let another one take over while it keeps running, with "
+        f"`quorate locks --break {argument}`. Give the job a time_limit, and its "
+        "blocking calls a timeout",
+    )
+
+
+def _without_worker(job: JobStatus, argument: str) -> Finding:
+    return Finding(
+        FindingCode.JOB_WITHOUT_WORKER,
+        f"job {job.name!r} has no worker, so it does not run",
+        "start a process that registers the job, for example with `quorate worker` or, in Django, "
+        "`manage.py quorate_worker`; if the job was removed or renamed, "
+        f"run `quorate jobs forget {argument}`",
+    )
+
+
+def _failing(job: JobStatus, argument: str) -> Finding:
+    last = job.last_run
+    error = f": {last.reason}" if last and last.outcome is RunOutcome.FAILED else ""
+    return Finding(
+        FindingCode.JOB_FAILING,
+        f"job {job.name!r} has failed {job.failures} times in a row{error}",
+        f"`quorate jobs show {argument}` names the workers, whose logs have the tracebacks. "
+        f"After a fix, test the job with `quorate jobs trigger {argument}`",
+    )

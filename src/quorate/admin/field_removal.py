@@ -1,0 +1,104 @@
+"""Marks the stored fields that a class lacks as removed, for `quorate objects remove-fields`."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import NamedTuple
+
+from msgspec import UNSET
+
+from quorate._util.escaping import shortened
+from quorate.admin.object_check import DRY_RUN_BUDGET
+from quorate.admin.object_import import commit_once
+from quorate.errors import UsageError
+from quorate.recipes.codec.compatibility import UnknownField
+from quorate.recipes.codec.converter import from_json, to_json
+from quorate.recipes.codec.plain_data import PartFinder
+from quorate.recipes.objects.calls.schema_resolver import SchemaResolver
+from quorate.recipes.objects.commit.document import Document
+from quorate.recipes.objects.commit.workspace import Workspace
+from quorate.recipes.objects.maintenance.control import ObjectContents, contents_of
+from quorate.recipes.objects.maintenance.examination import REPLAY_BUDGET, examine
+from quorate.recipes.objects.schema.definition import ObjectDefinition
+from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD, decode_schema
+from quorate.recipes.state_machines.log import MachineLog
+
+EXAMPLE_CHARACTERS_SHOWN = 60
+
+
+class FieldLoss(NamedTuple):
+    """What may be lost with one field: the number of values that are not defaults, and one."""
+
+    field: UnknownField
+    values: int
+    example: str
+
+
+class FieldRemoval(NamedTuple):
+    """The fields to be removed from one object, and the stored schema in which they were found."""
+
+    log: MachineLog
+    schema: bytes
+    losses: list[FieldLoss]
+
+    async def commit(self) -> None:
+        """Mark the fields as removed. Raises UsageError if the object's schema has changed."""
+        marked = decode_schema(self.schema)
+        for loss in self.losses:
+            marked.types.owner(loss.field.class_id).discarded.append(loss.field.name)
+
+        def mark(workspace: Workspace) -> None:
+            # A release may have extended or migrated the object while the operator was reading the
+            # question. Writing the old schema back would change the meaning of that release's data.
+            if workspace.json(SCHEMA_FIELD) != self.schema:
+                raise UsageError(
+                    "its schema has changed in the meantime; stop the newer release, and run the "
+                    "command again"
+                )
+            workspace.set_field(SCHEMA_FIELD, marked.encode())
+
+        await commit_once(self.log, Document(), mark)
+
+
+async def plan_removal(
+    log: MachineLog, definition: ObjectDefinition, *, skips_other_classes: bool, is_limited: bool
+) -> FieldRemoval | None:
+    """Find the stored fields that a class lacks. Returns None if the object is skipped.
+
+    Raises QuorateError if the object does not fit the class. With `is_limited`, raises
+    ExaminationAborted if the object needs too much CPU time.
+    """
+    items = await log.read_items(log.prefix)
+    budget = REPLAY_BUDGET if is_limited else None
+    contents = await examine(lambda: contents_of(log, items), items, budget)
+    is_other_class = set(definition.class_names).isdisjoint(contents.class_names)
+    if contents.schema is None or (skips_other_classes and is_other_class):
+        return None
+
+    budget = DRY_RUN_BUDGET if is_limited else None
+    losses = await examine(lambda: _losses(log.name, definition, contents), items, budget)
+    return FieldRemoval(log, bytes(contents.fields[SCHEMA_FIELD]), losses)
+
+
+def _losses(name: str, definition: ObjectDefinition, contents: ObjectContents) -> list[FieldLoss]:
+    resolved = SchemaResolver(name, definition).resolve(bytes(contents.fields[SCHEMA_FIELD]))
+    # If migrations are due, no release that is newer than the class has called the object.
+    if resolved is None or not resolved.unknown_fields:
+        return []
+
+    types = decode_schema(resolved.json).types
+    data = {field: from_json(json) for field, json in contents.state.items()}
+    records = [part for part in PartFinder(types).parts(data) if part.record is not None]
+    losses = []
+    for field in resolved.unknown_fields:
+        owners, default = [data], UNSET
+        if field.class_id is not None:
+            stored_class = types.classes[field.class_id]
+            owners = [part.data for part in records if part.record is stored_class]
+            default = stored_class.fields[field.name].default
+        values = Counter(to_json(owner[field.name]) for owner in owners if field.name in owner)
+        if default is not UNSET:
+            del values[to_json(default)]
+        example = shortened(next(iter(values), b"").decode(), EXAMPLE_CHARACTERS_SHOWN)
+        losses.append(FieldLoss(field, values.total(), example))
+    return losses

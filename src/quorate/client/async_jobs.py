@@ -1,0 +1,133 @@
+"""The operator's controls for singletons and scheduled jobs, for asyncio programs."""
+
+from __future__ import annotations
+
+import builtins
+from typing import TYPE_CHECKING
+
+from quorate.recipes.jobs.status import JobStatus, RunRecord
+from quorate.recipes.keys.core import ClientCore
+from quorate.store.api.values import Duration, optional_seconds
+
+if TYPE_CHECKING:
+    from quorate.recipes.jobs.control import JobControl
+
+
+class AsyncJobs:
+    """Inspects and controls the singletons and scheduled jobs of all processes that use the store.
+
+    Created by `AsyncClient.jobs`.
+
+    A job does not have to be defined in the calling process, so these methods suit an admin page or
+    a deployment script.
+
+    Example:
+        >>> for job in await client.jobs.list():
+        ...     await client.jobs.pause(job.name)
+    """
+
+    def __init__(self, core: ClientCore) -> None:
+        self._core = core
+
+    async def list(self, *, timeout: Duration | None = None) -> builtins.list[JobStatus]:
+        """List all jobs, including those that currently have no worker.
+
+        Args:
+            timeout: Seconds to wait for each response. None uses the client's timeout.
+
+        Returns:
+            The status of each job, sorted by name.
+
+        Raises:
+            Unavailable: If no leader responded in time.
+
+        Example:
+            >>> [job.name for job in await client.jobs.list() if job.failures or job.workers == 0]
+            []
+        """
+        return await self._control(timeout).statuses()
+
+    async def runs(self, name: str, *, timeout: Duration | None = None) -> builtins.list[RunRecord]:
+        """List the most recent runs of a job, with their outcomes.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
+
+        Returns:
+            Up to 100 records, or 20 on PostgreSQL, newest first.
+
+        Raises:
+            UsageError: If the job does not exist.
+            Unavailable: If no leader responded in time.
+        """
+        return await self._control(timeout).records(name)
+
+    async def trigger(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Request a run of a job now, and return without waiting for the run.
+
+        A scheduled job gets an extra run with its own id, even while the job is paused. If a run is
+        in progress, the extra run follows it. A singleton restarts if it has returned or is backing
+        off after a failure; a running singleton is not affected.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for each response. None uses the client's timeout.
+
+        Raises:
+            UsageError: If the job does not exist, or is a paused singleton.
+            Unavailable: If no leader responded in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but no response arrived in time.
+        """
+        await self._control(timeout).trigger(name)
+
+    async def pause(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Pause a job in all processes until `resume` is called. The pause survives restarts.
+
+        A scheduled job finishes the attempt in progress, and its later runs are recorded as
+        skipped. A singleton is asked to stop.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for each response. None uses the client's timeout.
+
+        Raises:
+            UsageError: If the job does not exist.
+            Unavailable: If no leader responded in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but no response arrived in time.
+        """
+        await self._control(timeout).set_paused(name, True)
+
+    async def resume(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Resume a paused job. Runs that were skipped during the pause are not backfilled.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for each response. None uses the client's timeout.
+
+        Raises:
+            UsageError: If the job does not exist.
+            Unavailable: If no leader responded in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but no response arrived in time.
+        """
+        await self._control(timeout).set_paused(name, False)
+
+    async def forget(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Delete the state and the run history of a job that has been removed from the program.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for each response. None uses the client's timeout.
+
+        Raises:
+            UsageError: If the job does not exist, or still has a worker.
+            Unavailable: If no leader responded in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but no response arrived in time.
+        """
+        await self._control(timeout).forget(name)
+
+    def _control(self, timeout: Duration | None) -> JobControl:
+        # Imported on demand, so that programs without jobs start faster.
+        from quorate.recipes.jobs.control import JobControl
+
+        return JobControl(self._core, optional_seconds(timeout))

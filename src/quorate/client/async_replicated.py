@@ -1,0 +1,446 @@
+"""The replicated object of the asyncio client."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Callable
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, Self, TypeVar
+from uuid import UUID
+
+from quorate.client.assignment_guard import AssignmentGuard
+from quorate.client.async_object_changes import AsyncObjectChanges
+from quorate.errors import UsageError
+from quorate.recipes.keys.core import ClientCore
+from quorate.recipes.objects.calls.tracebacks import ShortTraceback, shorten_traceback
+from quorate.recipes.objects.offline.tentative_call import TentativeCall
+from quorate.recipes.objects.schema.commands import MARK
+from quorate.store.api.values import Duration, as_int, as_str, optional_seconds, require_callable
+
+if TYPE_CHECKING:
+    from quorate.recipes.state_machines.machine import CommandOutcome
+
+P = ParamSpec("P")
+R = TypeVar("R")
+T = TypeVar("T")
+
+
+class AsyncReplicated(AssignmentGuard, Generic[T]):
+    """This process's copy of a replicated object. This API is provisional.
+
+    Created by `AsyncClient.replicated`.
+
+    The copy is loaded on first use, or on entering an `async with` block, and again in a forked
+    child. Commands and reads run on the client's event loop, so they should be short.
+
+    Example:
+        >>> async with client.replicated("bank", Bank) as bank:
+        ...     print(await bank.call(Bank.deposit, "ada", 5))
+        5
+    """
+
+    __slots__ = "_definition", "_handle"
+    _HOW_TO_CHANGE = "change the state in a command, and pass that command to call()"
+
+    def __init__(
+        self,
+        core: ClientCore,
+        name: str,
+        cls: type[T],
+        initial: T | None,
+        directory: Path | None,
+        key_retention_s: float,
+        refresh_interval_s: float,
+        timeout: float | None,
+    ) -> None:
+        # A program that only takes a lock should not pay for these imports.
+        from quorate.recipes.objects.object_copy import ObjectCopy
+        from quorate.recipes.objects.schema.definition import definition_of
+        from quorate.recipes.state_machines.handle import CopyHandle
+        from quorate.recipes.state_machines.log import MachineLog
+
+        log = MachineLog(core, name, timeout)
+        self._definition = definition_of(cls)
+        fields = None if initial is None else self._definition.encode_state(initial)
+        new_copy = functools.partial(
+            ObjectCopy,
+            log,
+            self._definition,
+            directory,
+            key_retention_s,
+            refresh_interval_s,
+            fields,
+        )
+        self._handle = CopyHandle(log, new_copy)
+
+    def __repr__(self) -> str:
+        return f"<replicated {self._definition.name} {self._handle.log.name!r}>"
+
+    if not TYPE_CHECKING:  # a type checker would otherwise accept every attribute
+
+        def __getattr__(self, name: str) -> Any:
+            # `copy` asks an empty instance for `__setstate__`. Reading `_definition` would recurse.
+            advice = "" if name.startswith("_") else self._definition.advice_on(name)
+            raise AttributeError(f"a replicated object has no attribute {name!r}{advice}")
+
+    async def __aenter__(self) -> Self:
+        await self._handle.enter()
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self._handle.exit()
+
+    async def close(self) -> None:
+        """Discard this process's copy. The object stays in the store."""
+        await self._handle.close()
+
+    async def call(
+        self, command: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> R:
+        """Run a command in this process, and commit its changes atomically. This is linearizable.
+
+        If the command raises an exception, or leaves a state that does not fit the annotations, the
+        error is raised here and nothing changes. After a conflict with another process, the command
+        runs again, so **it must have no external effects.**
+
+        Args:
+            command: A method that is marked with `quorate.command`, such as `Bank.deposit`.
+            *args: The command's positional arguments. Each run of the command gets its own copy of
+                them.
+            **kwargs: Keyword arguments for the command.
+
+        Returns:
+            The result of the run that has committed. The call is durable by then.
+
+        Raises:
+            UsageError: If the method is not a command, or has put a value into the state that
+                cannot be stored.
+            RequestFailed: If the call has not taken effect and never will. Examples are
+                `Unavailable`, `StoreFull`, `IncompatibleVersion` and `WritesLost`.
+            OutcomeUnknown: If the changes were sent, but the response did not arrive in time.
+
+        Example:
+            >>> bank = client.replicated("bank", Bank)
+            >>> await bank.call(Bank.deposit, "ada", amount=5)
+            5
+        """
+        definition = self._definition.command_for(command)
+        with ShortTraceback():
+            result: R = await (await self._handle.loaded()).call(definition, args, kwargs)
+        return result
+
+    async def call_idempotent(
+        self,
+        idempotency_key: str | UUID,
+        command: Callable[Concatenate[T, P], R],
+        /,
+        *args: P.args,
+        **kwargs: P.kwargs,
+    ) -> R:
+        """Run a command like `call`, but only once for each key, so that you can retry safely.
+
+        If a call with this key has committed, in any process, the command does not run, and the
+        first result is returned, whatever the arguments are. A key is remembered for the object's
+        `key_retention`, which is ten minutes by default. A call that raises does not use up its
+        key.
+
+        Args:
+            idempotency_key: Identifies the request, such as a UUID that its sender has chosen. A
+                string has at most 255 characters. A `UUID` is the same key as its string.
+            command: A method that is marked with `quorate.command`. Its result must fit its
+                annotation, because the result is stored with the key.
+            *args: Positional arguments for the command.
+            **kwargs: Keyword arguments for the command.
+
+        Returns:
+            The result of the first call with this key.
+
+        Raises:
+            UsageError: If the key was already used for another command. Also raised for the same
+                reasons as in `call`.
+            RequestFailed: If this attempt has not taken effect and never will. An earlier attempt
+                with the same key may still have committed.
+            OutcomeUnknown: If the response did not arrive in time. Retry with the same key.
+
+        Example:
+            >>> bank = client.replicated("bank", Bank)
+            >>> await bank.call_idempotent("payment-17", Bank.deposit, "ada", 5)
+            5
+            >>> await bank.call_idempotent("payment-17", Bank.deposit, "ada", 5)
+            5
+        """
+        if isinstance(idempotency_key, UUID):
+            idempotency_key = str(idempotency_key)
+        key = as_str(idempotency_key, "an idempotency_key that is not a UUID")
+        definition = self._definition.command_for(command)
+        copy = await self._handle.loaded()
+        with ShortTraceback():
+            result: R = await copy.call_idempotent(key, definition, args, kwargs)
+        return result
+
+    async def read(
+        self, function: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> R:
+        """Read the latest state of the object.
+
+        The read is linearizable: it sees every `call` that completed before it, in any process.
+
+        Args:
+            function: A method, a property, or any function of the state. It must not change the
+                state.
+            *args: Positional arguments to pass to the function after the state. Each run of the
+                function gets its own copy of them.
+            **kwargs: Keyword arguments for the function.
+
+        Returns:
+            A copy of the function's result.
+
+        Raises:
+            UsageError: If the function is a command, or is found to change the state.
+            RequestFailed: If the store was not reached in time, or this copy has stopped.
+
+        Example:
+            >>> bank = client.replicated("bank", Bank)
+            >>> await bank.read(Bank.balance, "ada")
+            0
+        """
+        function = _as_reader(function)
+        copy = await self._handle.loaded()
+        await copy.catch_up()
+        with ShortTraceback():
+            result: R = await copy.read(function, args, kwargs)
+        return result
+
+    async def read_local(
+        self, function: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> R:
+        """Read this process's copy, without I/O once it is loaded. This works during an outage.
+
+        The read sees every `call` that has completed on this copy, but may miss calls by other
+        processes. While those keep the object busy, the copy may lag by its `refresh_interval`. The
+        read does not see tentative calls until they are committed.
+
+        Args:
+            function: A method, a property, or any function of the state. It must not change the
+                state.
+            *args: Positional arguments to pass to the function after the state. Each run of the
+                function gets its own copy of them.
+            **kwargs: Keyword arguments for the function.
+
+        Returns:
+            A copy of the function's result.
+
+        Raises:
+            UsageError: If the function is a command, or is found to change the state.
+            RequestFailed: If this copy cannot be loaded, or has stopped.
+
+        Example:
+            >>> bank = client.replicated("bank", Bank)
+            >>> await bank.read_local(lambda state: len(state.balances))
+            0
+        """
+        function = _as_reader(function)
+        copy = await self._handle.loaded()
+        with ShortTraceback():
+            result: R = await copy.read(function, args, kwargs)
+        return result
+
+    async def wait_until(self, condition: Callable[[T], R], *, wait: Duration | None = None) -> R:
+        """Wait until a condition on the state holds.
+
+        The condition is tested on the current state, and then whenever calls have arrived. A state
+        that lasts only from one call to the next may be missed.
+
+        Args:
+            condition: A function of the state. It must not change the state.
+            wait: Seconds to wait for the condition. None waits forever.
+
+        Returns:
+            A copy of the condition's first true result.
+
+        Raises:
+            TimeoutError: If the condition was still false after `wait`.
+            RequestFailed: If the store could not be reached when the wait began, or this copy has
+                stopped.
+
+        Example:
+            >>> bank = client.replicated("bank", Bank)
+            >>> balance = await bank.call(Bank.deposit, "ada", 5)
+            >>> await bank.wait_until(lambda state: state.balance("ada") >= 5, wait=10)
+            True
+        """
+        condition = _as_reader(condition)
+        wait_s = optional_seconds(wait, "wait")
+        copy = await self._handle.loaded()
+        await copy.catch_up()
+        with ShortTraceback():
+            result: R = await copy.wait_until(condition, wait_s)
+        return result
+
+    def changes(self) -> AsyncObjectChanges[T]:
+        """Follow the object: first its current state, and then each committed change in order.
+
+        A reader that falls more than 8 MiB behind skips those changes, and gets the whole state
+        again, with `has_gap` set. The same happens after a migration, and when the copy has had to
+        load a snapshot. The stream raises `RequestFailed` if it cannot reach the store when it
+        starts, or if this copy has stopped or was closed.
+
+        Returns:
+            An asynchronous iterator of `ObjectChange`.
+
+        Example:
+            >>> bank = client.replicated("bank", Bank)
+            >>> balance = await bank.call(Bank.deposit, "ada", 5)
+            >>> async with bank.changes() as changes:
+            ...     print((await anext(changes)).state)
+            ...     balance = await bank.call(Bank.deposit, "grace", 7)
+            ...     print((await anext(changes)).items)
+            Bank(balances={'ada': 5})
+            {'balances': {'grace': 7}}
+        """
+        return AsyncObjectChanges(self._handle)
+
+    # Tentative calls.
+
+    async def call_tentative(
+        self, command: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> TentativeCall[R]:
+        """Apply a command here without waiting for the store, and commit it when that is possible.
+
+        When this method returns, the call has been saved in the object's `directory`. The call is
+        committed once, after this copy's earlier tentative calls, even if its tentative run raised
+        an exception. To commit the call, this process runs the command again on a state that
+        includes the changes of other processes. The final result may therefore differ from the
+        tentative result.
+
+        Args:
+            command: A method that is marked with `quorate.command`. Its arguments and its result
+                must fit their annotations, because they are saved in the directory.
+            *args: Positional arguments for the command.
+            **kwargs: Keyword arguments for the command.
+
+        Returns:
+            The call, with its number and its tentative result.
+
+        Raises:
+            UsageError: If the call is invalid, or the object has no `directory`. Also if the
+                directory is in use, was copied from another directory, or belongs to an object in
+                another store.
+            StorageError: If the directory cannot be written.
+            RequestFailed: If this copy has never reached the store, or has stopped.
+
+        Example:
+            >>> async with client.replicated("bank", Bank, directory="offline") as bank:
+            ...     call = await bank.call_tentative(Bank.deposit, "ada", 5)
+            ...     final = await bank.wait_committed(call.number)
+            >>> call.result(), final.result()
+            (5, 5)
+        """
+        definition = self._definition.command_for(command)
+        arguments = definition.encode_arguments(args, kwargs)
+        return await (await self._handle.loaded()).tentative.call(definition, arguments)
+
+    async def read_tentative(
+        self, function: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> R:
+        """Read the state with this copy's tentative calls on top. This does not need the store.
+
+        Args:
+            function: A method, a property, or any function of the state. It must not change the
+                state.
+            *args: Positional arguments to pass to the function after the state. Each run of the
+                function gets its own copy of them.
+            **kwargs: Keyword arguments for the function.
+
+        Returns:
+            A copy of the function's result.
+
+        Raises:
+            UsageError: If the object has no `directory`, or the function changes the state.
+            RequestFailed: If this copy has never reached the store, or has stopped.
+
+        Example:
+            >>> async with client.replicated("bank", Bank, directory="offline") as bank:
+            ...     call = await bank.call_tentative(Bank.deposit, "ada", 5)
+            ...     print(await bank.read_tentative(Bank.balance, "ada"))
+            5
+        """
+        function = _as_reader(function)
+        with ShortTraceback():
+            result: R = await (await self._handle.loaded()).tentative.read(function, args, kwargs)
+        return result
+
+    async def wait_committed(
+        self, number: int, *, wait: Duration | None = None
+    ) -> TentativeCall[Any]:
+        """Wait until a tentative call is committed.
+
+        The call may have been made by an earlier run of the program.
+
+        Args:
+            number: The number of the call.
+            wait: Seconds to wait. None waits forever.
+
+        Returns:
+            The call, with its final result or exception.
+
+        Raises:
+            TimeoutError: If the call was still tentative after `wait`. It stays in the directory.
+            UsageError: If there is no such call, or the object's directory was copied from another
+                directory.
+            RequestFailed: If this copy has stopped, or the store rejects the call, as with
+                `StoreFull` or `IncompatibleVersion`. The call stays in the directory.
+        """
+        number, wait_s = as_int(number, "number"), optional_seconds(wait, "wait")
+        return await (await self._handle.loaded()).tentative.wait_committed(number, wait_s)
+
+    async def tentative_calls(self) -> list[TentativeCall[Any]]:
+        """List the calls in the object's directory, whether or not they are committed.
+
+        Calls that `forget_calls` has deleted are not listed.
+
+        Returns:
+            The calls, oldest first.
+
+        Raises:
+            UsageError: If the object has no `directory`.
+        """
+        return await (await self._handle.loaded()).tentative.calls()
+
+    async def forget_calls(self, through: int) -> None:
+        """Delete the results of committed calls from the directory. Other calls are kept.
+
+        Args:
+            through: The number of the last call whose result the program has handled.
+
+        Raises:
+            UsageError: If the object has no `directory`.
+        """
+        await (await self._handle.loaded()).tentative.forget(as_int(through, "through"))
+
+
+def try_read_local(
+    replicated: AsyncReplicated[Any],
+    function: Callable[..., Any],
+    args: tuple[Any, ...],
+    kwargs: dict[str, Any],
+) -> CommandOutcome | None:
+    """Try `read_local` in the calling thread. Returns None if it needs the event loop."""
+    function = _as_reader(function)
+    copy = replicated._handle.copies.get()
+    outcome = None if copy is None else copy.read_in_any_thread(function, args, kwargs)
+    if outcome is not None and outcome.error is not None:
+        shorten_traceback(outcome.error)
+    return outcome
+
+
+def _as_reader(function: Any) -> Any:
+    """Return the function that a read runs. Raises UsageError."""
+    if isinstance(function, property):
+        function = function.fget
+    elif isinstance(function, functools.cached_property):
+        function = function.func
+    require_callable(function, "function")
+    if hasattr(function, MARK):
+        raise UsageError(f"{function.__qualname__} is a command; pass it to call()")
+    return function

@@ -1,0 +1,350 @@
+"""The lock of the blocking client."""
+
+from __future__ import annotations
+
+import atexit
+import contextlib
+import functools
+import inspect
+import logging
+import sys
+import threading
+from collections.abc import Callable
+from typing import ClassVar, ParamSpec, Protocol, Self, TypeVar
+from weakref import WeakKeyDictionary
+
+from quorate._util.interrupts import reraise_interrupt
+from quorate.client.blocking.lock_changes import LockChanges
+from quorate.client.blocking.loop_thread import LoopThread
+from quorate.client.blocking.with_statement import calling_statement, guarded_exit
+from quorate.errors import InvalidType
+from quorate.recipes.locks.lock_base import BaseLock, wait_seconds
+from quorate.recipes.locks.lock_ownership import Hold, Owner, own_leases
+from quorate.recipes.locks.lock_queue import Contender, LockSpec, is_locked
+from quorate.recipes.locks.lock_state import AsyncLockChanges, LockState, read_state
+from quorate.store.api.errors import LockLost, RequestFailed
+from quorate.store.api.values import Duration, require_callable
+
+log = logging.getLogger("quorate")
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+_acquired = WeakKeyDictionary[LoopThread, dict[Contender, Owner]]()
+"""For each client, the locks that were taken with `acquire` and have not been released yet."""
+
+
+class LockScope(Protocol):
+    """Extends the time for which locks are held, for example to the end of a transaction."""
+
+    def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
+        """Take over the duty to call `release`, or return False to have it called now."""
+
+    def reclaim(self, hold: Hold) -> bool:
+        """Move the caller's deferred acquisition of this lock to `hold`; False if there is none."""
+
+
+class _BlockScope:
+    """The default scope, which never defers a release.
+
+    In a Django project without Quorate's app, a lock may therefore pass on before the commit, and
+    the next holder may overwrite an update that it could not see yet. That is logged once.
+    """
+
+    def __init__(self) -> None:
+        self._has_warned = False
+
+    def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
+        if not self._has_warned and _is_in_django_transaction():
+            self._has_warned = True
+            log.warning(
+                "lock %r is released before the commit of a Django transaction, so updates can be "
+                "lost; add 'quorate.contrib.django' to INSTALLED_APPS to hold it until the commit",
+                contender.spec.name,
+            )
+        return False
+
+    def reclaim(self, hold: Hold) -> bool:
+        return False
+
+
+def _is_in_django_transaction() -> bool:
+    if "django.db.backends.base.base" not in sys.modules:  # no database has been used
+        return False
+    from django.conf import settings
+    from django.db import connections
+
+    return settings.configured and any(
+        not block._from_testcase
+        for connection in connections.all(initialized_only=True)
+        for block in connection.atomic_blocks
+    )
+
+
+class Lock(BaseLock):
+    """A cluster-wide lock or semaphore for blocking code, for a `with` block or as a decorator.
+
+    Created by `Client.lock` and `Client.semaphore`.
+
+    Entering the block waits for the lock, and leaving it releases the lock. A background thread
+    renews the lease. A thread cannot be interrupted, so if the lock is lost, the block keeps
+    running and raises `LockLost` only on exit. Call `check` before each critical step, and pass the
+    lock to `fence` so that the database rejects late writes.
+
+    Threads may share one lock object. Each thread queues separately, sees its own `token` and
+    `held`, and can release the lock only if it has acquired the lock itself. In contrast, the
+    object bound by `with ... as` always refers to that block's acquisition, even when another
+    thread uses the object. The lock is not reentrant: a thread that would deadlock gets
+    `UsageError`.
+
+    In a project with the Django app, a lock that is released inside a database transaction is held
+    until that transaction commits or rolls back.
+
+    Example:
+        >>> with client.lock("invoices") as lock:
+        ...     print(lock.name, lock.held)
+        invoices True
+        >>> lock.held
+        False
+    """
+
+    _scope: ClassVar[LockScope] = _BlockScope()
+
+    def __init__(self, client: object, loop: LoopThread, spec: LockSpec) -> None:
+        super().__init__(client, spec)
+        self._loop = loop
+
+    def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
+        """Acquire the lock without a `with` block.
+
+        A lock that is still held at a normal exit of the program is released then, unless the
+        thread that acquired it is still running.
+
+        Args:
+            blocking: With False, take the lock only if it is free.
+            timeout: Seconds to wait for other holders; -1 for no limit. None uses the `wait` with
+                which the lock was created.
+
+        Returns:
+            True if the lock was acquired, False if the wait timed out.
+
+        Raises:
+            Unavailable: If no leader can be reached.
+            UsageError: If this thread already holds the lock and would deadlock.
+            InvalidValue: If `timeout` is given although `blocking` is False.
+
+        Example:
+            >>> lock = client.lock("invoices")
+            >>> lock.acquire(timeout=5)
+            True
+            >>> client.lock("invoices").acquire(blocking=False)
+            False
+            >>> lock.release()
+        """
+        wait_s = wait_seconds(blocking, timeout)
+        hold = Hold(Contender(self._spec), self._caller(), in_block=False)
+        try:
+            self._acquire(hold, wait_s)
+        except BaseException as error:
+            self._end(hold)  # see `__enter__`
+            if not isinstance(error, TimeoutError):
+                raise
+            reraise_interrupt(error)
+            return False
+        return True
+
+    def release(self) -> None:
+        """Release the lock, so that the next waiter acquires it.
+
+        Unlike the end of a `with` block, this does not raise `LockLost` if the lock was lost
+        earlier: call `check` for that.
+
+        Raises:
+            UsageError: If this thread has not acquired the lock.
+        """
+        hold = self._holds.find_for_release(self._caller())
+        if hold.in_block:  # the end of the block must still find the acquisition
+            self._release_or_defer(hold.contender)
+        else:
+            self._end(hold)
+
+    def locked(self) -> bool:
+        """Ask the service whether the lock is held by anyone.
+
+        To find out whether this thread holds the lock, use `held`.
+
+        Returns:
+            True if `acquire` would have to wait. For a semaphore, all permits are then taken.
+
+        Raises:
+            Unavailable: If no leader responded in time.
+        """
+        return self._loop.call(is_locked(self._spec))
+
+    def publish(self, value: str | bytes, *, timeout: Duration | None = None) -> None:
+        """Publish a value, such as the holder's URL, until the lock is released or lost.
+
+        Other processes get the value from `state` and `changes`. It replaces any earlier value.
+
+        Args:
+            value: The value, of at most 64 KiB. A `str` is encoded as UTF-8.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
+
+        Raises:
+            LockLost: If the caller does not hold the lock. Nothing was published.
+            Unavailable: If no leader was reached in time. Nothing was published.
+            OutcomeUnknown: If the value was sent, but no response arrived in time.
+            UsageError: If the value is too long, or this is a semaphore with several permits.
+
+        Example:
+            >>> with client.lock("primary") as lock:
+            ...     lock.publish("http://host1:8000")
+            ...     state = client.lock("primary").state()
+            >>> state.value
+            b'http://host1:8000'
+        """
+        self._loop.call(self._contender.publish(value, timeout))
+
+    def state(self, *, timeout: Duration | None = None) -> LockState:
+        """Read who holds the lock, and what that holder has published. This is linearizable.
+
+        Args:
+            timeout: Seconds to wait for the response. None uses the client's timeout.
+
+        Returns:
+            The holder, its fencing token and its value.
+
+        Raises:
+            Unavailable: If no leader responded in time.
+            UsageError: If this is a semaphore with several permits.
+        """
+        return self._loop.call(read_state(self._spec, timeout))
+
+    def changes(self) -> LockChanges:
+        """Follow the lock: first its current state, and then each new holder or published value.
+
+        A reader that falls behind the store's history skips to the current state.
+
+        Returns:
+            An iterator of `LockState`, which is also a context manager.
+
+        Raises:
+            Unavailable: From the iterator, if it cannot start within the client's timeout. Once
+                started, the iterator waits out an outage of any length.
+            UsageError: If this is a semaphore with several permits.
+        """
+        return LockChanges(self._loop, AsyncLockChanges(self._spec))
+
+    def __call__(self, function: Callable[P, T]) -> Callable[P, T]:
+        """Decorate a function so that each call runs in a `with` block."""
+        require_callable(function, "function")
+        # Calling a coroutine or generator function only creates an object. Its body would run
+        # later, after the lock has been released.
+        if inspect.iscoroutinefunction(function):
+            raise InvalidType("Lock cannot decorate an `async def`; use AsyncClient.lock")
+        if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
+            raise InvalidType("Lock cannot decorate a generator; use a `with` block inside it")
+
+        @functools.wraps(function)
+        def guarded(*args: P.args, **kwargs: P.kwargs) -> T:
+            with self:
+                return function(*args, **kwargs)
+
+        return guarded
+
+    def __enter__(self) -> Self:
+        statement = calling_statement()
+        hold = Hold(Contender(self._spec), self._caller(), in_block=True)
+        hold.has_statement = statement is not None
+        try:
+            self._acquire(hold, None)
+            if statement is not None:
+                statement.guard(
+                    functools.partial(self._exit, hold), functools.partial(self._abandon, hold)
+                )
+            return self._view_of(hold)
+        except BaseException:
+            # Ctrl-C may interrupt this thread just after the loop thread has acquired the lock.
+            # Nobody would release that hold, and the loop thread would renew it forever.
+            self._end(hold)
+            raise
+
+    @guarded_exit
+    def __exit__(self, error_class: type[BaseException] | None, *_: object) -> None:
+        self._exit(None, error_class)
+
+    def _exit(self, hold: Hold | None, error_class: type[BaseException] | None, *_: object) -> None:
+        if hold is None or hold.has_ended:  # the block was entered by hand
+            hold = self._holds.take_for_exit(self._caller())
+        try:
+            was_held = hold.contender.held
+        finally:
+            self._end(hold)
+        if not was_held and error_class is None:
+            raise LockLost(f"lock {self.name!r} was lost during the `with` block")
+
+    def _caller(self) -> Owner:
+        return threading.current_thread()
+
+    def _acquire(self, hold: Hold, wait_s: float | None) -> None:
+        """Wait for the lock. If this raises, the caller must call `_end`."""
+        self._holds.note_attempt(hold.owner)
+        if not self._scope.reclaim(hold):
+            own = own_leases(self.name, blocks_thread=True)
+            self._loop.call(hold.contender.acquire(wait_s, own))
+        if not hold.in_block:
+            _acquired.setdefault(self._loop, {})[hold.contender] = hold.owner
+        self._record(hold)
+
+    def _end(self, hold: Hold) -> None:
+        """End an acquisition, and wait for its release."""
+        try:
+            self._holds.discard(hold)
+            self._release_or_defer(hold.contender)
+            hold.has_ended = True
+        except BaseException:
+            self._abandon(hold)
+            raise
+
+    def _abandon(self, hold: Hold) -> None:
+        """End an acquisition without waiting, however far an interrupted `_end` has come."""
+        if not hold.has_ended:
+            self._holds.discard(hold)
+            self._release_or_defer(hold.contender, waits=False)
+            hold.has_ended = True
+
+    def _release_or_defer(self, contender: Contender, *, waits: bool = True) -> None:
+        release = functools.partial(self._release, contender)
+        if not (contender.held and self._scope.defer(contender, release)):
+            release(waits=waits)
+
+    def _release(self, contender: Contender, *, waits: bool = True) -> None:
+        _acquired.get(self._loop, {}).pop(contender, None)
+        finish = self._loop.finish if waits else self._loop.finish_in_background
+        with contextlib.suppress(RequestFailed):  # the client is closed: keep the caller's error
+            finish(contender.release())
+        contender.token = 0  # even if the release has failed
+
+
+def set_lock_scope(scope: LockScope) -> None:
+    """Let `scope` decide when the blocking locks of this process are released."""
+    Lock._scope = scope
+
+
+@atexit.register
+def _release_at_exit() -> None:
+    """Release the locks that are still held at exit, so that waiters need not wait for the TTL.
+
+    Locks of other live threads are left to expire, as are those of open `with` blocks. A daemon
+    thread keeps running during `atexit`: if its lock were released, the next holder would start
+    while that thread is still in its critical section.
+    """
+    others = set(threading.enumerate()) - {threading.current_thread()}
+    releases = []
+    for loop, owners in list(_acquired.items()):
+        for contender, owner in owners.copy().items():
+            if contender.held and owner not in others:
+                with contextlib.suppress(RequestFailed):  # the client is closed
+                    releases.append(loop.submit(contender.release()))
+    for release in releases:
+        release.wait()

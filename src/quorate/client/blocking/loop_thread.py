@@ -1,0 +1,276 @@
+"""The thread whose event loop runs the asyncio client for a blocking client.
+
+This is an operating system thread even under gevent. A greenlet could not renew leases while
+another greenlet computes, and its running event loop would make libraries such as Django treat the
+whole process as asynchronous.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import functools
+import sys
+import threading
+from collections.abc import Callable, Coroutine
+from typing import Any, Generic, NamedTuple, TypeVar
+
+from quorate._util import greenlets
+from quorate._util.fork import PerProcess
+from quorate._util.threads import Event, native_mutex
+from quorate.client.async_client import AsyncClient, core_of
+from quorate.client.blocking.client_loop import new_client_loop
+from quorate.errors import UsageError
+from quorate.store.api.errors import Unavailable
+
+T = TypeVar("T")
+
+
+class LoopFuture(Generic[T]):
+    """A coroutine that runs on the event loop of another thread."""
+
+    def __init__(self, work: Coroutine[Any, Any, T]) -> None:
+        self._work = work
+        self._loop: asyncio.AbstractEventLoop | None = None
+        self._task: asyncio.Task[T] | None = None
+        self._ended = Event()
+
+    def start(self, loop: asyncio.AbstractEventLoop) -> None:
+        """Start the coroutine. A caller that was interrupted may safely call this again."""
+        self._loop = loop
+        loop.call_soon_threadsafe(self._begin)
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether the coroutine has returned or raised."""
+        return self._ended.is_set()
+
+    def wait(self) -> None:
+        """Wait for the end of the coroutine."""
+        self._ended.wait()
+
+    def result(self) -> T:
+        """Wait for the coroutine, and return or raise what it does."""
+        self.wait()
+        if self._task is None or self._task.cancelled():
+            raise Unavailable("the client was closed", retryable=False)
+        return self._task.result()
+
+    def cancel(self) -> None:
+        """Cancel the coroutine, and do not wait for its end."""
+        # Once `start` has been called, only the event loop knows whether the coroutine is running.
+        # Closing a running coroutine here would execute its cleanup in the wrong thread.
+        if self._loop is None:
+            self._cancel()
+        else:
+            self.call_soon(self._cancel)
+
+    def call_soon(self, callback: Callable[[], object]) -> None:
+        """Schedule a callback on the same event loop. This is safe in a signal handler."""
+        assert self._loop is not None
+        with contextlib.suppress(RuntimeError):  # the event loop is closed
+            self._loop.call_soon_threadsafe(callback)
+
+    def _cancel(self) -> None:
+        if self._task is None:
+            self._work.close()  # otherwise Python would warn that it was never awaited
+        else:
+            self._task.cancel()
+
+    def _begin(self) -> None:
+        if self._task is not None:
+            return
+        self._task = asyncio.create_task(self._work)
+        self._task.add_done_callback(self._end)
+
+    def _end(self, task: asyncio.Task[T]) -> None:
+        if not task.cancelled():
+            task.exception()  # otherwise asyncio would log it if the caller was interrupted
+        self._ended.set()
+
+
+class _StartedThread(NamedTuple):
+    loop: asyncio.AbstractEventLoop
+    join: Callable[[], object]
+
+
+class LoopThread:
+    """Runs coroutines on behalf of any thread. Each process starts its own thread on first use.
+
+    The thread does not refer to this object, and ends when this object is garbage-collected.
+    """
+
+    def __init__(self, client: AsyncClient) -> None:
+        self._client = client
+        self._closed = False
+        self._thread = PerProcess[_StartedThread]()
+        self._mutex: PerProcess[threading.RLock] = PerProcess()
+
+    def __del__(self) -> None:
+        if (thread := self._live_thread()) and not self._closed:
+            LoopFuture(_shut_down(self._client)).start(thread.loop)
+
+    @property
+    def mutex(self) -> threading.RLock:
+        """A mutex for the threads of this process.
+
+        A forked child gets a new one: if another thread held the parent's mutex at the moment of
+        the fork, nobody in the child would ever release it. The mutex is reentrant, because a
+        signal handler may use the client, too. Never block while holding it: greenlets share one
+        thread, so it does not exclude them from each other.
+        """
+        return self._mutex.get_or_create(native_mutex)
+
+    @property
+    def is_closed(self) -> bool:
+        """Whether `close` has been called."""
+        return self._closed
+
+    @property
+    def is_current(self) -> bool:
+        """Whether the caller runs in the loop thread itself."""
+        thread = self._live_thread()
+        return thread is not None and asyncio._get_running_loop() is thread.loop
+
+    def call(self, work: Coroutine[Any, Any, T]) -> T:
+        """Run a coroutine on the event loop, and wait for its result."""
+        call = LoopFuture(work)
+        try:
+            self._schedule(call)
+            call.wait()
+        except BaseException:  # the call was rejected, or this thread was interrupted
+            call.cancel()
+            raise
+        return call.result()
+
+    def submit(self, work: Coroutine[Any, Any, T]) -> LoopFuture[T]:
+        """Start a coroutine on the event loop."""
+        call = LoopFuture(work)
+        try:
+            self._schedule(call)
+        except BaseException:
+            call.cancel()
+            raise
+        return call
+
+    def finish(self, cleanup: Coroutine[Any, Any, None]) -> None:
+        """Run a coroutine as `call` does, but let it continue if this thread is interrupted."""
+        call = LoopFuture(cleanup)
+        try:
+            self._schedule(call)
+        except (Unavailable, UsageError):
+            call.cancel()
+            raise
+        call.result()
+
+    def finish_in_background(self, cleanup: Coroutine[Any, Any, None]) -> None:
+        """Start a coroutine whose outcome nobody needs, unless the client cannot be used."""
+        with contextlib.suppress(Unavailable, UsageError):
+            self.submit(cleanup)
+
+    def _schedule(self, call: LoopFuture[Any]) -> None:
+        if sys.is_finalizing():
+            raise Unavailable("cannot use the client during interpreter shutdown", retryable=False)
+        with self.mutex:
+            loop = self._started_loop()
+            if asyncio._get_running_loop() is loop:
+                raise UsageError(
+                    "a blocking call on the client's own event loop would deadlock. A command "
+                    "or a read function must not use the client. Define a job with `def` "
+                    "instead of `async def`, or use another client in it"
+                )
+            call.start(loop)
+
+    def start(self) -> asyncio.AbstractEventLoop:
+        """Return this process's event loop, starting it if needed. Raises Unavailable if closed."""
+        with self.mutex:
+            return self._started_loop()
+
+    def _started_loop(self) -> asyncio.AbstractEventLoop:
+        """`start`, for a caller that holds the mutex."""
+        if greenlets.is_patched():
+            greenlets.note_main_hub()
+        if self._closed:
+            raise Unavailable("the client is closed; create a new client", retryable=False)
+        return self._thread.get_or_create(self._start_thread).loop
+
+    def _start_thread(self) -> _StartedThread:
+        loop = new_client_loop()
+        return _StartedThread(loop, _start_thread(loop, self._client))
+
+    def close(self) -> None:
+        """Close the client, and end the thread."""
+        thread = self._live_thread()
+        if thread is None:
+            self._closed = True
+            core_of(self._client).target.detach()
+            return
+        with self.mutex:
+            if self._closed:
+                return
+            shutdown = LoopFuture(_shut_down(self._client))
+            try:
+                self._closed = True
+                shutdown.start(thread.loop)
+            except BaseException:  # a client that counts as closed must not keep renewing leases
+                shutdown.start(thread.loop)
+                raise
+        if not self.is_current:
+            shutdown.wait()
+            thread.join()
+            shutdown.result()
+
+    def reopen(self) -> None:
+        """After `close`, let the next call start a new thread."""
+        with self.mutex:
+            if self._closed:
+                self._thread.discard()
+                core_of(self._client).closed = self._closed = False
+
+    def _live_thread(self) -> _StartedThread | None:
+        return None if sys.is_finalizing() else self._thread.get()
+
+
+def _start_thread(loop: asyncio.AbstractEventLoop, client: AsyncClient) -> Callable[[], object]:
+    """Run an event loop in a new thread. Returns a function that joins the thread."""
+    ended = Event()
+    run = functools.partial(_run, loop, ended, client)
+    if greenlets.is_patched():
+        greenlets.start_native_thread(run)
+        return ended.wait
+    thread = threading.Thread(target=run, name="quorate client", daemon=True)
+    thread.start()
+    return thread.join
+
+
+def _run(loop: asyncio.AbstractEventLoop, ended: Event, _client: AsyncClient) -> None:
+    """Run a client's event loop.
+
+    The last argument keeps the client alive until the loop stops. Otherwise, its connection could
+    be garbage-collected while open, which causes warnings at exit.
+    """
+    try:
+        # asyncio lets `SystemExit` from any task end the loop, for example from a task that a job
+        # has created. Here that would end only this thread, and leave a process that renews no
+        # lease and hangs in every call. The task keeps the exception for whoever awaits it.
+        while True:
+            with contextlib.suppress(SystemExit, KeyboardInterrupt):
+                loop.run_forever()
+                break
+        loop.close()
+    finally:
+        ended.set()
+
+
+async def _shut_down(client: AsyncClient) -> None:
+    """Close a client, cancel all tasks on its event loop, and stop the loop."""
+    loop = asyncio.get_running_loop()
+    try:
+        await client.close()
+        await asyncio.sleep(0)  # let pending calls end with their errors
+        others = asyncio.all_tasks() - {asyncio.current_task()}
+        for task in others:
+            task.cancel()
+        await asyncio.gather(*others, return_exceptions=True)
+    finally:
+        loop.call_soon(loop.stop)  # after this coroutine has returned its result

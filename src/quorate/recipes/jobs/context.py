@@ -1,0 +1,204 @@
+"""The run context: the argument that is passed to a job's function."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from datetime import datetime
+from enum import Enum
+
+from quorate.errors import UsageError
+from quorate.recipes.locks.lock_base import ReadOnlyLock
+from quorate.recipes.locks.lock_queue import Contender
+from quorate.store.api.values import Duration
+from quorate.store.api.values import seconds as as_seconds
+
+POLL_S = 0.05
+"""How often `sleep` polls `should_stop`. Waiting on an event would miss a lease that expires while
+the event loop is blocked, and gevent's events do not work between threads."""
+
+
+class StopReason(Enum):
+    """Why a function should stop."""
+
+    SHUTDOWN = "the worker is shutting down"
+    PAUSED = "the job was paused"
+    LOCK_LOST = "the lock was lost"
+    TIME_LIMIT = "the time limit was exceeded"
+
+
+class StopSignal:
+    """A request to stop a function, and whether the function has seen the request.
+
+    Attributes:
+        contender: The holder of the job's lock.
+        reason: The first reason that was given; None if no stop was requested.
+        is_polled: Whether the function has ever read `should_stop`.
+        is_delivered: Whether the function has read `should_stop` as True, or was cancelled.
+    """
+
+    def __init__(self, contender: Contender) -> None:
+        self.contender = contender
+        self.reason: StopReason | None = None
+        self.is_polled = False
+        self.is_delivered = False
+
+    def set(self, reason: StopReason) -> None:
+        """Ask the function to stop."""
+        self.reason = self.reason or reason
+
+    def poll(self) -> bool:
+        """Return whether the function should stop, and record that the function has asked."""
+        self.is_polled = True
+        if not self.contender.held:
+            self.set(StopReason.LOCK_LOST)
+        if self.reason is not None:
+            self.is_delivered = True
+        return self.is_delivered
+
+    def sleep(self, seconds: float) -> bool:
+        """Block for a duration. Returns False as soon as the function should stop."""
+        deadline = time.monotonic() + seconds
+        while not self.poll():
+            remaining_s = deadline - time.monotonic()
+            if remaining_s <= 0:
+                return True
+            time.sleep(min(remaining_s, POLL_S))
+        return False
+
+
+class RunContext(ReadOnlyLock):
+    """A running function's view of its lock and of requests to stop. It is thread-safe."""
+
+    def __init__(self, signal: StopSignal) -> None:
+        super().__init__(signal.contender.spec)
+        self._signal = signal
+
+    @property
+    def _contender(self) -> Contender:
+        return self._signal.contender
+
+    @property
+    def should_stop(self) -> bool:
+        """Whether the function should return as soon as possible.
+
+        True when the worker is shutting down, the lock is lost, the time limit is exceeded, or a
+        singleton is paused. Once the function has seen this property return True, the function
+        counts as interrupted and is run again, even if it returns normally. So check the property
+        before each piece of work, but not after the last piece.
+        """
+        return self._signal.poll()
+
+    @property
+    def interrupted(self) -> bool:
+        """Whether the function has seen a request to stop, so that it does not count as done.
+
+        This property is meant for the hooks that `add_hook` registers. Reading it has no effect on
+        the run, whereas reading `should_stop` can mark the run as interrupted.
+        """
+        return self._signal.is_delivered
+
+    def sleep(self, seconds: Duration) -> bool:
+        """Block the calling thread for a duration, or until the function should stop.
+
+        Args:
+            seconds: How long to sleep.
+
+        Returns:
+            True if the whole duration has passed. False as soon as `should_stop` is True, which
+            marks the function as interrupted just as reading `should_stop` does.
+
+        Raises:
+            UsageError: If called in a coroutine, where it would block the event loop.
+        """
+        if asyncio._get_running_loop() is not None:
+            raise UsageError("sleep() would block the event loop; use `await asyncio.sleep(...)`")
+        return self._signal.sleep(as_seconds(seconds))
+
+
+class SingletonRun(RunContext):
+    """The argument of a singleton's function. It can be passed to `fence` in place of a lock.
+
+    Created by the client for each start. In a unit test, use `quorate.testing.singleton_run`.
+    """
+
+    def __init__(self, signal: StopSignal, loop: asyncio.AbstractEventLoop | None = None) -> None:
+        super().__init__(signal)
+        self._loop = loop  # of the client; None in a unit test, which has no store
+
+    def publish(self, value: str | bytes) -> None:
+        """Publish a value, such as a URL, for as long as this process holds the singleton's lock.
+
+        Other processes get the value from `state` and `changes` of the lock that has the
+        singleton's name. In a coroutine, use `publish_async`.
+
+        Args:
+            value: The value, of at most 64 KiB. A `str` is encoded as UTF-8.
+
+        Raises:
+            LockLost: If this process no longer holds the singleton's lock.
+            Unavailable: If no leader was reached in time. Nothing was published.
+            OutcomeUnknown: If the value was sent, but no response arrived in time.
+            UsageError: If the value is too long, or the call would block an event loop.
+        """
+        if asyncio._get_running_loop() is not None:
+            raise UsageError("publish() would block the event loop; use `await publish_async(...)`")
+        data = self._contender.check_publication(value)
+        if (loop := self._loop) is None:
+            return
+
+        tasks: list[asyncio.Task[None]] = []
+        loop.call_soon_threadsafe(lambda: tasks.append(loop.create_task(self.publish_async(data))))
+        while not (tasks and tasks[0].done()) or tasks[0].cancelled():
+            self.check()  # ends the wait even if the event loop has stopped
+            time.sleep(POLL_S)
+        tasks[0].result()
+
+    async def publish_async(self, value: str | bytes) -> None:
+        """Publish a value like `publish`, in a singleton that is defined with `async def`.
+
+        Args:
+            value: The value, of at most 64 KiB. A `str` is encoded as UTF-8.
+
+        Raises:
+            LockLost: If this process no longer holds the singleton's lock.
+            Unavailable: If no leader was reached in time. Nothing was published.
+            OutcomeUnknown: If the value was sent, but no response arrived in time.
+            UsageError: If the value is too long.
+        """
+        data = self._contender.check_publication(value)
+        if self._loop is not None:
+            await self._contender.publish(data)
+
+
+class JobRun(RunContext):
+    """The argument of a scheduled job's function. It can be passed to `fence` in place of a lock.
+
+    Created by the client for each attempt. In a unit test, use `quorate.testing.job_run`.
+
+    Attributes:
+        id: An idempotency key such as "nightly/2026-05-01T03:00Z": the same for each attempt, and
+            different for each run.
+        scheduled: The scheduled time of the run, in the job's time zone.
+        attempt: The number of this attempt, from 1. A graceful shutdown does not increase it.
+        last_success: The scheduled time of the job's last successful run, in whichever process;
+            None if there has been none. Use it to process all that has happened since.
+    """
+
+    def __init__(
+        self,
+        signal: StopSignal,
+        *,
+        id: str,
+        scheduled: datetime,
+        attempt: int,
+        last_success: datetime | None,
+    ) -> None:
+        super().__init__(signal)
+        self.id = id
+        self.scheduled = scheduled
+        self.attempt = attempt
+        self.last_success = last_success
+
+    def __repr__(self) -> str:
+        return f"<JobRun {self.id}, attempt {self.attempt}>"

@@ -1,0 +1,166 @@
+"""Explains why one worker is not running its job, from the latest known state of the job."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+
+import msgspec
+
+from quorate._util import clock
+from quorate.recipes.jobs.invocation import describe
+from quorate.recipes.jobs.name_clash import CLASH_REMEDY, describe_clash
+from quorate.recipes.jobs.state import POSTPONED_REMEDY, Definition, JobState
+from quorate.recipes.jobs.status import JobKind, job_argument
+from quorate.recipes.jobs.supervisor import RETRY_S
+from quorate.store.api.errors import Fenced, StoreFull, WrongStore
+from quorate.store.health.problems import HealthReason, diagnose, missing_table_remedy
+from quorate.store.health.registry import STALL_S, HealthRegistry
+
+SETTLE_S = 5.0
+"""How long a state must last before it counts. A new worker, for example, is briefly inactive."""
+STABLE_S = 15.0
+"""How long a restarted singleton must run before it counts as recovered."""
+_DEPLOYMENT_REMEDY = (
+    "this is normal during a deployment; otherwise deploy the same code everywhere, or, if these "
+    "are different programs, give each a namespace with Client(namespace=...)"
+)
+
+
+class JobHealth:
+    """The health indicators of one worker.
+
+    Attributes:
+        work: Whether the worker's requests for the lock and for the job's runs succeed.
+        duration: Whether the current run takes too long.
+    """
+
+    def __init__(
+        self,
+        registry: HealthRegistry,
+        job: str,
+        definition: Definition,
+        ttl_s: float,
+        namespace: str,
+    ) -> None:
+        subject = f"job {job!r}"
+        self._stored = registry.indicator(subject)
+        self.work = registry.indicator(subject)
+        self.duration = registry.indicator(subject)
+        self._obstacle = registry.indicator(subject)
+        self._outcome = registry.indicator(subject)
+        self._clash = registry.indicator(subject)
+        self._registry = registry
+        self._argument = job_argument(job, namespace)
+        self._definition = definition
+        self._is_singleton = definition.kind is JobKind.SINGLETON
+        self._ttl_s = ttl_s
+        self._state: JobState | None = None
+        self._unchanged_since = clock.now()
+        self._inactive_since = math.inf
+        self._mixed_since = math.inf
+
+    @property
+    def has_suspicion(self) -> bool:
+        """Whether something will become a problem if it lasts."""
+        return self._inactive_since < math.inf or self._mixed_since < math.inf
+
+    def close(self) -> None:
+        """End all problems, because the worker has stopped."""
+        for condition in self._stored, self.work, self.duration, self._obstacle, self._outcome:
+            condition.close()
+        self._clash.close()
+
+    def report_failure(self, error: BaseException) -> None:
+        """Record that a singleton has failed, or that a run has failed its last attempt."""
+        reason = HealthReason.SINGLETON_FAILING if self._is_singleton else HealthReason.RUN_FAILED
+        remedy = f"see the logged traceback, and `quorate jobs show {self._argument}`"
+        if self._is_singleton and isinstance(error, Fenced | StoreFull | WrongStore):
+            reason, remedy = diagnose(error, self._registry.store_name)
+        elif self._is_singleton and (how_to_create := missing_table_remedy(error)):
+            reason, remedy = HealthReason.MISSING_TABLE, how_to_create
+        self._outcome.report(reason, f"failed with {describe(error)}", remedy)
+
+    def check_requests(self, renewed_at: float) -> None:
+        """End the problem of `work` if its retry has not failed, given the last lease renewal."""
+        # A standby's retry neither fails nor returns: it waits for the lock indefinitely.
+        failed_at = self.work.reported_at
+        if self.work.reason is not HealthReason.INTERNAL_ERROR and (
+            renewed_at > failed_at + 2 * RETRY_S or clock.now() > failed_at + STALL_S
+        ):
+            self.work.recover()
+
+    def check_state(self, error: Exception | None) -> None:
+        """Report if the job's stored state cannot be used."""
+        if error is None:
+            self._stored.recover()
+        else:
+            self._stored.report_error(error, "cannot use the job's state")
+
+    def check_name(self, modules: Iterable[str], has_mixed_code: bool) -> None:
+        """Report if the job's live workers belong to different programs, or may do so."""
+        self._mixed_since = min(self._mixed_since, clock.now()) if has_mixed_code else math.inf
+        if clash := describe_clash(modules):
+            self._clash.report(HealthReason.JOB_NAME_CLASH, clash, CLASH_REMEDY)
+        elif clock.now() > self._mixed_since + SETTLE_S:
+            cause = "its workers have different code, and each run uses the code of only one"
+            self._clash.report(HealthReason.MIXED_CODE, cause, _DEPLOYMENT_REMEDY)
+        else:
+            self._clash.recover()
+
+    def check(self, state: JobState | None, queued_at: float | None) -> None:
+        """Report what keeps the job from running, given when the worker queued for the lock."""
+        now = clock.now()
+        if state != self._state:
+            self._state = state
+            self._unchanged_since = now
+        is_inactive = state is not None and state.definition != self._definition
+        self._inactive_since = min(self._inactive_since, now) if is_inactive else math.inf
+        if state is None:  # the registration or `check_state` has the cause
+            return
+        is_running = any(run.attempt is not None for run in state.runs)
+        is_stable = now > self._unchanged_since + STABLE_S
+        # The function may have recovered in another worker, so this follows the shared state.
+        is_working = not state.failures or (self._is_singleton and is_running and is_stable)
+        if is_working and now > self._outcome.reported_at + SETTLE_S:
+            self._outcome.recover()
+
+        if is_inactive:
+            self._report_inactive(state.definition)
+        elif state.is_paused:
+            remedy = f"resume it with `quorate jobs resume {self._argument}`"
+            self._obstacle.report(HealthReason.JOB_PAUSED, "paused by an operator", remedy)
+        elif queued_at is not None and not is_running and self._is_locked_out(state, queued_at):
+            self._obstacle.report(
+                HealthReason.LOCK_HELD,
+                "is due, but a process that is not running it holds the lock of the same name",
+                "find that process with `quorate locks`; rename the job if a lock has its name",
+            )
+        elif state.postponements > 1:
+            cause = state.describe_postponement()
+            self._obstacle.report(HealthReason.JOB_POSTPONED, cause, POSTPONED_REMEDY)
+        else:
+            self._obstacle.recover()
+
+    def _report_inactive(self, active: Definition) -> None:
+        if self._clash.reason is HealthReason.JOB_NAME_CLASH:  # that is the real cause
+            self._obstacle.close()
+        elif clock.now() > self._inactive_since + SETTLE_S:
+            options = msgspec.json.encode(active).decode()
+            self._obstacle.report(
+                HealthReason.VERSION_INACTIVE,
+                f"not run by this worker, because another definition is active: {options}",
+                _DEPLOYMENT_REMEDY,
+            )
+
+    def may_have_foreign_leader(self, state: JobState | None, queued_at: float) -> bool:
+        """Whether a singleton has waited for a while, although no worker has ever run it."""
+        is_unused = state is not None and not state.runs and not state.recorded
+        return self._is_singleton and is_unused and clock.now() > queued_at + SETTLE_S / 2
+
+    def _is_locked_out(self, state: JobState, queued_at: float) -> bool:
+        # A worker legitimately holds the lock of a singleton that has returned or is backing off.
+        if self._is_singleton and state.recorded:
+            return False
+        # The lock of a dead worker is released after one TTL.
+        return clock.now() > max(queued_at, self._unchanged_since) + self._ttl_s + SETTLE_S

@@ -1,0 +1,183 @@
+"""Singletons: a function runs only in the process that holds its lock.
+
+The function is asked to stop when the lock is lost. But a paused process notices the loss only when
+it resumes, and the function may take a while to return. In the meantime, another process may run
+the function, too. Side effects that must not happen twice need a fence.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+
+from quorate._util.tasks import first_of
+from quorate.recipes.jobs.context import SingletonRun, StopReason
+from quorate.recipes.jobs.invocation import describe
+from quorate.recipes.jobs.state import BACKOFF_MAX_S, WORKER_LOST, DueRun, JobState
+from quorate.recipes.jobs.status import RunOutcome
+from quorate.recipes.jobs.worker import LockHold, Worker
+from quorate.store.api.errors import LockLost, ServiceError
+
+log = logging.getLogger("quorate")
+
+
+class Singleton:
+    """One worker's loop for a singleton: acquire the lock, call the function, record the outcome.
+
+    After the function returns, its process keeps the lock, so that no other process calls it again.
+    """
+
+    def __init__(self, worker: Worker) -> None:
+        self._worker = worker
+        self._name = worker.spec.name
+        self._versions = worker.versions
+        self._has_returned = False
+
+    async def run_once(self) -> None:
+        """Wait for the lock, and hold it until the function has to start again."""
+        if not self._has_returned:
+            await self._wait_for_turn()
+        async with self._worker.hold_lock() as hold:
+            if hold is None:
+                # Another worker has started the function again. If this one still tried to get its
+                # lock back, it would join the queue and leave it in an endless loop.
+                self._has_returned = False
+                return
+            if not self._has_returned:
+                await self._back_off(hold)
+                if await self._worker.repository.update(lambda state: self._claim(state, hold)):
+                    await self._call(hold)
+            if self._has_returned:
+                await self._idle(hold)
+
+    async def _wait_for_turn(self) -> None:
+        while True:
+            await self._versions.wait_until(lambda state: not state.is_paused)
+            state = self._versions.state
+            assert state is not None
+            if await self._worker.placement.wait_for_turn(state, self._backoff_s(state)):
+                return
+
+    def _backoff_s(self, state: JobState) -> float:
+        """The seconds that remain of the backoff after any worker's failure."""
+        # Another host computed `retry_at`. If that host's clock is an hour ahead, waiting until
+        # `retry_at` would stop the singleton for an hour, so the wait is capped at the backoff.
+        longest_s = state.definition.retry_delay_s(state.failures)
+        return max(min(state.retry_at - self._worker.clock.now(), longest_s), 0.0)
+
+    async def _back_off(self, hold: LockHold) -> None:
+        """Wait out the backoff, unless an operator intervenes."""
+        state = self._versions.state
+        if state is None or not state.retry_at:
+            return
+        await first_of(
+            asyncio.sleep(self._backoff_s(state)),
+            self._versions.wait_until(lambda state: state.is_paused or not state.retry_at),
+            self._worker.stopping.wait(),
+            hold.lock_lost(),
+        )
+
+    async def _idle(self, hold: LockHold) -> None:
+        """Keep the lock after the function has returned, until an operator triggers a restart."""
+
+        async def await_trigger() -> None:
+            # The watch may lag, and show a trigger that the last call has already cleared. Acting
+            # on that would run a finished function again, so the stored state must confirm it.
+            while True:
+                await self._versions.wait_until(lambda state: state.is_restart_due)
+                changed = self._versions.changed
+                if await self._worker.repository.update(lambda state: state.is_restart_due):
+                    break
+                await changed.wait()
+            self._has_returned = False
+
+        await first_of(await_trigger(), self._worker.stopping.wait(), hold.lock_lost())
+
+    def _claim(self, state: JobState, hold: LockHold) -> bool:
+        """Close the run of any former holder and start a new run. Returns whether it started."""
+        if state.run_of(hold.token) is not None:  # an earlier write succeeded, without a response
+            return True
+        if not self._worker.may_start(state, hold) or state.is_paused:
+            return False
+        now = self._worker.clock.now()
+        for former in list(state.runs):
+            if former.is_refunded:
+                state.finish(former, RunOutcome.DONE, StopReason.SHUTDOWN.value, now)
+            else:
+                state.finish(former, RunOutcome.FAILED, WORKER_LOST, now)
+        run = DueRun(now)
+        state.runs.append(run)
+        self._worker.begin(state, run, hold)
+        state.is_restart_due = False
+        return True
+
+    async def _call(self, hold: LockHold) -> None:
+        """Call the function, and record its outcome."""
+        context = SingletonRun(hold.signal, asyncio.get_running_loop())
+        log.info("singleton %r: starting", self._name)
+        monitors = (
+            self._stop_if_paused(hold),
+            self._stop_at_shutdown(hold),
+            self._reset_failures(hold),
+        )
+        error = await self._worker.call(hold, context, *monitors)
+        reason = hold.interruption
+        if reason is StopReason.LOCK_LOST or (error is not None and not context.held):
+            raise LockLost(
+                hold.explain_loss(f"lock {self._name!r} was lost while in use")
+            ) from error
+        if reason is None and error is not None:
+            log.error("singleton %r failed and will be restarted", self._name, exc_info=error)
+            await self._record_end(hold, RunOutcome.FAILED, describe(error))
+            await self._worker.report_failure(context, error)
+            return
+        self._has_returned = reason is None
+        log.info(
+            "singleton %r stopped: %s",
+            self._name,
+            reason.value if reason else "the function returned",
+        )
+        await self._record_end(hold, RunOutcome.DONE, reason.value if reason else "")
+
+    async def _record_end(self, hold: LockHold, outcome: RunOutcome, reason: str) -> None:
+        now = self._worker.clock.now()
+
+        def finish(state: JobState, run: DueRun) -> None:
+            state.finish(run, outcome, reason, now)
+            state.is_restart_due = False  # a trigger has no effect on a function that is running
+            if outcome is RunOutcome.FAILED:
+                state.retry_at = now + state.definition.retry_delay_s(state.failures)
+                self._worker.placement.pass_on(state)
+            elif self._has_returned:
+                self._worker.placement.take(state)
+
+        await self._worker.update_run(hold, finish)
+
+    async def _stop_if_paused(self, hold: LockHold) -> None:
+        await self._versions.wait_until(lambda state: state.is_paused)
+        _ask_to_stop(hold, StopReason.PAUSED)
+        await asyncio.sleep(self._worker.spec.lock.ttl_s)
+        hold.cancel(StopReason.PAUSED)
+
+    async def _stop_at_shutdown(self, hold: LockHold) -> None:
+        await self._worker.stopping.wait()
+        _ask_to_stop(hold, StopReason.SHUTDOWN)
+
+    async def _reset_failures(self, hold: LockHold) -> None:
+        """Reset the count of consecutive failures once the function has run for a while."""
+
+        def forget_failures(state: JobState, _: DueRun) -> None:
+            state.failures = 0
+
+        await asyncio.sleep(BACKOFF_MAX_S)
+        with contextlib.suppress(ServiceError):
+            await self._worker.update_run(hold, forget_failures)
+
+
+def _ask_to_stop(hold: LockHold, reason: StopReason) -> None:
+    """Set `should_stop`. A coroutine that never reads it is cancelled without a grace period."""
+    if hold.signal.is_polled:
+        hold.signal.set(reason)
+    else:
+        hold.cancel(reason)

@@ -1,0 +1,55 @@
+"""A decorated function, with the validated arguments of its decorator."""
+
+from __future__ import annotations
+
+import inspect
+import time
+from collections.abc import Callable
+from typing import NamedTuple
+
+from quorate.errors import InvalidType
+from quorate.recipes.jobs.signature import accepts, run_parameter
+from quorate.recipes.jobs.state import Definition
+from quorate.recipes.keys.core import ClientCore
+from quorate.recipes.locks.lock_queue import LockSpec
+
+
+class JobSpec(NamedTuple):
+    """A decorated function and the arguments of its decorator.
+
+    Attributes:
+        run_parameter: The parameter of the function that receives the run, if any.
+        defined_at: With `run_at_start`, the `time.monotonic()` of the decoration; otherwise None.
+    """
+
+    name: str
+    definition: Definition
+    lock: LockSpec
+    function: Callable[..., object]
+    on_failure: Callable[..., object] | None
+    run_parameter: inspect.Parameter | None
+    defined_at: float | None
+
+    @classmethod
+    def checked(
+        cls,
+        core: ClientCore,
+        name: str,
+        definition: Definition,
+        function: Callable[..., object],
+        ttl_s: float,
+        on_failure: Callable[..., object] | None,
+        run_at_start: bool,
+    ) -> JobSpec:
+        """Build a spec. Raises TypeError or ValueError for a job that could never run."""
+        name = name or getattr(function, "__name__", "")
+        if not name:  # such as functools.partial
+            raise InvalidType(f"{function!r} has no __name__; pass name= to the decorator")
+        parameter = run_parameter(name, function)
+        if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
+            raise InvalidType(f"job {name!r} must not be a generator: its body would never execute")
+        if on_failure is not None and not accepts(on_failure, 2):
+            raise InvalidType(f"on_failure of job {name!r} must take two arguments: run and error")
+        lock = LockSpec(core, name, ttl_s)
+        defined_at = time.monotonic() if run_at_start else None
+        return cls(name, definition, lock, function, on_failure, parameter, defined_at)

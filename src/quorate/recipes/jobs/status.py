@@ -1,0 +1,119 @@
+"""The status of a job and the records of its runs, as operators see them."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from enum import StrEnum
+
+import msgspec
+
+from quorate._platform import shell
+from quorate._util.decoding import TIMESTAMP_MAX
+from quorate.recipes.locks.lock_queue import Holder
+
+
+class JobKind(StrEnum):
+    """How a job is started.
+
+    Attributes:
+        SINGLETON: The job runs continuously, in one process.
+        SCHEDULE: The job runs at the times of a cron expression or at a fixed interval.
+    """
+
+    SINGLETON = "singleton"
+    SCHEDULE = "schedule"
+
+
+class RunOutcome(StrEnum):
+    """The outcome of a run.
+
+    Attributes:
+        DONE: The function returned, or a singleton was shut down gracefully.
+        FAILED: The last attempt raised, exceeded its time limit or lost its worker.
+        SKIPPED: The function was not started.
+    """
+
+    DONE = "done"
+    FAILED = "failed"
+    SKIPPED = "skipped"
+
+
+class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """The outcome of a run, or of several consecutive runs that were skipped. Times are in UTC.
+
+    Attributes:
+        id: The `JobRun.id` that the function was given, or would have been given.
+        scheduled: When the run was due. For a singleton, when it started.
+        started: When the first attempt started; None if the run was skipped.
+        ended: When the outcome was recorded.
+        attempts: The number of attempts used.
+        worker: The process of the last attempt, as "host:pid"; empty if the run was skipped.
+        outcome: Whether the run succeeded, failed or was skipped.
+        reason: The exception, or why the run was skipped or stopped; otherwise empty.
+        triggered: Whether `jobs.trigger` or `run_at_start` requested the run.
+        count: How many scheduled times the record stands for. Counting stops at 10,000.
+        last_scheduled: The last scheduled time if the record stands for several; otherwise None.
+    """
+
+    id: str
+    scheduled: datetime
+    started: datetime | None = None
+    ended: datetime
+    attempts: int = 0
+    worker: str = ""
+    outcome: RunOutcome
+    reason: str = ""
+    triggered: bool = False
+    count: int = 1
+    last_scheduled: datetime | None = None
+
+    def __post_init__(self) -> None:
+        # This also runs when a stored record is decoded, and makes it invalid. A time without a
+        # zone, or in the year 1, would otherwise raise in whichever listing computes with it.
+        for time in (self.scheduled, self.started, self.ended, self.last_scheduled):
+            if time and not (time.tzinfo and 0 <= time.timestamp() <= TIMESTAMP_MAX):
+                raise ValueError(f"time must have a time zone and a plausible year, got {time}")
+
+
+class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
+    """A singleton or scheduled job, as `jobs` lists it. Times are in UTC.
+
+    Attributes:
+        name: The name of the job.
+        kind: Whether it is a singleton or has a schedule.
+        schedule: The cron expression, or text such as "every 300 s"; empty for a singleton.
+        tz: The time zone of the schedule.
+        paused: Whether `jobs.pause` is in effect.
+        workers: The number of registered workers. A dead worker counts until its lease expires.
+            None if the number is unknown, which happens when the user has permission to see only
+            some of a program's jobs.
+        holder: The process that holds the job's lock, if any. The lock has the job's name.
+        running_since: When the current attempt started; None if the function is not running.
+        overdue: Whether the current attempt has exceeded its time limit or, if the job has none,
+            has lasted beyond the next scheduled time.
+        next_time: When the next run or retry is due. The time is in the past if no worker was
+            available to start the run. It is None for a paused job. A singleton has a next time
+            only if it has just failed.
+        last_run: The record of the most recent run, if there is one.
+        failures: The number of consecutive failed runs. Skipped runs are not counted.
+        modules: The modules in which the registered workers define the job's function, sorted.
+    """
+
+    name: str
+    kind: JobKind
+    schedule: str
+    tz: str
+    paused: bool
+    workers: int | None
+    holder: Holder | None
+    running_since: datetime | None
+    overdue: bool = False
+    next_time: datetime | None
+    last_run: RunRecord | None
+    failures: int
+    modules: tuple[str, ...] = ()
+
+
+def job_argument(name: str, namespace: str) -> str:
+    """The words that select a job on the command line, for the remedy in a message."""
+    return shell.join([name, "--namespace", namespace] if namespace else [name])

@@ -1,0 +1,1 @@
+"""The building blocks of the other recipes: access to keys, leases, mirrors and transactions."""

@@ -1,0 +1,278 @@
+"""Optimistic transactions: all reads are checked again when the writes are sent.
+
+Source: Kung and Robinson, On optimistic methods for concurrency control, TODS 1981.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import Awaitable, Callable, Coroutine
+from contextvars import ContextVar
+from typing import Any, TypeVar
+from weakref import WeakValueDictionary
+
+from quorate._util.interrupts import reraise_interrupt
+from quorate.errors import UsageError
+from quorate.recipes.keys.core import ClientCore
+from quorate.store.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.store.api.values import (
+    Duration,
+    apply_update,
+    as_bytes,
+    decode_or,
+    encode,
+    require_callable,
+)
+
+T = TypeVar("T")
+Sender = Callable[[Coroutine[Any, Any, Any]], Awaitable[Any]]
+"""Runs a request to the store. A blocking client passes it on to the thread of its event loop."""
+
+_enclosing: ContextVar[tuple[tuple[_Attempt, asyncio.Lock], ...]] = ContextVar(
+    "enclosing transactions", default=()
+)
+"""The transactions that enclose the current call, innermost first. The lock of each lets functions
+that it calls concurrently run one after the other, so that they see each other's changes."""
+
+
+class AsyncTransaction:
+    """The reads and writes of one call of an atomic function.
+
+    Created by `AsyncClient.atomic`, which passes it as the function's first argument.
+
+    Writes are collected, and take effect together when the function returns. Text and bytes are
+    stored as they are, other values as JSON.
+
+    Example:
+        >>> @client.atomic
+        ... async def rename(t, old, new):
+        ...     t.put(new, await t.get(old, ""))
+        ...     t.delete(old)
+        >>> revision = await client.put("color", "green")
+        >>> await rename("color", "colour")
+        >>> [(item.key, item.value) for item in await client.range()]
+        [(b'colour', b'green')]
+    """
+
+    def __init__(self, attempt: _Attempt) -> None:
+        self._attempt = attempt
+
+    async def get(self, key: str | bytes, default: T) -> T:
+        """Read a key, including what this transaction has written to it.
+
+        Args:
+            key: The key.
+            default: The result if the key does not exist. A stored value is decoded to the type of
+                `default`, or returned as bytes if `default` is None.
+
+        Returns:
+            The decoded value, or a copy of `default`.
+
+        Raises:
+            msgspec.ValidationError: If the value does not have the type of `default`.
+            Unavailable: If no leader can be reached.
+            UsageError: If the atomic function has already returned.
+        """
+        raw = await self._attempt.read(self._key(key))
+        if default is None and raw != encode(None):
+            return raw  # type: ignore[return-value]
+        return decode_or(raw, default)
+
+    def put(self, key: str | bytes, value: Any) -> None:
+        """Set a key when the transaction commits.
+
+        A key that the transaction has read keeps its time to live or lease, unless the transaction
+        has also deleted it. Any other key loses its time to live or lease, as with the client's
+        `put`.
+
+        Args:
+            key: The key.
+            value: Text, bytes, or anything that can be encoded as JSON.
+
+        Raises:
+            InvalidType: If the value cannot be encoded.
+            InvalidValue: If the value contains infinity or NaN, which JSON cannot hold.
+            UsageError: If the atomic function has already returned.
+        """
+        self._attempt.writes[self._key(key)] = encode(value)
+
+    def delete(self, key: str | bytes) -> None:
+        """Delete a key, if it exists, when the transaction commits.
+
+        Args:
+            key: The key.
+
+        Raises:
+            UsageError: If the atomic function has already returned.
+        """
+        raw_key = self._key(key)
+        self._attempt.writes[raw_key] = None
+        self._attempt.deleted.add(raw_key)
+
+    def _key(self, key: str | bytes) -> bytes:
+        if self._attempt.has_ended:
+            raise UsageError("transaction has ended; await its operations before returning")
+        return as_bytes(key)
+
+
+class _Attempt:
+    """The read set and the write set of one try at a transaction."""
+
+    def __init__(self, core: ClientCore, send: Sender) -> None:
+        self.core = core
+        self.has_ended = False
+        self.revisions: dict[bytes, int] = {}  # of the keys that were read; 0 if absent
+        self.writes: dict[bytes, bytes | None] = {}  # None deletes
+        self.deleted: set[bytes] = set()  # including keys that were put again afterwards
+        self._values: dict[bytes, bytes | None] = {}
+        self._store_id = 0
+        self._send = send
+
+    def is_open_on(self, core: ClientCore) -> bool:
+        return self.core is core and not self.has_ended
+
+    async def read(self, key: bytes) -> bytes | None:
+        if key not in self.writes and key not in self._values:
+            item = await self._send(self.core.get(key))
+            self._store_id = self._store_id or self.core.store_id
+            if key not in self._values:  # another task may have read it concurrently
+                self._values[key] = None if item is None else item.value
+                self.revisions[key] = 0 if item is None else item.mod_revision
+        return self.writes[key] if key in self.writes else self._values[key]
+
+    async def call(self, function: Callable[[AsyncTransaction], Awaitable[T]]) -> T:
+        """Call a function as part of this transaction. Its writes are dropped if it raises."""
+        earlier = self.writes.copy(), self.deleted.copy()
+        token = _enclosing.set(((self, asyncio.Lock()), *_enclosing.get()))
+        try:
+            return await function(AsyncTransaction(self))
+        except BaseException:
+            self.writes, self.deleted = earlier
+            raise
+        finally:
+            _enclosing.reset(token)
+
+    async def commit(self) -> bool:
+        """Send the writes. Returns False, without effect, if a key that was read has changed."""
+        return await self._end_with(self.writes)
+
+    async def reads_were_consistent(self) -> bool:
+        """Whether all reads came from one state of the store. This writes nothing."""
+        return len(self.revisions) < 2 or await self._end_with({})
+
+    async def _end_with(self, writes: dict[bytes, bytes | None]) -> bool:
+        self.has_ended = True
+        keep_lease = {key for key, revision in self.revisions.items() if revision} - self.deleted
+        try:
+            commit = self.core.commit(self.revisions, writes, self._store_id, keep_lease)
+            return bool(await self._send(commit))
+        except OutcomeUnknown as error:
+            if writes:
+                raise
+            raise Unavailable(str(error)) from None  # as with a read: there was nothing to write
+
+
+async def run_atomically(
+    core: ClientCore,
+    function: Callable[[AsyncTransaction], Awaitable[T]],
+    send: Sender = lambda request: request,
+) -> T:
+    """Call a function until no key that it reads changes while it runs. Returns its result."""
+    for outer, lock in _enclosing.get():
+        if outer.is_open_on(core):
+            async with lock:
+                if not outer.has_ended:  # it may have ended during the wait
+                    return await outer.call(function)
+    while True:
+        attempt = _Attempt(core, send)
+        try:
+            result = await attempt.call(function)
+        except ServiceError:
+            raise
+        except Exception as error:
+            reraise_interrupt(error)  # a retry would swallow the caller's time limit
+            if await attempt.reads_were_consistent():
+                raise  # the error is the function's own
+        else:
+            if await attempt.commit():
+                return result
+        finally:
+            attempt.has_ended = True  # also for tasks that the function has left running
+
+
+def writable_key(core: ClientCore, key: str | bytes) -> bytes:
+    """The key of a write outside of transactions, as bytes.
+
+    Raises UsageError within an atomic function that has read the key: the write would make the
+    function run again, forever.
+    """
+    raw = as_bytes(key)
+    for attempt, _ in _enclosing.get():
+        if attempt.is_open_on(core) and raw in attempt.revisions:
+            advice = "must be modified through that transaction, as in t.put(…)"
+            raise UsageError(
+                f"key {key!r:.99} was read by an enclosing atomic function, and {advice}"
+            )
+    return raw
+
+
+class Updater:
+    """Read-modify-write of single keys, for the tasks or the threads that share one client.
+
+    A caller whose first attempt conflicts queues behind the other callers for the same key. If n
+    callers all retried at once, only one would succeed in each round, and n updates would cost
+    about n²/2 writes to the log.
+    """
+
+    def __init__(self, core: ClientCore) -> None:
+        self._core = core
+        self._queues = WeakValueDictionary[tuple[asyncio.AbstractEventLoop, bytes], asyncio.Lock]()
+
+    async def update(
+        self,
+        key: str | bytes,
+        function: Callable[[T], T],
+        default: T,
+        timeout: Duration | None,
+        send: Sender = lambda request: request,
+    ) -> T:
+        """Replace a value by what `function` returns for it, and return the new value."""
+        core = self._core
+        raw_key = writable_key(core, key)
+        require_callable(function, "function")
+
+        async def attempt() -> tuple[T, bool]:
+            item = await send(core.get(raw_key, timeout))
+            old = None if item is None else item.value
+            value, new = apply_update(old, function, default)
+            result = await send(core.compare_and_set(writable_key(core, key), old, new, timeout))
+            return value, result.succeeded
+
+        value, succeeded = await attempt()
+        if succeeded:
+            return value
+        place = contextlib.AsyncExitStack()
+        try:
+            await send(self._wait_in_queue(place, raw_key, timeout))
+            while not succeeded:
+                value, succeeded = await attempt()
+            return value
+        finally:
+            # Another thread may have closed the client just after the write succeeded. Unavailable
+            # would then tell the caller that nothing was written.
+            with contextlib.suppress(Unavailable):
+                await send(place.aclose())
+
+    async def _wait_in_queue(
+        self, place: contextlib.AsyncExitStack, key: bytes, timeout: Duration | None
+    ) -> None:
+        """Wait to be first in the key's queue, and stay there until `place` is closed.
+
+        The queue only saves work, so a caller proceeds anyway after `timeout`. Otherwise, in an
+        outage, the last of n callers would wait for n timeouts.
+        """
+        lock = self._queues.setdefault((asyncio.get_running_loop(), key), asyncio.Lock())
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(self._core.timeout_s(timeout)):
+                await place.enter_async_context(lock)

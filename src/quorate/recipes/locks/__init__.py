@@ -1,0 +1,16 @@
+"""Locks and semaphores. Read `lock_queue` first.
+
+| module | duty |
+| --- | --- |
+| `lock_queue` | the FIFO queue of leased keys behind every lock and semaphore |
+| `lock_ownership` | which thread or task owns which acquisition |
+| `lock_state` | reads and follows the holder and its published value |
+| `lock_base`, `async_lock` | the lock objects that programs use |
+
+Invariants:
+
+- **A lock has at most `permits` holders in the store:** those with the oldest keys in its queue.
+- **Fencing tokens increase from holder to holder,** because a token is derived from the revision
+  that created the holder's key. A paused process can still act after its lease has expired, so
+  only a resource that checks the token (`recipes/locks/fencing`) is fully protected.
+"""

@@ -1,0 +1,226 @@
+"""The asyncio lock, which cancels the code that it guards when its lease expires."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import functools
+import inspect
+from collections.abc import Callable, Coroutine
+from types import TracebackType
+from typing import Any, ParamSpec, Self, TypeVar
+
+from quorate._util.tasks import require_asyncio
+from quorate.errors import UsageError
+from quorate.recipes.locks.lock_base import BaseLock, wait_seconds
+from quorate.recipes.locks.lock_ownership import (
+    Hold,
+    Owner,
+    Watchdog,
+    current_task,
+    own_leases,
+)
+from quorate.recipes.locks.lock_queue import Contender, is_locked
+from quorate.recipes.locks.lock_state import AsyncLockChanges, LockState, read_state
+from quorate.store.api.errors import LockLost
+from quorate.store.api.values import Duration
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+
+class AsyncLock(BaseLock):
+    """A cluster-wide lock or semaphore, for use in an `async with` block or as a decorator.
+
+    Created by `AsyncClient.lock` and `AsyncClient.semaphore`.
+
+    Entering the block acquires the lock, and leaving the block releases it. If the lock is lost in
+    between, the block is cancelled and raises `LockLost`. A process that was paused may still
+    write before it notices the loss; pass the lock to `fence` to have such writes rejected.
+
+    Tasks may share one lock object. Each task queues separately, and sees its own `token` and
+    `held`. The object bound by `as` refers to that one acquisition, from any task or thread. The
+    lock is not reentrant: a task that would deadlock on itself gets an error immediately.
+
+    Example:
+        >>> async with client.lock("invoices") as lock:
+        ...     print(lock.name, lock.held)
+        invoices True
+        >>> lock.held
+        False
+    """
+
+    async def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
+        """Acquire the lock without an `async with` block.
+
+        The task is not cancelled if the lock is lost later: use `held` or `check` to find out.
+
+        Args:
+            blocking: If False, acquire the lock only if it is free.
+            timeout: Seconds to wait for other holders, or -1 for no limit. None uses the `wait`
+                with which the lock was created.
+
+        Returns:
+            True if the lock was acquired, False if the wait timed out.
+
+        Raises:
+            Unavailable: If no leader can be reached.
+            UsageError: If the task would wait forever for a lock that it already holds.
+            InvalidValue: If `timeout` is given and `blocking` is False.
+
+        Example:
+            >>> lock = client.lock("invoices")
+            >>> await lock.acquire(timeout=5)
+            True
+            >>> await client.lock("invoices").acquire(blocking=False)
+            False
+            >>> await lock.release()
+        """
+        try:
+            await self._acquire(wait_seconds(blocking, timeout), in_block=False)
+        except TimeoutError:
+            return False
+        return True
+
+    async def release(self) -> None:
+        """Release the lock, which passes it to the next waiter.
+
+        If the service cannot be reached, the lock is released when its lease expires. This method
+        does not raise `LockLost` if the lock was lost earlier: call `check` for that.
+
+        Raises:
+            UsageError: If this task has not acquired the lock. As an exception, any task may
+                release a lock whose acquiring task has finished.
+        """
+        await self._holds.take_for_release(self._caller()).contender.release()
+
+    async def locked(self) -> bool:
+        """Ask the service whether any process holds the lock. For this process, see `held`.
+
+        Returns:
+            True if `acquire` would have to wait. For a semaphore, all permits are then taken.
+
+        Raises:
+            Unavailable: If no leader responded in time.
+        """
+        return await is_locked(self._spec)
+
+    async def publish(self, value: str | bytes, *, timeout: Duration | None = None) -> None:
+        """Publish a value, such as the holder's URL, until the lock is released or lost.
+
+        Other processes get the value from `state` and `changes`. It replaces any earlier value.
+
+        Args:
+            value: The value, of at most 64 KiB. A `str` is encoded as UTF-8.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
+
+        Raises:
+            LockLost: If the caller does not hold the lock. Nothing was published.
+            Unavailable: If no leader was reached in time. Nothing was published.
+            OutcomeUnknown: If the value was sent, but no response arrived in time.
+            UsageError: If the value is too long, or this is a semaphore with several permits.
+
+        Example:
+            >>> async with client.lock("primary") as lock:
+            ...     await lock.publish("http://host1:8000")
+            ...     state = await client.lock("primary").state()
+            >>> state.value
+            b'http://host1:8000'
+        """
+        await self._contender.publish(value, timeout)
+
+    async def state(self, *, timeout: Duration | None = None) -> LockState:
+        """Read who holds the lock, and what that holder has published. This is linearizable.
+
+        Args:
+            timeout: Seconds to wait for the response. None uses the client's timeout.
+
+        Returns:
+            The holder, its fencing token and its value.
+
+        Raises:
+            Unavailable: If no leader responded in time.
+            UsageError: If this is a semaphore with several permits.
+        """
+        return await read_state(self._spec, timeout)
+
+    def changes(self) -> AsyncLockChanges:
+        """Follow the lock: first its current state, and then each new holder or published value.
+
+        A reader that falls behind the store's history skips to the current state.
+
+        Returns:
+            An asynchronous iterator of `LockState`, which is also a context manager.
+
+        Raises:
+            Unavailable: From the iterator, if it cannot start within the client's timeout. Once
+                started, the iterator waits out an outage of any length.
+            UsageError: If this is a semaphore with several permits.
+        """
+        return AsyncLockChanges(self._spec)
+
+    def __call__(
+        self, function: Callable[P, Coroutine[Any, Any, T]]
+    ) -> Callable[P, Coroutine[Any, Any, T]]:
+        """Decorate a coroutine function so that each call runs in an `async with` block."""
+        if not inspect.iscoroutinefunction(function):
+            raise UsageError(
+                f"an AsyncClient lock can only decorate a coroutine function, got {function!r}; "
+                "for a blocking function, use a lock of Client"
+            )
+
+        @functools.wraps(function)
+        async def guarded(*args: P.args, **kwargs: P.kwargs) -> T:
+            async with self:
+                result: T = await function(*args, **kwargs)
+                return result
+
+        return guarded
+
+    async def __aenter__(self) -> Self:
+        hold = await self._acquire(None, in_block=True)
+        assert hold.contender.lease is not None
+        assert isinstance(hold.owner, asyncio.Task)
+        hold.watchdog = Watchdog(hold.contender.lease, hold.owner)
+        return self._view_of(hold)
+
+    async def __aexit__(
+        self,
+        error_class: type[BaseException] | None,
+        error: BaseException | None,
+        traceback: TracebackType | None,
+    ) -> None:
+        hold = self._holds.take_for_exit(self._caller())
+        watchdog = hold.watchdog
+        assert watchdog is not None
+        watchdog.stop()
+
+        # Check the lease before the release revokes it. The watchdog alone is not enough: a block
+        # that computes for longer than the TTL without an `await` finishes before the watchdog can
+        # run, and would return normally although another process has held the lock in between.
+        was_held = hold.contender.held
+        message = watchdog.lease.explain_loss(f"lock {self.name!r} was lost while in use")
+
+        if not watchdog.has_fired:
+            await hold.contender.release()
+            if not was_held and error_class is None:
+                raise LockLost(message)
+            return
+        # The watchdog's cancellation may still be pending, and would be raised by this `await`.
+        with contextlib.suppress(asyncio.CancelledError):
+            await hold.contender.release()
+        # As in asyncio.timeout, an external cancellation takes precedence over the watchdog's.
+        only_ours = watchdog.uncancel()
+        if error_class is None or (only_ours and issubclass(error_class, asyncio.CancelledError)):
+            raise LockLost(message) from error
+
+    def _caller(self) -> Owner:
+        return current_task()
+
+    async def _acquire(self, wait_s: float | None, *, in_block: bool) -> Hold:
+        require_asyncio()
+        contender = Contender(self._spec)
+        owner = self._caller()
+        self._holds.note_attempt(owner)
+        await contender.acquire(wait_s, own_leases(self._spec.name, blocks_thread=False))
+        return self._record(Hold(contender, owner, in_block))

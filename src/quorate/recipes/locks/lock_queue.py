@@ -1,0 +1,473 @@
+"""The FIFO queue behind a lock or semaphore, shared by the asyncio and the blocking lock.
+
+Each contender appends a key, attached to its lease, to the queue. The contenders with the first
+`permits` keys hold the lock. Keys are only ever appended, so a contender that has seen fewer than
+`permits` keys ahead of its own remains a holder until its own key is deleted. A waiter is woken
+only by the keys directly ahead of its own, so a release wakes one waiter and not all of them. The
+store follows those keys for the waiter if it can; on etcd and PBFT, the waiter does so itself.
+Source: Hunt et al., ZooKeeper, USENIX ATC 2010, section 2.4.
+
+A holder that was paused may write before it notices that its lease has expired. Only a fence
+rejects such writes. Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import math
+import os
+import socket
+import time
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from typing import Any
+from urllib.parse import unquote
+
+import msgspec
+
+from quorate._util import clock
+from quorate._util.decoding import Timestamp, decode_json
+from quorate.errors import BadMessage, InvalidValue, UsageError
+from quorate.recipes.keys.core import ClientCore
+from quorate.recipes.keys.lease import WATCH_AFTER_S, LeasedKey
+from quorate.recipes.keys.names import key_prefix
+from quorate.recipes.keys.prefix_snapshot import visible_snapshot
+from quorate.store.api.errors import LockLost, Unavailable
+from quorate.store.api.etcd_queue_keys import LOCKS_PREFIX
+from quorate.store.api.items import Item
+from quorate.store.api.lock_values import (
+    LOCK_VALUE_BYTES_MAX,
+    published_value,
+    with_published_value,
+)
+from quorate.store.api.messages import replace_leased_value
+from quorate.store.api.results import RangeResult, WriteResult
+from quorate.store.api.store_ids import fencing_token
+from quorate.store.api.values import FOREVER_S, Duration, as_bytes, as_int64, seconds
+from quorate.store.transports.watch import WatchBuffer
+
+TTL_MIN_S = 0.001
+TTL_MAX_S = 86_400
+
+
+class Holder(msgspec.Struct, frozen=True):
+    """A process that holds a lock or waits for it.
+
+    Attributes:
+        host: The host name of the process; for an etcd client, its IP address.
+        pid: The process id; 0 for an etcd client.
+        since: When the process joined the queue, as a Unix timestamp from its own clock. For an
+            etcd client, the timestamp comes from a replica's clock.
+        permits: The number of concurrent holders that the process allows; 1 for a lock.
+    """
+
+    host: str
+    pid: int
+    since: Timestamp
+    permits: int = 1
+
+    def __str__(self) -> str:
+        is_etcd_client = self.since and not self.pid
+        return f"{self.host} (etcd client)" if is_etcd_client else f"{self.host}:{self.pid}"
+
+
+class QueueEntry(msgspec.Struct, frozen=True):
+    """A holder of a lock, or a waiter for it.
+
+    Attributes:
+        lock: The name of the lock or semaphore.
+        token: The fencing token that the process has, or will have once it acquires the lock.
+        holder: The process.
+        holds: True if the process holds the lock, False if it is waiting.
+    """
+
+    lock: str
+    token: int
+    holder: Holder
+    holds: bool
+
+
+class GracePeriod(Unavailable):
+    """The store has failed over, and cannot tell yet whether a lock is free.
+
+    Attributes:
+        remaining_s: Seconds until the store can tell whether the lock is free.
+    """
+
+    remaining_s = 0.0
+
+    @classmethod
+    def of(cls, name: str, remaining_s: float) -> GracePeriod:
+        """Return the error for a lock."""
+        error = cls(
+            f"the database has failed over, and cannot tell for {math.ceil(remaining_s)} s whether "
+            f"lock {name!r} is free"
+        )
+        error.remaining_s = remaining_s
+        return error
+
+
+class LockSpec:
+    """The validated arguments of `lock` or `semaphore`."""
+
+    def __init__(
+        self,
+        core: ClientCore,
+        name: str,
+        ttl: Duration,
+        wait: Duration | None = None,
+        permits: int = 1,
+    ) -> None:
+        self.ttl_s = seconds(ttl, "ttl")
+        self.wait_s = math.inf if wait is None else max(seconds(wait, "wait"), 0)
+        if self.ttl_s < TTL_MIN_S:
+            raise InvalidValue(f"ttl must be at least {TTL_MIN_S} seconds, got {self.ttl_s:g}")
+        if self.ttl_s > TTL_MAX_S:  # otherwise a singleton would never run
+            raise InvalidValue(
+                f"ttl must be at most {TTL_MAX_S} seconds, got {self.ttl_s:g}; the lease is "
+                "renewed automatically, so a lock can be held for longer than its ttl"
+            )
+        if as_int64(permits, "permits") < 1:
+            raise InvalidValue(f"permits must be at least 1, got {permits}")
+        self.core = core
+        self.name = name
+        self.permits = permits
+        self.prefix = key_prefix(LOCKS_PREFIX, name)
+
+    def require_one_holder(self, method: str) -> None:
+        """Raise UsageError if this is a semaphore with several permits."""
+        if self.permits > 1:
+            raise UsageError(
+                f"{method}() needs a lock with one holder, but {self.name!r} has {self.permits} "
+                "permits; to share a value for each of several processes, use join_group()"
+            )
+
+
+class Contender:
+    """A single attempt to acquire a lock, and the hold that follows. It is not reusable.
+
+    Attributes:
+        token: The fencing token; 0 before the lock is acquired and after it is released.
+        store_id: The id of the store that issued the token; 0 before the lock is acquired.
+        lease: The lease of the contender's latest key in the queue.
+    """
+
+    def __init__(self, spec: LockSpec) -> None:
+        self.spec = spec
+        self.token = 0
+        self.store_id = 0
+        self.lease: LeasedKey | None = None
+        self._saw_holder = False
+        self._wait_s = spec.wait_s
+
+    @property
+    def remaining_s(self) -> float:
+        """Seconds for which the lock can be relied on if its lease is not renewed."""
+        # A forked child inherits this object but not the task that renews the lease. If the child
+        # reported the lock as held, parent and child would both act as the only holder.
+        if self.token <= 0 or self.lease is None or self.lease.is_inherited:
+            return 0.0
+        return max(self.lease.remaining_s, 0.0)
+
+    @property
+    def held(self) -> bool:
+        """Whether the lock can be relied on now."""
+        return self.remaining_s > 0
+
+    def check(self) -> None:
+        """Raise LockLost unless the lock is held."""
+        if not self.held:
+            raise LockLost(f"lock {self.spec.name!r} is no longer held")
+
+    async def acquire(self, wait_s: float | None = None, own: Sequence[LeasedKey] = ()) -> None:
+        """Wait until the lock is acquired.
+
+        Args:
+            wait_s: Seconds to wait for other holders. None uses the `wait` of the spec.
+            own: The leases with which the caller already holds locks of this name.
+
+        Raises:
+            TimeoutError: If the lock is not free in time, or a limited wait would deadlock.
+            UsageError: If an unlimited wait would deadlock, because `own` takes all permits.
+            Unavailable: If the store did not respond, or if it has failed over and cannot tell in
+                time whether the lock is free.
+        """
+        core = self.spec.core
+        wait_s = self._wait_s = self.spec.wait_s if wait_s is None else wait_s
+        is_limited = wait_s < FOREVER_S
+        deadline = asyncio.get_running_loop().time() + wait_s if is_limited else None
+        # Even with `wait=0`, finding out whether the lock is free takes one request.
+        time_limit = core.time_limit(max(wait_s, core.timeout) if is_limited else None)
+        try:
+            async with time_limit as limit:
+                while not await self._attempt(deadline, own, limit):
+                    await self.release()
+                    # Let the revocation of the expired lease be sent first. After a slow start of
+                    # the server, its key still exists, and would look like that of another holder.
+                    await asyncio.sleep(0)
+        except BaseException as error:
+            # Leave the queue on any failure, including cancellation. An abandoned key would be
+            # renewed forever, would reach the head of the queue, and would block all others.
+            await self.release()
+            if not limit.expired() or isinstance(error, asyncio.CancelledError):
+                raise
+            if self._saw_holder:
+                raise self._timed_out() from None
+            raise Unavailable(core.timeout_message) from None
+
+    async def release(self) -> None:
+        """Leave the queue, which passes the lock to the next waiter."""
+        self.token = 0
+        if self.lease is not None:
+            await self.lease.end()
+
+    def check_publication(self, value: str | bytes) -> bytes:
+        """Return the bytes of a value that may be published now. Raises UsageError and LockLost."""
+        self.spec.require_one_holder("publish")
+        data = as_bytes(value, "value")
+        if len(data) > LOCK_VALUE_BYTES_MAX:
+            raise InvalidValue(
+                f"value must be at most {LOCK_VALUE_BYTES_MAX} bytes long, got {len(data)}"
+            )
+        self.check()
+        return data
+
+    async def publish(self, value: str | bytes, timeout: Duration | None = None) -> None:
+        """Store a value in the holder's key, so that the value disappears with the hold."""
+        timeout_s = self.spec.core.timeout_s(timeout)
+        data = self.check_publication(value)
+        lease = self.lease
+        assert lease is not None
+        # The write is conditional, because the lock may have been broken without this process
+        # knowing yet. A plain put could create the deleted key again, ahead of the next holder's.
+        command = replace_leased_value(lease.key, lease.id, with_published_value(lease.value, data))
+        if not (await self.spec.core.write(command, timeout_s)).succeeded:
+            raise LockLost(f"lock {self.spec.name!r} is no longer held")
+
+    async def _attempt(
+        self, deadline: float | None, own: Sequence[LeasedKey], limit: asyncio.Timeout
+    ) -> bool:
+        """Join the queue once, and wait for the lock. Returns False if a retry is needed."""
+        try:
+            return await self._queue(deadline, own)
+        except GracePeriod as grace:
+            # After a failover, the queue may look empty only because the holder's key was lost.
+            # That holder relies on its last renewal for less than the grace period: see
+            # `postgres.epochs`. The contender waits outside the queue, because others would take
+            # its key for that of a holder.
+            ends_at = asyncio.get_running_loop().time() + grace.remaining_s
+            if ends_at >= (limit.when() or math.inf):
+                raise
+            self._saw_holder = False
+            await self.release()
+            await asyncio.sleep(grace.remaining_s)
+            return False
+
+    async def _queue(self, deadline: float | None, own: Sequence[LeasedKey]) -> bool:
+        """Join the queue and wait for the lock. Returns False if the lease expired first."""
+        spec = self.spec
+        lease = LeasedKey(spec.core, spec.ttl_s, f"lock {spec.name!r}")
+        self.lease = lease
+        holder = Holder(socket.gethostname(), os.getpid(), time.time(), spec.permits)
+        queued = await lease.begin(spec.prefix, msgspec.json.encode(holder))
+        if queued.ttl_ms:
+            raise GracePeriod.of(spec.name, queued.ttl_ms / 1000)
+        store_id = queued.store_id
+        if queued.position >= spec.permits:
+            self._saw_holder = True
+            if deadline is not None and deadline <= asyncio.get_running_loop().time():
+                raise self._timed_out()
+            if await self._would_deadlock(own):
+                error = UsageError if deadline is None else TimeoutError
+                raise error(
+                    f"lock {spec.name!r} is already held by this thread or task, so waiting for it "
+                    "would deadlock; locks are not reentrant"
+                )
+            try:
+                async with asyncio.timeout_at(deadline):
+                    store_id = await self._wait_until_first(lease, queued)
+            except LockLost:
+                return False
+            except TimeoutError:
+                raise self._timed_out() from None
+        # The queue is ordered by revision, so each holder of a lock has a higher token than the
+        # holders before it. The store id is part of the token, and rises when a backup is restored:
+        # revisions alone would then repeat, and a fence would accept a former holder again.
+        self.store_id = store_id
+        self.token = fencing_token(store_id, queued.revision)
+        lease.watch_key()
+        # Having seen an empty queue ahead is not enough: the lease must still be valid now. Suppose
+        # that the response "nobody is ahead" arrives, and the process is then paused for longer
+        # than the TTL. The store deletes its key and the next waiter acquires the lock. Returning
+        # True here would start the guarded code in two processes.
+        return self.held
+
+    async def _would_deadlock(self, leases: Sequence[LeasedKey]) -> bool:
+        """Return whether the caller would deadlock, because its own leases hold all permits.
+
+        This asks the store, because a lock of the same name may belong to another cluster, and two
+        clients may spell the addresses of one cluster differently.
+        """
+        # After an interrupt, the caller's previous hold may still be on its way out of the store.
+        leases = [lease for lease in leases if lease.remaining_s > 0]
+        if len(leases) < self.spec.permits:
+            return False
+        taken = 0
+        for lease in leases:
+            item = await self.spec.core.get(lease.key)
+            taken += item is not None and _has_own_value(item, lease)
+        return taken >= self.spec.permits
+
+    async def _wait_until_first(self, lease: LeasedKey, queued: WriteResult) -> int:
+        """Wait until fewer than `permits` keys are ahead, and return the id of the store.
+
+        Raises LockLost if the lease expires.
+        """
+        spec = self.spec
+        if not spec.core.target.has_queue_watches:
+            return await self._follow_queue(lease, queued.revision)
+        place = {"since": queued.revision, "store_id": queued.store_id, "permits": spec.permits}
+        asked_at = clock.now()
+        with self._watching(lease, spec.prefix, lease.key, **place) as watch:
+            change = await watch.next()
+        _require_own_key([event.item for event in change.events if event.item], lease)
+        # The response may be as old as the request. Suppose that a waiter hangs for 5 s, during
+        # which it becomes first, an operator breaks its lock, and the next waiter acquires it. The
+        # old response would then start the guarded code beside that holder. So after a long wait,
+        # confirm with a read. A short one is as safe as the start of any hold, in which a holder
+        # does not watch its key yet either.
+        if clock.now() - asked_at > WATCH_AFTER_S:
+            return await self._follow_queue(lease, queued.revision)
+        return change.store_id
+
+    async def _follow_queue(self, lease: LeasedKey, revision: int) -> int:
+        """Implement `_wait_until_first` with ordinary reads and watches, which every store has."""
+        # A deleted predecessor does not mean that the lock is free, so read the queue again. With
+        # the queue A (holder), B, C, waiter C watches only B. If B times out, C must wait for A.
+        while True:
+            ahead, store_id = await self._nearest_ahead(lease, revision)
+            if len(ahead) < self.spec.permits:
+                return store_id
+            await self._wait_for_vacancy(lease, ahead)
+
+    async def _nearest_ahead(self, lease: LeasedKey, revision: int) -> tuple[set[bytes], int]:
+        """Return the keys directly ahead of the key created at `revision`, and the id of the store.
+
+        That is one key for a lock, and 2n - 1 for a semaphore with n permits. Watching n keys would
+        be correct too, but each release would then make n waiters read the queue again.
+        """
+        page = await self._read_while_live(lease, 2 * self.spec.permits, revision)
+        items = page.items  # newest first, beginning with the contender's own key
+        _require_own_key(items, lease)
+        return {item.key for item in items[1:]}, page.store_id
+
+    async def _read_while_live(self, lease: LeasedKey, count: int, revision: int) -> RangeResult:
+        """Read the queue, retrying during an outage for as long as the lease is valid."""
+        spec = self.spec
+        while (remaining_s := lease.remaining_s) > 0:
+            try:
+                return await spec.core.read_queue(spec.prefix, count, revision, remaining_s)
+            except Unavailable as error:
+                if not error.retryable:
+                    raise
+        raise LockLost("the waiter's lease expired")
+
+    async def _wait_for_vacancy(self, lease: LeasedKey, keys: set[bytes]) -> None:
+        """Wait until fewer of `keys` exist than there are permits."""
+        with self._watching(lease, min(keys), max(keys)) as watch:
+            while len(keys) >= self.spec.permits:
+                change = await watch.next()
+                if change.is_snapshot:
+                    keys &= {event.key for event in change.events}
+                else:
+                    keys -= {event.key for event in change.events if event.item is None}
+
+    @contextlib.contextmanager
+    def _watching(
+        self, lease: LeasedKey, first: bytes, last: bytes, **options: Any
+    ) -> Iterator[WatchBuffer]:
+        """Watch the keys from `first` to `last`. The watch raises LockLost if the lease expires."""
+        if lease.remaining_s <= 0:
+            raise LockLost("the waiter's lease expired")
+        with self.spec.core.watching(first, last + b"\0", **options) as watch:
+            lease.on_end = lambda: watch.fail(LockLost("the waiter's lease expired"))
+            try:
+                yield watch
+            finally:
+                lease.on_end = None
+
+    def _timed_out(self) -> TimeoutError:
+        return TimeoutError(
+            f"timed out after {self._wait_s:g} s waiting for lock {self.spec.name!r}"
+        )
+
+
+def _require_own_key(items: Sequence[Item], lease: LeasedKey) -> None:
+    """Raise LockLost unless the first of the items in a response is the contender's own."""
+    # The response that shows who is ahead must also show the contender's own key. If an operator
+    # has revoked its lease, the local deadline has not passed yet, but the waiters behind it no
+    # longer wait for it. Without this check, both this contender and the next would find nobody
+    # ahead. The lease tells the key from one with the same name in a restored store.
+    if not items or items[0].lease != lease.id:
+        raise LockLost("the waiter's key was deleted")
+
+
+def _has_own_value(item: Item, lease: LeasedKey) -> bool:
+    """Check whether an item has the value of a leased key, apart from any published value."""
+    value = published_value(item.value)
+    expected = lease.value if value is None else with_published_value(lease.value, value)
+    return item.value == expected
+
+
+def holder_in(value: bytes) -> Holder:
+    """Decode the value of a queue key.
+
+    A malformed value gives an unknown holder instead of an error, so that its entry can still be
+    listed and evicted.
+    """
+    try:
+        holder: Holder = decode_json(value, Holder)
+    except BadMessage:
+        return Holder("unknown", 0, 0.0)
+    # With `permits` below 1, the first in the queue would be listed as waiting while it blocks all
+    # others. With more than a request can hold, the lock could not be broken.
+    return msgspec.structs.replace(holder, permits=min(max(holder.permits, 1), 2**31 - 1))
+
+
+async def list_queues(core: ClientCore, timeout: float | None) -> list[QueueEntry]:
+    """Return the holders and waiters that the user may read, by lock name and queue position."""
+    snapshot = await visible_snapshot(core, LOCKS_PREFIX, timeout)
+    items = [event.item for event in snapshot.events if event.item]
+    entries = []
+    ahead = Counter[bytes]()  # by queue, because two spellings of a key can give the same name
+    for item in sorted(items, key=lambda item: item.create_revision):
+        name = unquote(item.key.removeprefix(LOCKS_PREFIX).rpartition(b"/")[0])
+        holder = holder_in(item.value)
+        token = fencing_token(snapshot.store_id, item.create_revision)
+        queue = item.key.rpartition(b"/")[0]
+        entries.append(QueueEntry(name, token, holder, holds=ahead[queue] < holder.permits))
+        ahead[queue] += 1
+    return sorted(entries, key=lambda entry: entry.lock)
+
+
+async def is_locked(spec: LockSpec) -> bool:
+    """Return whether all permits of a lock are taken."""
+    head = await spec.core.read_queue(spec.prefix, spec.permits, None, None)
+    return len(head.items) == spec.permits
+
+
+async def evict_holders(core: ClientCore, name: str, timeout: float | None) -> bool:
+    """Revoke the leases of all holders of a lock. Returns False if there was no holder."""
+    prefix = key_prefix(LOCKS_PREFIX, name)
+    holders = (await core.read_queue(prefix, 1, None, timeout)).items
+    if not holders:
+        return False
+    permits = holder_in(holders[0].value).permits
+    if permits > 1:
+        holders = (await core.read_queue(prefix, permits, None, timeout)).items
+    # Revoke by lease id, and not "whoever is first". The request may be delayed or retried, and if
+    # the holder released the lock in the meantime, it would otherwise evict the next holder.
+    for holder in holders:
+        await core.revoke(holder.lease, core.timeout if timeout is None else timeout, forced=True)
+    return bool(holders)

@@ -1,0 +1,92 @@
+"""Reads and follows the holder of a lock, and the value that the holder has published."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Iterable
+from typing import Self
+
+import msgspec
+
+from quorate.recipes.locks.lock_queue import Holder, LockSpec, holder_in
+from quorate.store.api.items import Item
+from quorate.store.api.lock_values import published_value
+from quorate.store.api.store_ids import fencing_token
+from quorate.store.api.values import Duration, optional_seconds, prefix_end
+from quorate.store.transports.watch import WatchSpec
+
+
+class LockState(msgspec.Struct, frozen=True):
+    """The holder of a lock at one moment, and the value that this holder has published.
+
+    Attributes:
+        holder: The process that holds the lock; None if the lock is free.
+        token: The holder's fencing token; 0 if the lock is free.
+        value: The published value; None if the lock is free, or its holder has published nothing.
+    """
+
+    holder: Holder | None = None
+    token: int = 0
+    value: bytes | None = None
+
+
+class AsyncLockChanges(AsyncIterator[LockState]):
+    """The current state of a lock and then each new state, for an `async for` loop or `anext`.
+
+    Created by `AsyncLock.changes`.
+
+    The stream starts when the first state is requested. It stops on `aclose`, at the end of an
+    `async with` block, or when it is garbage-collected. Only one task at a time may read it. No
+    state is lost if a wait is cancelled, for example by `asyncio.timeout`.
+
+    Example:
+        >>> async with client.lock("primary").changes() as changes:
+        ...     print(await anext(changes))
+        LockState(holder=None, token=0, value=None)
+    """
+
+    def __init__(self, spec: LockSpec) -> None:
+        spec.require_one_holder("changes")
+        self._stream = spec.core.change_stream(WatchSpec(spec.prefix, prefix_end(spec.prefix)))
+        self._queue: dict[bytes, Item] = {}
+        self._state: LockState | None = None
+
+    async def __anext__(self) -> LockState:
+        while True:
+            change = await anext(self._stream)
+            if change.is_snapshot:
+                self._queue.clear()
+            for event in change.events:
+                if event.item is None:
+                    self._queue.pop(event.key, None)
+                else:
+                    self._queue[event.key] = event.item
+
+            state = _state_of(self._queue.values(), change.store_id)
+            if state != self._state:
+                self._state = state
+                return state
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.aclose()
+
+    async def aclose(self) -> None:
+        """Stop the stream. This ends the loop of a task that is reading it."""
+        await self._stream.aclose()
+
+
+async def read_state(spec: LockSpec, timeout: Duration | None) -> LockState:
+    """Read the current state of a lock."""
+    spec.require_one_holder("state")
+    head = await spec.core.read_queue(spec.prefix, 1, None, optional_seconds(timeout))
+    return _state_of(head.items, head.store_id)
+
+
+def _state_of(queue: Iterable[Item], store_id: int) -> LockState:
+    first = min(queue, key=lambda item: item.create_revision, default=None)
+    if first is None:
+        return LockState()
+    token = fencing_token(store_id, first.create_revision)
+    return LockState(holder_in(first.value), token, published_value(first.value))

@@ -1,0 +1,131 @@
+"""Runs the functions that convert an object's stored data for a new release."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import msgspec
+
+from quorate._util.comparison import first_difference
+from quorate._util.decoding import DECODE_ERRORS
+from quorate.errors import BadMessage, InvalidType, InvalidValue
+from quorate.recipes.codec import Context, Resolution
+from quorate.recipes.codec.migrated_data import MigratedData, Reinterpreted
+from quorate.recipes.objects.calls.schema_resolver import ResolvedSchema, SchemaResolver
+from quorate.recipes.objects.commit.workspace import Workspace
+from quorate.recipes.objects.schema.definition import ObjectDefinition
+from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD, decode_schema
+
+
+def migrate(
+    name: str, definition: ObjectDefinition, resolver: SchemaResolver, workspace: Workspace
+) -> ResolvedSchema:
+    """Run the due migrations, and return the new schema. An error leaves the workspace as it was.
+
+    Args:
+        name: The name of the object.
+        definition: The class.
+        resolver: Compares that class with schemas.
+        workspace: The data.
+    """
+    stored = decode_schema(workspace.json(SCHEMA_FIELD) or b"")
+    target = decode_schema(_resolved(resolver, None).json)
+    old_names = workspace.names()
+    try:
+        data = {field: msgspec.json.decode(workspace.json(field) or b"") for field in old_names}
+        migrated = MigratedData(stored.types, target.types, data)
+    except DECODE_ERRORS as error:
+        raise BadMessage(f"object {name!r} has a field that is not JSON: {error}") from None
+
+    due, converted = definition.changes.migrations[len(stored.migrations) :], set[str]()
+    for migration in due:
+        _run(name, migration, data)
+        converted.update(definition.changes.converts.get(migration, ()))
+    for field, value in data.items():
+        _require_plain(field, value)
+
+    failure = f"the migrations of object {name!r} were not committed, because after them"
+    advice = "convert or delete that value in a migration"
+    try:
+        migrated.finish(converted)
+        schema = _resolved(resolver, target.encode())
+        for field in data:
+            if field not in target.types.fields:
+                raise BadMessage(f"{field!r:.60} is not a field of {definition.name}")
+        new_fields = _canonical_fields(definition, schema.resolution, data)
+    except Reinterpreted as error:
+        raise InvalidValue(
+            f"{failure} {error}; {advice}, which must also add any tag that a union needs. If the "
+            f"JSON is right as it is, declare converts={{{due[-1].__name__}: [{error.field!r}]}}"
+        ) from None
+    except BadMessage as error:
+        raise InvalidValue(
+            f"{failure} {error}; {advice}, or list a former field in removed_fields"
+        ) from None
+    except RecursionError:
+        raise InvalidValue(f"{failure} a value is nested too deeply; {advice}") from None
+
+    for field in old_names:
+        workspace.set_field(field, None)
+    for field, json in new_fields.items():
+        workspace.set_field(field, json)
+    workspace.set_field(SCHEMA_FIELD, schema.json)
+    return schema
+
+
+def _resolved(resolver: SchemaResolver, json: bytes | None) -> ResolvedSchema:
+    schema = resolver.resolve(json)
+    assert schema is not None, "neither a new nor a migrated object has due migrations"
+    return schema
+
+
+def _run(name: str, migration: Callable[..., object], data: dict[str, Any]) -> None:
+    try:
+        result = migration(data)
+    except Exception as error:
+        error.add_note(
+            f"The migration {migration.__name__} of object {name!r} was not committed. Note that "
+            "an object has only the fields of those releases that have called it."
+        )
+        raise
+    # A result may be the new state, or an accident, as in `return data.pop("sessions")`. Storing
+    # the second would erase the object, and ignoring the first would skip the migration.
+    if result is not None and result is not data:
+        raise InvalidType(
+            f"the migration {migration.__name__} must change its argument and return None, got "
+            f"{type(result).__name__}"
+        )
+
+
+def _canonical_fields(
+    definition: ObjectDefinition, resolution: Resolution, data: dict[str, Any]
+) -> dict[str, bytes]:
+    """Return the JSON that a command would store for the same values. Raises BadMessage."""
+    # A migration locks the old release out. If it could commit data that the new release cannot
+    # load, a mistake in it would leave the object unusable for both. Data that can be loaded is
+    # encoded again, because a lookup would miss a key in another spelling, such as a UUID in
+    # uppercase.
+    defaults = definition.defaults()
+    fields = {name: msgspec.json.encode(value) for name, value in data.items()}
+    for name, field in definition.stored_fields.items():
+        if name in fields:
+            context = Context(Resolution(resolution.classes, {}, makes_defaults=True))
+            value = field.codec.decode(fields[name], context)
+            fields[name] = field.codec.encode(value, context if context.partial else None)
+        elif field.name in defaults:
+            fields[name] = defaults[field.name]
+        else:
+            raise BadMessage(f"{field.label} has neither a value nor a default")
+    return fields
+
+
+def _require_plain(name: str, value: Any) -> None:
+    advice = "a migration must leave only dicts with str keys, lists, str, numbers, bool and None"
+    try:
+        json = msgspec.json.encode(value)
+        difference = first_difference(value, msgspec.json.decode(json))
+    except (TypeError, ValueError, RecursionError) as error:
+        raise InvalidType(f"{advice}, but {name} cannot be encoded: {error}") from None
+    if difference is not None:
+        raise InvalidType(f"{advice}, but {name}{difference.path} is {difference.one!r:.60}")

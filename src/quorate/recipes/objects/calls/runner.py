@@ -1,0 +1,259 @@
+"""Runs the user's commands and read functions on stored data. Nothing here does I/O."""
+
+from __future__ import annotations
+
+import functools
+import logging
+from collections.abc import Callable
+from typing import Any
+
+from quorate._util.interrupts import reraise_interrupt
+from quorate.errors import UsageError
+from quorate.recipes.objects.calls.instance import (
+    TemporaryInstance,
+    copied,
+    fresh_arguments,
+    name_of,
+)
+from quorate.recipes.objects.calls.migrations import migrate
+from quorate.recipes.objects.calls.schema_resolver import ResolvedSchema, SchemaResolver
+from quorate.recipes.objects.commit.workspace import Source, Workspace
+from quorate.recipes.objects.fields.item_cache import ItemCaches
+from quorate.recipes.objects.fields.loaded_fields import Loading
+from quorate.recipes.objects.schema.definition import CommandDefinition, ObjectDefinition
+from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD
+from quorate.store.api.errors import IncompatibleVersion
+
+logger = logging.getLogger("quorate")
+
+LARGE_FIELD_BYTES = 256 << 10
+"""A field of at least this size causes a warning unless it is a `MutableMapping`, because every
+call must check the whole field for changes."""
+
+
+class WriteNeeded(Exception):
+    """A read cannot be served before a migration or the value of a field has been committed."""
+
+
+class Runner:
+    """Turns stored data into instances of one class, and their changes back into data.
+
+    Args:
+        name: The name of the object.
+        definition: The class.
+        on_warning: Gets each warning. By default, warnings are logged.
+        initial: The JSON of the fields of a new object. By default, the class provides them.
+
+    Attributes:
+        definition: The class.
+    """
+
+    def __init__(
+        self,
+        name: str,
+        definition: ObjectDefinition,
+        on_warning: Callable[[str], None] | None = None,
+        *,
+        initial: dict[str, bytes] | None = None,
+    ) -> None:
+        self.definition = definition
+        self._resolver = SchemaResolver(name, definition)
+        self._name = name
+        self._initial = initial
+        self._defaults: dict[str, bytes] | None = None
+        self._caches = ItemCaches()  # of the event loop
+        self._on_warning = on_warning or functools.partial(logger.warning, "object %r: %s", name)
+        self._warnings: set[object] = set()
+
+    # The schema.
+
+    def resolve(self, source: Source) -> ResolvedSchema | None:
+        """Compare the class with the stored schema. Returns None if migrations are due.
+
+        Raises IncompatibleVersion, and InvalidType if the object belongs to another class.
+        """
+        # Every transaction reads this field. A call that an old release has run before a migration
+        # therefore cannot commit after it, which would write data in the old shape.
+        return self._resolver.resolve(source.json(SCHEMA_FIELD))
+
+    def migrate(self, workspace: Workspace) -> ResolvedSchema:
+        """Run the due migrations on the workspace, and return the workspace's schema.
+
+        Raises the same errors as `resolve`.
+        """
+        return self.resolve(workspace) or migrate(
+            self._name, self.definition, self._resolver, workspace
+        )
+
+    # Commands.
+
+    def call(
+        self,
+        workspace: Workspace,
+        function: Callable[..., Any],
+        args: tuple[Any, ...],
+        kwargs: dict[str, Any],
+    ) -> Any:
+        """Run a command, and add its changes to the workspace. If it raises, it changes nothing."""
+        schema = self.migrate(workspace)
+        loading = Loading(workspace, schema.json, schema.decoder, self._caches, is_read=False)
+        instance = TemporaryInstance(self.definition, loading, self.default, function)
+        try:
+            result = instance.run(args, kwargs)
+            instance.save(workspace)
+        finally:
+            instance.close()
+        if workspace.json(SCHEMA_FIELD) != schema.json:
+            workspace.set_field(SCHEMA_FIELD, schema.json)
+        self._warn_about_large_fields(workspace)
+        return result
+
+    def call_for_json(
+        self,
+        workspace: Workspace,
+        command: CommandDefinition,
+        args: tuple[Any, ...],
+        kwargs: dict[str, Any],
+    ) -> bytes:
+        """Run `call`, and return the JSON of the result, which must fit its annotation."""
+
+        def run(state: Any) -> bytes:
+            result = command.method(state, *args, **kwargs)
+            return command.result_codec.encode(copied(result, f"the result of {command.name}"))
+
+        json: bytes = self.call(workspace, run, (), {})
+        return json
+
+    # Fields that are not stored.
+
+    def must_create(self, source: Source) -> bool:
+        """Check whether the object is new, and the program has given it an initial state."""
+        return self._initial is not None and source.json(SCHEMA_FIELD) is None
+
+    def store_absent_fields(self, workspace: Workspace) -> None:
+        """Add the initial state, or the due migrations and missing defaults, to a workspace."""
+        self.call(workspace, lambda _state: None, (), {})
+
+    def require_initial_state(self, source: Source) -> None:
+        """Raise UsageError if the object is new, and this process cannot create its state."""
+        error, class_name = self.definition.constructor_error, self.definition.name
+        if error is not None and self._initial is None and source.json(SCHEMA_FIELD) is None:
+            raise UsageError(
+                f"object {self._name!r} does not exist, and {class_name}() cannot create it: "
+                f"{error}; pass initial={class_name}(...) to replicated(), or give each field a "
+                "default"
+            )
+
+    def require_all_fields(self, source: Source) -> None:
+        """Raise IncompatibleVersion if an existing object lacks a field that has no default."""
+        if source.json(SCHEMA_FIELD) is not None:
+            for name, field in self.definition.stored_fields.items():
+                if not source.is_table(name) and source.json(name) is None:
+                    self.default(source, field.name)
+
+    def default(self, source: Source, name: str) -> bytes:
+        """Return the JSON for a field that is not stored.
+
+        Raises UsageError or IncompatibleVersion if there is no value for the field.
+        """
+        if self._initial is not None and self.must_create(source):
+            return self._initial[name]
+        self.require_initial_state(source)
+
+        # One evaluation serves all reads and calls of this copy, so that a field with a default
+        # such as uuid4() keeps its value until a call stores it.
+        if self._defaults is None:
+            self._defaults = self.definition.defaults()
+        if name not in self._defaults:
+            raise IncompatibleVersion(
+                f"object {self._name!r} has no value for {self.definition.fields[name].label}, "
+                "which has no default",
+                "give the field a default, or set its value in a migration",
+            )
+        return self._defaults[name]
+
+    # Reads.
+
+    def read(
+        self,
+        source: Source,
+        function: Callable[..., Any],
+        args: tuple[Any, ...],
+        kwargs: dict[str, Any],
+        caches: ItemCaches | None = None,
+    ) -> Any:
+        """Return the result of a read function. Another thread must pass its own `caches`.
+
+        Raises UsageError if the function changes the state. Raises WriteNeeded if a migration or a
+        default value must be committed first.
+        """
+        schema = self.resolve(source)
+        # Two processes may have different initial states. If a read showed one of them before it
+        # was committed, the other could win, and the reader would have seen a state that never was.
+        if schema is None or self.must_create(source):
+            raise WriteNeeded
+        loading = Loading(source, schema.json, schema.decoder, caches or self._caches, True)
+        # A cached item may have changed before this read began: an earlier function has kept the
+        # item, and the program has changed it later. The first run has then seen a value that was
+        # never stored, and is not to blame for it. So the function runs again on repaired caches.
+        for _attempt in (1, 2):
+            # Each run gets its own arguments, also when the caller repeats this method. Otherwise,
+            # a second run would get an exhausted iterator, and would return a wrong result.
+            arguments = fresh_arguments(args, kwargs)
+            instance = TemporaryInstance(self.definition, loading, self.default, function)
+            result = failure = None
+            try:
+                result = instance.run(*arguments)
+            except Exception as error:
+                reraise_interrupt(error)
+                failure = error
+            finally:
+                instance.close()
+            if not (instance.has_changes and instance.repair_caches()):
+                break
+        if instance.has_changes and (field := instance.changed_field()) is not None:
+            raise UsageError(
+                f"a read must not change the state, but {name_of(function)} changed {field.label}, "
+                "which was undone; decorate it with @quorate.command, and pass it to call()"
+            ) from failure
+        if instance.absent and self._has_varying_default(source, instance.absent):
+            raise WriteNeeded
+        if failure is not None:
+            raise failure
+        return result
+
+    def write_and_read(
+        self,
+        workspace: Workspace,
+        function: Callable[..., Any],
+        args: tuple[Any, ...],
+        kwargs: dict[str, Any],
+    ) -> Any:
+        """Add the due migrations and missing defaults to a workspace, and run a read on it."""
+        self.store_absent_fields(workspace)
+        return self.read(workspace, function, args, kwargs)
+
+    def _has_varying_default(self, source: Source, absent: list[str]) -> bool:
+        """Check whether an existing object lacks a field whose default is not constant."""
+        if source.json(SCHEMA_FIELD) is None:
+            return False
+        constants = self.definition.constant_defaults  # the constructor may still replace them
+        return any(self.default(source, name) != constants[name] for name in absent)
+
+    # Warnings.
+
+    def _warn_about_large_fields(self, source: Source) -> None:
+        for name, field in self.definition.stored_fields.items():
+            if not field.is_lazy and (size := source.size_of(name)) >= LARGE_FIELD_BYTES:
+                self.warn_once(
+                    ("large", name),
+                    f"each call checks all {size:,} bytes of {field.label} for changes, which "
+                    "makes calls slow; keep data that grows in a field that is annotated as "
+                    "MutableMapping",
+                )
+
+    def warn_once(self, topic: object, message: str) -> None:
+        """Issue a warning about the object, unless this copy has issued one on that topic."""
+        if topic not in self._warnings:
+            self._warnings.add(topic)
+            self._on_warning(message)

@@ -1,0 +1,140 @@
+"""Compares the class of this process with the schema that an object has stored (ADR 95)."""
+
+from __future__ import annotations
+
+import shlex
+from typing import NamedTuple
+
+from quorate.errors import BadMessage, InvalidType
+from quorate.recipes.codec import Resolution
+from quorate.recipes.codec.compatibility import SchemaConflict, SchemaMerge, UnknownField
+from quorate.recipes.codec.description import Description
+from quorate.recipes.codec.schema import Schema
+from quorate.recipes.objects.fields.decoded_items import ItemDecoder
+from quorate.recipes.objects.schema.definition import ObjectDefinition
+from quorate.recipes.objects.schema.stored_schema import StoredSchema, decode_schema
+from quorate.recipes.state_machines.follower import damaged
+from quorate.store.api.errors import IncompatibleVersion
+
+
+class ResolvedSchema(NamedTuple):
+    """A stored schema with which the class is compatible.
+
+    Attributes:
+        json: The schema that must be stored together with anything that this release writes.
+        resolution: How this release reads the data.
+        decoder: Decodes items by that resolution.
+        unknown_fields: The stored fields whose data this release must keep without knowing them.
+    """
+
+    json: bytes
+    resolution: Resolution
+    decoder: ItemDecoder
+    unknown_fields: list[UnknownField]
+
+
+class SchemaResolver:
+    """Decides what stored data means for one class, and remembers the latest decision.
+
+    Args:
+        name: The name of the object.
+        definition: The class.
+    """
+
+    def __init__(self, name: str, definition: ObjectDefinition) -> None:
+        self._name = name
+        self._definition = definition
+        self._class_names = definition.class_names
+        self._migrations = [migration.__name__ for migration in definition.changes.migrations]
+        codecs = {name: field.codec for name, field in definition.stored_fields.items()}
+        self._description = Description(definition.name, codecs, definition.changes)
+        self._known: dict[bytes | None, ResolvedSchema] = {}
+
+    def resolve(self, json: bytes | None) -> ResolvedSchema | None:
+        """Compare the class with the stored schema. Returns None if migrations are due.
+
+        Args:
+            json: The stored schema, or None for a new object.
+
+        Raises:
+            InvalidType: If the object belongs to another class.
+            IncompatibleVersion: If the class would change the meaning of stored data.
+        """
+        if (resolved := self._known.get(json)) is not None:
+            return resolved
+        try:
+            if json is None:
+                stored = StoredSchema([], self._migrations, Schema({}))
+            else:
+                stored = decode_schema(json)
+                self._require_same_class(stored)
+                if self._has_due_migrations(stored):
+                    return None
+            resolved = self._merge(stored)
+        except (BadMessage, RecursionError) as error:
+            raise damaged(self._name, BadMessage(str(error))) from None
+        self._known = {json: resolved, resolved.json: resolved}
+        return resolved
+
+    def _require_same_class(self, stored: StoredSchema) -> None:
+        if not set(stored.class_names).isdisjoint(self._class_names):
+            return
+        # A renamed class may also have gained fields, or lost some. If both the name and the fields
+        # differ otherwise, two programs have probably chosen the same name for their objects.
+        stored_fields = stored.types.fields.keys() - self._definition.changes.removed_fields
+        own_fields = self._definition.stored_fields.keys()
+        if (stored_fields & own_fields) and (
+            stored_fields <= own_fields or own_fields <= stored_fields
+        ):
+            return
+        class_name = "".join(stored.class_names[-1:])
+        raise InvalidType(
+            f"object {self._name!r} is a {class_name}, got {self._definition.name}, which has "
+            "other fields; choose another name for the object, or, if you have renamed the class, "
+            f"decorate it with @quorate.schema_changes(former_names=[{class_name!r}]). "
+            + self._advice_on_deletion()
+        )
+
+    def _has_due_migrations(self, stored: StoredSchema) -> bool:
+        # Two branches each append a migration, and the merge puts the one that was deployed second
+        # in front. By the count alone, the first migration would run twice, and the second never.
+        pairs = zip(stored.migrations, self._migrations, strict=False)
+        for number, (recorded, declared) in enumerate(pairs, 1):
+            if recorded != declared:
+                raise IncompatibleVersion(
+                    f"migration {number} of object {self._name!r} was {recorded}, but that of "
+                    f"{self._definition.name} is {declared}",
+                    f"begin the list with {', '.join(stored.migrations)}, and append new ones",
+                )
+        if unknown := stored.migrations[len(self._migrations) :]:
+            raise IncompatibleVersion(
+                f"object {self._name!r} has been through the migration {unknown[0]}, which "
+                f"{self._definition.name} lacks in this process",
+                "upgrade this process, or put the migration back",
+            )
+        return len(stored.migrations) < len(self._migrations)
+
+    def _merge(self, stored: StoredSchema) -> ResolvedSchema:
+        try:
+            merge = SchemaMerge(stored.types, self._description)
+            merge.require_no_rename()
+        except SchemaConflict as conflict:
+            declaration = conflict.declaration and f"{conflict.declaration}; otherwise, "
+            raise IncompatibleVersion(
+                f"object {self._name!r} does not fit its class, because {conflict}",
+                f"{declaration}undo that change, or convert the data with "
+                f"@quorate.schema_changes(migrations=[...]). {self._advice_on_deletion()}",
+            ) from None
+
+        # Operators are shown the last name, so a former name must not be appended.
+        former = [name for name in self._class_names[:-1] if name not in stored.class_names]
+        class_names = list(dict.fromkeys([*former, *stored.class_names, self._definition.name]))
+        merged = StoredSchema(class_names, stored.migrations, merge.schema)
+        decoder = ItemDecoder(self._definition.name, merge.resolution)
+        return ResolvedSchema(merged.encode(), merge.resolution, decoder, merge.unknown_fields())
+
+    def _advice_on_deletion(self) -> str:
+        return (
+            "To start from scratch and lose the object's data, run "
+            f"`quorate objects delete {shlex.quote(self._name)} --yes`"
+        )

@@ -1,0 +1,1 @@
+"""The stored data of an object, and the transactions that change it."""

@@ -1,0 +1,534 @@
+"""Runs the calls of one process in batches, and commits each batch as one transaction."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import enum
+import math
+from collections import Counter, deque
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from itertools import islice
+from typing import Any
+
+from msgspec import msgpack
+
+from quorate.errors import QuorateError
+from quorate.recipes.objects.commit.document import Document
+from quorate.recipes.objects.commit.transactions import (
+    WHOLE_OBJECT,
+    Footprint,
+    ObjectTransaction,
+    TransactionPart,
+    first_overlap,
+    new_version,
+    write_footprint,
+)
+from quorate.recipes.objects.commit.turns import Turns
+from quorate.recipes.objects.commit.workspace import Workspace
+from quorate.recipes.state_machines import log as log_format
+from quorate.recipes.state_machines.appender import Command, outcome_unknown
+from quorate.recipes.state_machines.follower import SLICE_S
+from quorate.recipes.state_machines.local_copy import LocalCopy
+from quorate.recipes.state_machines.machine import CommandOutcome
+from quorate.store.api.errors import OutcomeUnknown, StoreFull, Unavailable
+
+BATCH_CALLS_MAX = 1000
+UNTIMED_RUNS = 4
+"""For this many runs of a call, the time for running it and for sending the parts of its
+transaction does not count towards its timeout. After a conflict, a slow call needs a second run
+when its turn in the queue of writers comes. It needs two more if it uses different items each
+time."""
+GRACE_S = 0.1
+"""A call that has been sent does not time out on its own if its log entry will time out within this
+many seconds after the call. The call waits for the outcome of the entry instead."""
+NEXT_CALL_S = 0.005
+"""A caller counts as busy if its next call arrives within this many seconds after the previous one
+has finished. If the writer's recent latency is longer, that latency is the limit instead."""
+CONFLICT_WINDOW = 200
+"""If most of this many consecutive transactions have had to wait or retry, a warning is logged."""
+
+
+class _Stage(enum.Enum):
+    """How far a call has got, which decides what its caller may be told."""
+
+    NEW = enum.auto()
+    FRESH = enum.auto()  # the copy has caught up with the store since the call began
+    SENT = enum.auto()  # a transaction with the call's changes may commit
+
+
+@dataclass(slots=True, eq=False)
+class _Call:
+    """A call in the queue. `Committer.submit` describes the first three attributes.
+
+    Attributes:
+        deadline: When the call times out, on the clock of the copy's `Waiters`.
+        outcome: The future for which the caller waits.
+        stage: How far the call has got.
+        runs_alone: Whether the call ends its batch, because a full store has rejected a batch in
+            which this call was combined with others.
+        runs: How often `work` has run.
+    """
+
+    work: Callable[[Workspace], Any]
+    before_send: Callable[[], Awaitable[None]] | None
+    has_caller: bool
+    deadline: float
+    outcome: asyncio.Future[CommandOutcome]
+    stage: _Stage = _Stage.NEW
+    runs_alone: bool = False
+    runs: int = 0
+
+    def finish(self, outcome: CommandOutcome) -> None:
+        if not self.outcome.done():
+            self.outcome.set_result(outcome)
+
+
+@dataclass(slots=True)
+class _CallBatch:
+    """The result of running a batch of calls once.
+
+    Attributes:
+        outcomes: What each call has returned or raised in this run.
+        transaction: What the calls have read and changed.
+        frees_space: Whether the changes shrink the state.
+        step_began_at: When the run ended, or when its latest request or wait did.
+    """
+
+    outcomes: dict[_Call, CommandOutcome]
+    transaction: ObjectTransaction
+    frees_space: bool
+    step_began_at: float
+
+    def is_wanted(self) -> bool:
+        """Check whether any caller still waits for this batch."""
+        return not all(call.outcome.done() for call in self.outcomes)
+
+
+class Committer:
+    """The queue of calls. One transaction is in flight at a time, so calls commit in their order.
+
+    A committer starts its own task, which ends when the copy stops.
+
+    Args:
+        copy: The copy whose machine is `document`.
+        document: The committed state.
+        on_contention: Called with the name of a field on which most transactions conflict.
+    """
+
+    def __init__(
+        self,
+        copy: LocalCopy,
+        document: Document,
+        on_contention: Callable[[str], None] = lambda _field: None,
+    ) -> None:
+        self._copy = copy
+        self._waiters = copy.follower.waiters
+        self._document = document
+        self._turns = Turns(document, self._waiters, copy.follower.pacer, copy.log.timeout)
+        self._contention = _ContentionMeter(on_contention)
+        self._loop = asyncio.get_running_loop()
+        self._queue = deque[_Call]()
+        self._has_calls = asyncio.Event()
+        self._timer: asyncio.TimerHandle | None = None
+        self._entry_deadline = math.inf
+        self._finished_at = -math.inf
+        self._is_caller_busy = False
+        self._contested: Footprint = {}  # what the latest transaction with a conflict has changed
+        copy.spawn(self._run(), self._stop)
+
+    def submit(
+        self,
+        work: Callable[[Workspace], Any],
+        *,
+        before_send: Callable[[], Awaitable[None]] | None = None,
+        has_caller: bool = True,
+    ) -> asyncio.Future[CommandOutcome]:
+        """Queue a call.
+
+        Args:
+            work: Changes a workspace, or raises without changing it. It runs once for each attempt.
+            before_send: Is awaited before each transaction with the call's changes is sent.
+            has_caller: Whether the program waits for this call. WritesLost is raised only once, so
+                background work passes False, and the program's next call still gets that error.
+
+        Returns:
+            What `work` has returned or raised in its final attempt, or an error of the store.
+        """
+        now = self._waiters.clock()
+        outcome = self._loop.create_future()
+        if (error := self._waiters.error) is not None:
+            outcome.set_result(CommandOutcome(error=error))
+            return outcome
+        if not self._has_calls.is_set():
+            self._is_caller_busy = now - self._finished_at < self._next_call_s()
+            self._has_calls.set()
+        self._queue.append(
+            _Call(work, before_send, has_caller, now + self._copy.log.timeout, outcome)
+        )
+        if self._timer is None:
+            self._timer = self._loop.call_later(self._copy.log.timeout, self._expire_calls)
+        return outcome
+
+    def _stop(self, error: QuorateError) -> None:
+        """Fail all calls, because the copy is being closed."""
+        if self._timer is not None:
+            self._timer.cancel()
+        self._fail_all(error)
+
+    def _fail_all(self, error: Exception) -> None:
+        for call in self._queue:
+            if call.stage is _Stage.SENT:
+                call.finish(CommandOutcome(error=outcome_unknown(self._copy.log, str(error))))
+            else:
+                call.finish(CommandOutcome(error=error))
+
+    def _expire_calls(self) -> None:
+        """Fail the calls whose deadlines have passed, and set the timer for the next deadline."""
+        self._timer = None
+        now, log = self._waiters.clock(), self._copy.log
+        next_deadline = math.inf
+        for call in self._queue:
+            if call.outcome.done():
+                continue
+            is_sent = call.stage is _Stage.SENT
+            if call.deadline > now or (is_sent and call.deadline + GRACE_S > self._entry_deadline):
+                next_deadline = min(next_deadline, call.deadline)
+            elif is_sent:
+                call.finish(CommandOutcome(error=outcome_unknown(log, log.core.timeout_message)))
+            elif log.core.is_connected:
+                self._time_out(call)
+            else:
+                call.finish(CommandOutcome(error=Unavailable(log.core.timeout_message)))
+        self._waiters.notify()  # a writer without calls stops waiting for its turn
+        if next_deadline < math.inf:
+            delay_s = next_deadline - now if next_deadline > now else GRACE_S
+            self._timer = self._loop.call_later(max(delay_s, 0.001), self._expire_calls)
+
+    def _time_out(self, call: _Call) -> None:
+        why = "it timed out while it waited for the store or for other calls"
+        if call.runs > UNTIMED_RUNS:
+            why = (
+                f"it timed out after its command or a migration had run {call.runs} times, because "
+                "other processes kept changing the object; retry when they are less busy"
+            )
+        error = Unavailable(f"the call of {self._copy.log} had no effect: {why}")
+        call.finish(CommandOutcome(error=error))
+
+    async def _run(self) -> None:
+        """Commit calls until the task is cancelled."""
+        while True:
+            while self._queue and self._queue[0].outcome.done():
+                self._queue.popleft()
+            if self._queue:
+                await asyncio.sleep(0)  # lets the callers of the last batch join the next one
+            else:
+                await self._wait_for_calls()
+            try:
+                await self._turns.wait(self._has_callers)
+                await self._waiters.wait(self._waiters.is_readable)
+                if self._has_callers():
+                    await self._attempt()
+            except Exception as error:  # a bug, too, must reach the callers
+                self._fail_all(error)
+
+    def _has_callers(self) -> bool:
+        return not all(call.outcome.done() for call in self._queue)
+
+    async def _wait_for_calls(self) -> None:
+        """Wait for a call. If no call arrives soon, leave the queue of writers in the meantime."""
+        self._has_calls.clear()  # `submit` then measures how soon the next call follows
+        if self._turns.has_place:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(self._next_call_s()):
+                    await self._has_calls.wait()
+            if not self._queue:
+                await self.leave_queue()
+        await self._has_calls.wait()
+
+    async def leave_queue(self) -> None:
+        """Remove this writer from the queue of writers, so that others do not wait for it."""
+        if self._turns.has_place:
+            await self._send_empty_request()
+
+    async def remove_abandoned_places(self) -> None:
+        """Remove dead writers from the queue of writers.
+
+        This does nothing while a call is waiting, because the call's request removes them too.
+        """
+        if not self._queue and self._turns.abandoned_places():
+            await self._send_empty_request()
+
+    async def _send_empty_request(self) -> None:
+        deadline = self._waiters.clock() + self._copy.log.timeout
+        request = msgpack.encode(self._turns.request(None, None))
+        command = Command(request, deadline, has_caller=False, frees_space=True, is_cleanup=True)
+        await self._copy.submit(command)
+
+    def _next_call_s(self) -> float:
+        return max(NEXT_CALL_S, self._turns.latency_s)
+
+    async def _attempt(self) -> None:
+        """Run a batch once. Its calls stay in the queue if it must run again."""
+        self._waiters.raise_error()
+        # WritesLost is raised only once, so a call that was cancelled must not receive it.
+        if any(call.has_caller and not call.outcome.done() for call in self._queue):
+            self._copy.follower.check()
+        if not self._copy.log.core.is_connected and self._queue[-1].stage is _Stage.NEW:
+            # During an outage, calls that were never sent can be told that they had no effect.
+            await self._catch_up()
+            return
+        batch = self._run_batch()
+        try:
+            if batch.transaction.writes:
+                is_final = await self._commit(batch)
+                if not is_final and self._turns.is_slow:
+                    await self._reserve_turn(batch)
+            else:
+                is_final = await self._confirm_reads(batch)
+        except QuorateError as error:
+            self._fail_or_split(batch, error)
+            if isinstance(error, StoreFull):  # the parts that were accepted are garbage now
+                await self.leave_queue()
+            return
+        if is_final:
+            self._finish(batch)
+
+    def _run_batch(self) -> _CallBatch:
+        """Run the next calls on the committed state, and collect their changes."""
+        began_at = self._waiters.clock()
+        workspace = Workspace(self._document)
+        outcomes = self._run_calls(workspace)
+        writes, growth = workspace.writes()
+        now = self._waiters.clock()
+        self._turns.running_s = running_s = now - began_at
+        for call in outcomes:
+            call.runs += 1
+            if call.runs <= UNTIMED_RUNS:
+                call.deadline += running_s
+            elif call.deadline <= now:
+                self._time_out(call)
+        transaction = ObjectTransaction(new_version(), workspace.reads, writes)
+        return _CallBatch(outcomes, transaction, growth < 0, now)
+
+    def _run_calls(self, workspace: Workspace) -> dict[_Call, CommandOutcome]:
+        """Run calls from the start of the queue, and return their outcomes.
+
+        The batch ends after SLICE_S, so that the event loop can renew leases.
+        """
+        outcomes: dict[_Call, CommandOutcome] = {}
+        ends_at = self._loop.time() + SLICE_S
+        for call in list(islice(self._queue, BATCH_CALLS_MAX)):
+            if call.outcome.done():  # the call has timed out, or its caller was cancelled
+                continue
+            try:
+                outcomes[call] = CommandOutcome(call.work(workspace))
+            except BaseException as error:  # even Ctrl-C belongs to the caller, and changes nothing
+                outcomes[call] = CommandOutcome(error=error)
+            if call.runs_alone or self._loop.time() > ends_at:
+                break
+        return outcomes
+
+    async def _confirm_reads(self, batch: _CallBatch) -> bool:
+        """Check whether the data that a read-only batch has seen is up to date."""
+        # These calls may have seen an old state. For example, a booking would fail because the
+        # seat is taken, although a cancellation has returned in another process. They need no
+        # entry, but they count only if they read what the store has now.
+        if all(call.stage is _Stage.FRESH for call in batch.outcomes):
+            return True
+        if not await self._catch_up():
+            return False
+        return self._document.first_conflict(batch.transaction.reads) is None
+
+    async def _catch_up(self) -> bool:
+        """Wait for all transactions that have committed so far. Returns whether they arrived."""
+        calls = list(self._queue)
+        try:
+            await self._copy.follower.catch_up()
+        except QuorateError as error:
+            for call in calls:  # later calls have not had their own time yet
+                call.finish(CommandOutcome(error=error))
+            return False
+        await self._waiters.wait(self._waiters.is_readable)
+        for call in calls:
+            call.stage = _Stage.FRESH
+        return True
+
+    def _finish(self, batch: _CallBatch) -> None:
+        for call, outcome in batch.outcomes.items():
+            call.finish(outcome)
+        self._finished_at = self._waiters.clock()
+
+    def _fail_or_split(self, batch: _CallBatch, error: QuorateError) -> None:
+        """Fail the calls of a batch or, if the store is full, let each of them run again alone."""
+        # A full store accepts a call that shrinks the state, unless it shares a transaction.
+        should_split = isinstance(error, StoreFull) and len(batch.outcomes) > 1
+        for call in batch.outcomes:
+            if should_split:
+                call.runs_alone, call.stage = True, _Stage.NEW
+            else:
+                call.finish(CommandOutcome(error=error))
+
+    async def _commit(self, batch: _CallBatch) -> bool:
+        """Send the batch's transaction, and return whether it has committed.
+
+        If an earlier writer has claimed data that the transaction would change, join the queue of
+        writers instead, and return False.
+        """
+        turns, transaction = self._turns, batch.transaction
+        assert transaction.writes, "a batch that only reads needs no entry"
+        has_waited = turns.has_place
+        written = write_footprint(transaction.writes)
+        if self._is_probably_stale(batch, written):
+            if not await self._confirm_reads(batch):
+                return False
+            self._contested = {}
+        if (field := turns.contested_field(written)) is not None:
+            self._contention.note_conflict(field)
+            await self._take_place(batch)
+            return False
+
+        for call in batch.outcomes:
+            if call.before_send is not None:
+                await call.before_send()
+        is_committed = await self._send_transaction(batch)
+        turns.note_outcome(is_committed=is_committed)
+        if is_committed:
+            self._contention.note_commit(has_waited)
+        elif (field := self._document.first_conflict(transaction.reads)) is not None:
+            self._contested = written
+            self._contention.note_conflict(field)
+        return is_committed
+
+    def _is_probably_stale(self, batch: _CallBatch, written: Footprint) -> bool:
+        """Check whether a batch has run on a lagging copy, and changes what has conflicted before.
+
+        Catching up is then cheaper than sending an entry that every copy applies and rejects.
+        """
+        return (
+            self._copy.follower.pacer.is_paced
+            and not (self._is_caller_busy or self._turns.has_place or self._turns.is_slow)
+            and first_overlap(self._contested, written) is not None
+            and all(call.stage is _Stage.NEW for call in batch.outcomes)
+        )
+
+    async def _reserve_turn(self, batch: _CallBatch) -> None:
+        """Wait for this writer's turn, and then ask for the time to run a slow batch again."""
+        turns = self._turns
+        while True:
+            await turns.wait(batch.is_wanted)
+            if not batch.is_wanted():
+                return
+            batch.step_began_at = self._waiters.clock()
+            is_turn = turns.has_place
+            await self._take_place(batch, reserves=is_turn)
+            if is_turn:
+                if turns.is_first:
+                    return
+                # The place was lost just before the request, and the reservation has joined the
+                # end of the queue. It must not stay there.
+                await self._take_place(batch)
+
+    async def _take_place(self, batch: _CallBatch, *, reserves: bool = False) -> None:
+        """Join the queue of writers, with a claim on what the batch has read."""
+        request = self._turns.request(None, batch.transaction.reads, reserves=reserves)
+        await self._send(batch, msgpack.encode(request), may_commit=False)
+
+    async def _send_transaction(self, batch: _CallBatch) -> bool:
+        """Send a transaction, in parts if it is too large. Returns whether it has committed."""
+        expects_more = self._is_caller_busy or len(self._queue) > len(batch.outcomes)
+        queues_again = expects_more and self._turns.should_queue_again()
+        request = self._turns.request(batch.transaction, batch.transaction.reads, queues_again)
+        encoded = msgpack.encode(request)
+        if len(encoded) <= log_format.VALUE_BYTES:
+            return await self._send(batch, encoded, may_commit=True)
+        return await self._send_parts(batch, request.expired)
+
+    async def _send_parts(self, batch: _CallBatch, expired_writers: list[int]) -> bool:
+        """Send a transaction in several entries. Returns whether it has committed."""
+        # Make room before the first part, because a later snapshot would have to include the parts.
+        if batch.frees_space and self._copy.log.core.is_space_low:
+            await self._copy.compact(is_full=True)
+
+        reads = batch.transaction.reads
+        for part in _parts_of(batch.transaction):
+            # A writer that has its turn keeps its reservation until it sends the last part.
+            reserves = self._turns.is_first and not part.is_last
+            request = self._turns.request(part, reads, reserves=reserves)
+            if part.index == 0:
+                request.expired = expired_writers
+            if not await self._send(batch, msgpack.encode(request), may_commit=part.is_last):
+                return False
+            deadline = batch.step_began_at + self._copy.log.timeout
+            for call in batch.outcomes:
+                if call.runs <= UNTIMED_RUNS:  # the timeout applies to each part
+                    call.deadline = max(call.deadline, deadline)
+            # The first part takes a place. If the state has changed before that, the others would
+            # wait for the rest of a transaction that cannot commit.
+            is_first_of_many = part.index == 0 and not part.is_last
+            if is_first_of_many and self._document.first_conflict(reads) is not None:
+                return False
+        return True
+
+    async def _send(self, batch: _CallBatch, request: bytes, *, may_commit: bool) -> bool:
+        """Append a request, and return the document's response. Raises errors of the store."""
+        # A call that was told that it had no effect must never commit. Such a call can be in the
+        # transaction only if it has timed out or was cancelled since it ran.
+        if may_commit and any(call.outcome.done() for call in batch.outcomes):
+            return False
+        deadline, has_caller = -math.inf, False
+        for call in batch.outcomes:
+            deadline = max(deadline, call.deadline)
+            has_caller |= call.has_caller
+            if may_commit:
+                call.stage = _Stage.SENT
+        self._entry_deadline = deadline
+        outcome = await self._copy.submit(Command(request, deadline, has_caller, batch.frees_space))
+        if isinstance(outcome.error, OutcomeUnknown) and not may_commit:
+            self._note_latency(batch)
+            return False
+        # A command runs again only after the log has shown that its transaction was rejected.
+        # After OutcomeUnknown, the transaction may still commit, and the call would count twice.
+        is_accepted: bool = outcome.unwrap()
+        self._note_latency(batch)
+        for call in batch.outcomes:
+            call.stage = _Stage.FRESH  # the copy has applied an entry that followed the call
+        return is_accepted
+
+    def _note_latency(self, batch: _CallBatch) -> None:
+        now = self._waiters.clock()
+        self._turns.note_response(now - batch.step_began_at)
+        batch.step_began_at = now
+
+
+class _ContentionMeter:
+    """Counts how many transactions had to wait or retry, and on which fields."""
+
+    def __init__(self, on_contention: Callable[[str], None]) -> None:
+        self._on_contention = on_contention
+        self._fields = Counter[str]()
+        self._commits = 0
+        self._delayed = 0
+
+    def note_conflict(self, field: str) -> None:
+        if field != WHOLE_OBJECT:
+            self._fields[field] += 1
+
+    def note_commit(self, has_waited: bool) -> None:
+        self._commits += 1
+        self._delayed += has_waited
+        if self._commits == CONFLICT_WINDOW:
+            if 2 * self._delayed > CONFLICT_WINDOW and self._fields:
+                self._on_contention(self._fields.most_common(1)[0][0])
+            self._commits = self._delayed = 0
+
+
+def _parts_of(transaction: ObjectTransaction) -> list[TransactionPart]:
+    encoded, size = msgpack.encode(transaction), log_format.VALUE_BYTES
+    return [
+        TransactionPart(
+            transaction.version, index, start + size >= len(encoded), encoded[start : start + size]
+        )
+        for index, start in enumerate(range(0, len(encoded), size))
+    ]

@@ -1,0 +1,1 @@
+"""Inspects and deletes objects, and reclaims their space, without the user's class."""

@@ -1,0 +1,229 @@
+"""The copy of a replicated object in one process."""
+
+from __future__ import annotations
+
+import contextlib
+import contextvars
+import functools
+import math
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from quorate.errors import QuorateError, StorageError, UsageError
+from quorate.recipes.objects.calls import idempotency
+from quorate.recipes.objects.calls.instance import fresh_arguments
+from quorate.recipes.objects.calls.runner import Runner, WriteNeeded
+from quorate.recipes.objects.calls.thread_reads import ThreadReader
+from quorate.recipes.objects.commit.committer import Committer
+from quorate.recipes.objects.commit.document import Document
+from quorate.recipes.objects.commit.workspace import Workspace
+from quorate.recipes.objects.maintenance import reclamation
+from quorate.recipes.objects.offline.journal import CallJournal
+from quorate.recipes.objects.offline.tentative import TentativeLog
+from quorate.recipes.objects.schema.definition import CommandDefinition, ObjectDefinition
+from quorate.recipes.objects.schema.outcomes import decode_result
+from quorate.recipes.state_machines.local_copy import LocalCopy
+from quorate.recipes.state_machines.log import MachineLog
+from quorate.recipes.state_machines.machine import CommandOutcome
+from quorate.store.api.errors import IncompatibleVersion
+from quorate.store.api.values import qualified_name
+
+
+class ObjectCopy(LocalCopy):
+    """A copy that keeps its state in a `Document`, and runs the user's code on that state.
+
+    Attributes:
+        document: The committed state.
+        runner: Runs the user's code.
+    """
+
+    def __init__(
+        self,
+        log: MachineLog,
+        definition: ObjectDefinition,
+        directory: Path | None,
+        key_retention_s: float,
+        refresh_interval_s: float,
+        initial: dict[str, bytes] | None,
+    ) -> None:
+        log.core.when_closed()  # a closed client must fail before the directory is locked
+        name = qualified_name(log.core.namespace, log.name)
+        self._journal = journal = None if directory is None else CallJournal(directory, name)
+        self.document = Document(definition.name)
+        self.runner = Runner(log.name, definition, initial=initial)
+        super().__init__(log, self.document, journal, reclamation.reclaim_space, refresh_interval_s)
+        self._key_retention_s = key_retention_s
+        self._is_checked = False
+        self._thread_reader = ThreadReader(self.runner, self.document)
+        self._committer = Committer(self, self.document, self._warn_about_contention)
+        self._tentative: TentativeLog | None = None
+        if journal is not None:
+            self._tentative = TentativeLog(
+                self, self.document, self.runner, self._committer, journal
+            )
+            self.spawn(self._tentative.run(), lambda _error: journal.close())
+
+    @property
+    def is_loaded(self) -> bool:
+        """Whether the state has been loaded, and compared with the class."""
+        return self._is_checked
+
+    async def _load(self) -> None:
+        await super()._load()
+        if self.runner.must_create(self.document):
+            await self._commit(self.runner.store_absent_fields)
+        if self._journal is not None:  # a directory needs an object
+            self.runner.require_initial_state(self.document)
+            await self.create(self.follower.waiters.clock() + self.log.timeout)
+        try:
+            if self.runner.resolve(self.document) is not None:
+                self.runner.require_all_fields(self.document)
+        except IncompatibleVersion:
+            if self._journal is None:  # a directory's calls must stay accessible
+                raise
+        if self._journal is not None:
+            await self._journal.flush()
+        self._is_checked = True
+
+    def _start_writer_tasks(self) -> None:
+        super()._start_writer_tasks()
+        self.spawn(reclamation.keep_collecting(self, self.document, self._committer))
+
+    @property
+    def tentative(self) -> TentativeLog:
+        """The tentative calls. Raises UsageError without a directory."""
+        if self._tentative is None:
+            raise UsageError("tentative calls need a directory: pass directory= to replicated()")
+        return self._tentative
+
+    async def call(
+        self, command: CommandDefinition, args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> Any:
+        """Run a command until its changes have committed, and return its result."""
+        run = functools.partial(self.runner.call, function=command.method)
+        return await self._commit(_work_of(command, run, args, kwargs))
+
+    async def call_idempotent(
+        self, key: str, command: CommandDefinition, args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> Any:
+        """Run a command like `call`, or return the result of an earlier call with this key."""
+        idempotency.check_key(key)
+        codec = command.result_codec
+        run = functools.partial(
+            idempotency.call_once, self.runner, self._key_retention_s, key=key, command=command
+        )
+        return decode_result(codec, await self._commit(_work_of(command, run, args, kwargs)))
+
+    async def _commit(self, work: Callable[[Workspace], Any]) -> Any:
+        if self._tentative is not None:
+            await self._tentative.drain()
+        await self.prepare_to_write()
+        context = contextvars.copy_context()
+        outcome = await self._committer.submit(
+            lambda workspace: context.copy().run(work, workspace)
+        )
+        if self._tentative is not None:
+            with contextlib.suppress(StorageError):  # the caller must learn the call's outcome
+                await self._tentative.note_committed_read()
+        return outcome.unwrap()
+
+    async def catch_up(self) -> None:
+        """Wait until this copy includes every call that has already returned in any process.
+
+        If this copy has pending tentative calls, wait for those calls first.
+        """
+        if self._tentative is not None:
+            await self._tentative.drain()
+        await self.follower.catch_up()
+
+    async def read(
+        self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> Any:
+        """Apply a function to the state of this copy, without catching up with the store first."""
+        await self.until_readable()
+        try:
+            with contextlib.suppress(WriteNeeded):
+                return self.runner.read(self.document, function, args, kwargs)
+        finally:
+            if self._tentative is not None:
+                await self._tentative.note_committed_read()
+        return await self._commit(
+            lambda workspace: self.runner.write_and_read(workspace, function, args, kwargs)
+        )
+
+    def read_in_any_thread(
+        self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> CommandOutcome | None:
+        """Try `read` without the event loop. Returns None if the caller must use `read` instead."""
+        if self._tentative or not (self._is_checked and self.is_readable_anywhere):
+            return None
+        reloads = self.document.reloads
+        outcome = self._thread_reader.read(function, args, kwargs)
+        # The copy may have been reloaded after lost writes, which the caller must learn first.
+        return outcome if self.document.reloads == reloads else None
+
+    async def wait_until(self, condition: Callable[[Any], Any], timeout: float | None) -> Any:
+        """Return the first true result of a condition on the state. Raises TimeoutError."""
+        waiters = self.follower.waiters
+        deadline = math.inf if timeout is None else waiters.clock() + timeout
+
+        def has_changed() -> bool:
+            return self.document.version != tested
+
+        while True:
+            tested = self.document.version
+            if result := await self.read(condition, (), {}):
+                return result
+            # A read with a directory waits for the disk. If calls arrive during each read, there
+            # is always a change to test, and `wait` alone would never look at the deadline.
+            if waiters.clock() >= deadline:
+                break
+            with self.follower.pacer.demand():
+                if not await waiters.wait(has_changed, deadline):
+                    break
+        raise TimeoutError(f"the condition on {self.log} was false for {timeout} seconds")
+
+    async def _finish(self) -> None:
+        if self.follower.is_loaded and self.log.core.is_connected:
+            if self._tentative is not None:
+                with contextlib.suppress(QuorateError):  # the next run commits them
+                    await self._tentative.drain()
+            await self._committer.leave_queue()
+        await super()._finish()
+        if self._journal is not None and self.is_current:
+            await self._journal.flush()
+
+    def _warn_about_contention(self, name: str) -> None:
+        if (field := self.runner.definition.stored_fields.get(name)) is not None:
+            self.runner.warn_once(
+                ("conflicts", name),
+                f"most calls conflict with other processes on {field.label}, and are slow because "
+                "they take turns; spread the data over the items of a MutableMapping, or use "
+                "client.state_machine()",
+            )
+
+
+def _work_of(
+    command: CommandDefinition,
+    run: Callable[..., Any],
+    args: tuple[Any, ...],
+    kwargs: dict[str, Any],
+) -> Callable[[Workspace], Any]:
+    """Return a function that runs a call on a workspace.
+
+    Raises UsageError if the arguments cannot be copied.
+    """
+    # Each attempt gets its own copy. A command may change an argument or exhaust an iterator, and
+    # then run again after a conflict. The caller, too, may change an argument while the call waits.
+    original = fresh_arguments(args, kwargs)
+
+    def work(workspace: Workspace) -> Any:
+        args, kwargs = fresh_arguments(*original)
+        try:
+            return run(workspace=workspace, args=args, kwargs=kwargs)
+        except TypeError:
+            command.bind(args, kwargs)  # explains a wrong number of arguments
+            raise
+
+    return work

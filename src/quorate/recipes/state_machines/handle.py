@@ -1,0 +1,74 @@
+"""Gives each process and connection its own copy of a machine, and loads it on first use."""
+
+from __future__ import annotations
+
+import weakref
+from collections.abc import Callable
+from typing import Generic, TypeVar
+
+from quorate._util.fork import PerProcess
+from quorate.recipes.state_machines.local_copy import LocalCopy
+from quorate.recipes.state_machines.log import MachineLog
+from quorate.store.api.errors import Unavailable
+
+C = TypeVar("C", bound=LocalCopy)
+
+
+class CopyHandle(Generic[C]):
+    """A program's reference to a copy. It may be created before a fork or an event loop.
+
+    Attributes:
+        log: The keys of the machine.
+        copies: The copy of each process.
+    """
+
+    def __init__(self, log: MachineLog, new_copy: Callable[[], C]) -> None:
+        self.log = log
+        self.copies = PerProcess[C]()
+        self._new_copy = new_copy
+        self._is_closed = False
+        self._open_blocks = 0
+        # A program that opens the machine for each request, and never closes it, would otherwise
+        # accumulate copies, each of which applies every entry.
+        weakref.finalize(self, _close_unused, self.copies).atexit = False
+
+    async def loaded(self) -> C:
+        """Return this process's copy, once it is loaded."""
+        if self._is_closed:
+            raise Unavailable(f"{self.log} is closed; open it again", retryable=False)
+        copy = self.copies.get()
+        if copy is None or not copy.is_current:
+            copy = self._new_copy()
+            self.copies.set(copy)
+        if not copy.is_loaded:
+            await copy.load()
+        return copy
+
+    async def enter(self) -> None:
+        """Begin a `with` block, and load the copy."""
+        self._is_closed = False
+        self._open_blocks += 1
+        try:
+            await self.loaded()
+        except BaseException:
+            await self.exit()
+            raise
+
+    async def exit(self) -> None:
+        """End a `with` block."""
+        self._open_blocks -= 1
+        if self._open_blocks <= 0:  # otherwise another task or thread is still in such a block
+            await self.close()
+
+    async def close(self) -> None:
+        """Discard this process's copy, and reject further use."""
+        self._is_closed = True
+        copy = self.copies.get()
+        self.copies.discard()
+        if copy is not None and copy.is_current:
+            await copy.close()
+
+
+def _close_unused(copies: PerProcess[C]) -> None:
+    if (copy := copies.get()) is not None:
+        copy.close_soon()

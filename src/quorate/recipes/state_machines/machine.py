@@ -1,0 +1,131 @@
+"""What the log needs from a state machine, and the adapter for a machine of the user."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Iterable
+from typing import Any, NamedTuple, Protocol
+from weakref import WeakValueDictionary
+
+from quorate._util.fork import PerProcess
+from quorate._util.threads import native_mutex
+from quorate.errors import InvalidType, InvalidValue
+from quorate.recipes.state_machines.interface import StateMachine
+from quorate.recipes.state_machines.log import ObjectKind
+from quorate.store.api.errors import Diverged
+
+
+class CommandOutcome(NamedTuple):
+    """What a command has returned, or why it has failed."""
+
+    value: Any = None
+    error: BaseException | None = None
+
+    def unwrap(self) -> Any:
+        """Return the value, or raise the error."""
+        if self.error is not None:
+            raise self.error
+        return self.value
+
+
+class DrivenMachine(Protocol):
+    """A state machine, as the follower drives it.
+
+    Attributes:
+        kind: Whether this is a replicated object or a user's state machine. Only the copies of a
+            user's machine compare the digests of their snapshots, because only those copies run
+            user code that could make them differ.
+        class_name: The name of the user's class; "" if the machine was opened without that class,
+            as in an operator's command.
+        size: The approximate length of a snapshot of the present state, in bytes.
+    """
+
+    kind: ObjectKind
+    class_name: str
+    size: int
+
+    def apply(self, command: bytes) -> object:
+        """Apply a command, and return its result. Any exception stops the copy."""
+
+    def snapshot(self) -> Iterable[bytes]:
+        """Return the present state in pieces, which later commands do not affect."""
+
+    def state_checksum(self) -> bytes:
+        """Return a value that is cheap to compute, and equal in all copies with the same log."""
+
+    def restore(self, snapshot: bytes | None) -> None:
+        """Replace the state with a snapshot, or with the initial state. This runs in a thread."""
+
+
+_adapters: WeakValueDictionary[int, UserMachine] = WeakValueDictionary()
+"""The adapters that are in use, by the ids of their instances."""
+
+
+class UserMachine:
+    """Adapts the user's `StateMachine` to the interface that the follower needs.
+
+    The constructor raises InvalidType if the user's object lacks a required method.
+
+    Attributes:
+        instance: The user's object.
+    """
+
+    kind = ObjectKind.STATE_MACHINE
+
+    def __init__(self, name: str, instance: StateMachine) -> None:
+        if isinstance(instance, type):
+            raise InvalidType(f"machine must be an instance, such as {instance.__name__}()")
+        self.class_name = type(instance).__name__
+        for method in ("apply", "snapshot", "restore"):
+            if not callable(getattr(instance, method, None)):
+                raise InvalidType(f"machine must have the method {method}, got {self.class_name}")
+        # Two copies in one instance would apply each command twice.
+        if _adapters.setdefault(id(instance), self) is not self:
+            raise InvalidValue(f"machine is already in use; pass a new {self.class_name}()")
+        self.instance = instance
+        # The thread of a closed copy may still be running when the next copy loads the machine.
+        self._mutex: PerProcess[threading.RLock] = PerProcess()
+        self.size = 0
+        self._name = name
+        (self._initial,) = self.snapshot()
+
+    def apply(self, command: bytes) -> object:
+        """Apply a command. Raises Diverged if the user's code raises."""
+        try:
+            return self.instance.apply(command)
+        except Exception as error:
+            # The exception may have a local cause, such as a missing module, and other copies may
+            # have applied the command. If this copy went on, its next snapshot would erase that
+            # command for everybody.
+            raise self._stopped("apply", error) from error
+
+    def snapshot(self) -> list[bytes]:
+        """Return the state. Raises whatever the user's code raises, and InvalidType."""
+        with self._mutex.get_or_create(native_mutex):
+            snapshot = self.instance.snapshot()
+        if not isinstance(snapshot, bytes):
+            raise InvalidType(
+                f"{self.class_name}.snapshot() must return bytes, got {type(snapshot).__name__}"
+            )
+        self.size = len(snapshot)
+        return [snapshot]
+
+    def state_checksum(self) -> bytes:
+        """Return no checksum, because the copies compare the digests of their whole snapshots."""
+        return b""
+
+    def restore(self, snapshot: bytes | None) -> None:
+        """Replace the state. Raises Diverged if the user's code raises."""
+        snapshot = self._initial if snapshot is None else snapshot
+        try:
+            with self._mutex.get_or_create(native_mutex):
+                self.instance.restore(snapshot)
+        except Exception as error:
+            raise self._stopped("restore", error) from error
+        self.size = len(snapshot)
+
+    def _stopped(self, method: str, error: Exception) -> Diverged:
+        return Diverged(
+            f"this copy of {self._name!r} has stopped, because {self.class_name}.{method}() raised "
+            f"{error!r}. The store still has all commands; correct the code, and open it again"
+        )

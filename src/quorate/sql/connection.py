@@ -1,0 +1,380 @@
+"""One interface for the connections of all drivers and frameworks, blocking or asynchronous.
+
+Code that needs SQL is written once, as a coroutine, and passed to `SqlConnection.run`:
+
+    async def count(sql: SqlConnection) -> int:
+        [(number,)] = await sql.fetch("SELECT count(*) FROM orders WHERE customer = ?", 7)
+        return number
+
+    sql = adapt(connection)
+    return sql.run(count(sql))  # the number; or, if the driver is asynchronous, an awaitable
+
+Two-phase commit cannot be written as a coroutine, because SQLAlchemy calls it from within the
+blocking `Session.commit`. It uses `SqlConnection.execute_raw` and `wait` instead, and under
+`async with` it runs in one of SQLAlchemy's greenlets, where blocking code can wait for a coroutine.
+"""
+
+from __future__ import annotations
+
+import abc
+import asyncio
+import inspect
+import itertools
+import logging
+import re
+from collections.abc import Awaitable, Coroutine, Mapping
+from typing import Any, Protocol, TypeVar
+
+from quorate.errors import InvalidType, UsageError
+from quorate.sql.drivers import (
+    DIALECT_NAMES,
+    DRIVERS,
+    Dialect,
+    Driver,
+    in_transaction,
+    is_closed,
+    packages_of,
+)
+from quorate.sql.mysql_version import MySqlVersion
+
+logger = logging.getLogger(__name__)
+
+T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
+Row = tuple[Any, ...]
+
+
+class _Commits(Protocol[T_co]):
+    def commit(self) -> T_co: ...
+
+
+class _Closes(Protocol[T_co]):
+    def close(self) -> T_co: ...
+
+
+# With these, type checkers can tell blocking connections from asynchronous ones, and so report a
+# missing `await`. An overload for `Any` follows them, for cursors and for untyped proxies.
+Blocking = _Commits[None]
+Asynchronous = _Commits[Awaitable[None]] | _Closes[Awaitable[None]]
+Awaited = Coroutine[Any, Any, T]
+
+
+class SqlConnection(abc.ABC):
+    """A wrapped connection, cursor or session. The wrapper itself never commits or rolls back.
+
+    In a statement with parameters, each `?` is the placeholder for one parameter.
+
+    Attributes:
+        dialect: The kind of database.
+        is_async: Whether the driver is asynchronous. If not, the coroutines never suspend.
+    """
+
+    def __init__(self, connection: Any, dialect: Dialect, *, is_async: bool) -> None:
+        self._connection = connection
+        self.dialect = dialect
+        self.is_async = is_async
+
+    @abc.abstractmethod
+    async def execute(self, statement: str, *parameters: object) -> int:
+        """Execute a statement, and return the number of rows that it changed."""
+
+    @abc.abstractmethod
+    async def fetch(self, query: str, *parameters: object) -> list[Row]:
+        """Execute a query, and return its rows."""
+
+    async def in_transaction(self) -> bool:
+        """Return whether a transaction is open. Many drivers begin one only at the first write."""
+        return in_transaction(self._connection)
+
+    async def mysql_version(self) -> MySqlVersion:
+        """Ask a MySQL or MariaDB server for its version. Raises UsageError if it is too old."""
+        [(text,)] = await self.fetch("SELECT VERSION()")
+        version = MySqlVersion(text)
+        if version.is_old_mysql:
+            raise UsageError(f"MySQL must be version 8.4 or later, got {text}; upgrade the server")
+        return version
+
+    async def create_table(self, name: str, statement: str) -> None:
+        """Execute `statement`, which is the `CREATE TABLE IF NOT EXISTS` for the table `name`."""
+        if self.dialect is Dialect.POSTGRESQL:
+            # Workers often start together. In PostgreSQL, two concurrent transactions can both
+            # find that the table does not exist, and the second then fails. So serialize them.
+            lock = f"PERFORM pg_advisory_xact_lock(hashtext('{name}'))"
+            statement = f"DO $$ BEGIN {lock}; {statement}; END $$"
+        elif self.dialect is Dialect.MYSQL:
+            await self._check_mysql_version()
+            # The server's default engine may be MyISAM, which neither locks rows nor rolls back. A
+            # fence in such a table would not make a new holder wait for the former one's commit.
+            statement += " ENGINE=InnoDB CHARSET=utf8mb4"
+        await self.execute(statement)
+
+    async def _check_mysql_version(self) -> None:
+        await self.mysql_version()
+
+    def run(self, work: Coroutine[Any, Any, Any]) -> Any:
+        """Run a coroutine that awaits only this connection, in the style of the driver.
+
+        With a blocking driver, this returns the result. With an asynchronous driver, it returns the
+        coroutine, and cancels the calling task if the task continues without awaiting it.
+        """
+        if self.is_async:
+            _require_await(work)
+            return work
+        return run_blocking(work)
+
+    # Access that bypasses the framework. These members do not support cursors and sessions.
+
+    @property
+    def dbapi(self) -> Any:
+        """The PEP 249 connection, with `cursor`, `commit` and `rollback`."""
+        return self._connection
+
+    @property
+    def driver_connection(self) -> Any:
+        """The driver's own connection. This is `dbapi`, unless SQLAlchemy has an adapter for it."""
+        return self.dbapi
+
+    def execute_raw(self, statement: str) -> list[Row]:
+        """Execute a statement unseen by the framework, wait for it, and return its rows, if any."""
+        cursor = wait(self.dbapi.cursor())
+        wait(cursor.execute(statement))
+        rows = wait(cursor.fetchall()) if cursor.description else []
+        wait(cursor.close())
+        return _as_tuples(rows)
+
+    def discard(self) -> Any:
+        """Close the connection without sending ROLLBACK. The result may need to be awaited."""
+        return self._connection.close()
+
+    def report_if_closed(self) -> None:  # noqa: B027
+        """Let the framework find out if the server has closed the connection. This may raise."""
+
+
+def adapt(connection: Any) -> SqlConnection:
+    """Wrap a connection, cursor or session. Raises InvalidType if its driver is not supported."""
+    for package in packages_of(connection):
+        if package == "sqlalchemy" and hasattr(connection, "execute"):
+            is_offline = connection.__class__.__name__ == "MockConnection"
+            return _SqlScript(connection) if is_offline else _SqlAlchemy(connection)
+        if package == "django":
+            database = getattr(connection, "db", connection)  # in case this is a cursor
+            return _Django(database, Driver(_dialect(database.vendor)))
+        if package == "asyncpg":
+            if hasattr(connection, "is_in_transaction"):  # a pool is not a connection
+                return _Asyncpg(connection, Dialect.POSTGRESQL, is_async=True)
+        elif package in DRIVERS:
+            return _DbApi(connection, DRIVERS[package])
+    raise InvalidType(
+        f"connection must be a connection or session of SQLAlchemy, Django, {', '.join(DRIVERS)}; "
+        f"got {connection.__class__.__name__}"
+    )
+
+
+class _DbApi(SqlConnection):
+    """A PEP 249 connection or cursor, or an asynchronous one with the same methods."""
+
+    def __init__(self, connection: Any, driver: Driver) -> None:
+        is_async = driver.is_async or _has_async_execute(connection)
+        super().__init__(connection, driver.dialect, is_async=is_async)
+        self._placeholder = driver.placeholder
+        self._is_cursor = hasattr(connection, "fetchall")
+
+    async def execute(self, statement: str, *parameters: object) -> int:
+        cursor = await self._execute(statement, parameters)
+        return int(cursor.rowcount)
+
+    async def fetch(self, query: str, *parameters: object) -> list[Row]:
+        cursor = await self._execute(query, parameters)
+        return _as_tuples(await resolve(cursor.fetchall()))
+
+    async def in_transaction(self) -> bool:
+        return in_transaction(self._connection.connection if self._is_cursor else self._connection)
+
+    async def _execute(self, statement: str, parameters: Row) -> Any:
+        cursor = self._connection if self._is_cursor else await resolve(self._connection.cursor())
+        if not parameters:
+            await resolve(cursor.execute(statement))
+            return cursor
+        if self._placeholder == "%s":
+            statement = statement.replace("%", "%%").replace("?", "%s")
+        await resolve(cursor.execute(statement, parameters))
+        return cursor
+
+
+class _Django(_DbApi):
+    """An entry of `django.db.connections`."""
+
+    @property
+    def dbapi(self) -> Any:
+        return self._connection.connection
+
+
+class _Asyncpg(SqlConnection):
+    """An asyncpg connection, which does not follow PEP 249."""
+
+    async def execute(self, statement: str, *parameters: object) -> int:
+        status = await self._connection.execute(_numbered(statement, "$", parameters), *parameters)
+        count = status.rpartition(" ")[2]  # as in "UPDATE 3"
+        return int(count) if count.isdigit() else -1
+
+    async def fetch(self, query: str, *parameters: object) -> list[Row]:
+        rows = await self._connection.fetch(_numbered(query, "$", parameters), *parameters)
+        return [tuple(row) for row in rows]
+
+
+class _SqlAlchemy(SqlConnection):
+    """A SQLAlchemy `Connection`, `Session`, `AsyncConnection` or `AsyncSession`."""
+
+    def __init__(self, connection: Any) -> None:
+        self._is_session = hasattr(connection, "get_bind")
+        bind = connection.get_bind() if self._is_session else connection
+        dialect = _dialect(bind.dialect.name)
+        super().__init__(connection, dialect, is_async=_has_async_execute(connection))
+
+    async def execute(self, statement: str, *parameters: object) -> int:
+        result = await self._execute(statement, parameters)
+        return int(result.rowcount)
+
+    async def fetch(self, query: str, *parameters: object) -> list[Row]:
+        return [tuple(row) for row in await self._execute(query, parameters)]
+
+    async def in_transaction(self) -> bool:
+        # SQLAlchemy reports a transaction even in autocommit mode, so ask the driver.
+        connection = await self._core_connection()
+        blocking = connection.sync_connection if self.is_async else connection
+        return in_transaction(blocking.connection.driver_connection)
+
+    @property
+    def dbapi(self) -> Any:
+        return self._connection.connection.dbapi_connection  # raises if it is back in the pool
+
+    @property
+    def driver_connection(self) -> Any:
+        return self._connection.connection.driver_connection
+
+    def discard(self) -> Any:
+        return self._connection.invalidate()
+
+    def report_if_closed(self) -> None:
+        # When one of its own statements finds a connection closed, SQLAlchemy replaces all older
+        # ones in the pool. Otherwise each of them would fail a transaction after a server restart.
+        if is_closed(self.driver_connection):
+            self._connection.exec_driver_sql("SELECT 1")
+
+    async def _execute(self, statement: str, parameters: Row) -> Any:
+        from sqlalchemy import text
+
+        clause = text(_numbered(statement, ":p", parameters))
+        values = {f"p{number}": value for number, value in enumerate(parameters, 1)}
+        connection = await self._core_connection()
+        return await resolve(connection.execute(clause, values))
+
+    async def _core_connection(self) -> Any:
+        """Bypass a session, which would otherwise flush its pending changes before each query."""
+        if self._is_session:
+            return await resolve(self._connection.connection())
+        return self._connection
+
+
+class _SqlScript(SqlConnection):
+    """The connection of `alembic upgrade --sql`, which prints statements and has no server."""
+
+    _OFFLINE = "an offline migration can only create tables; run this migration without --sql"
+
+    def __init__(self, connection: Any) -> None:
+        super().__init__(connection, _dialect(connection.dialect.name), is_async=False)
+
+    async def execute(self, statement: str, *parameters: object) -> int:
+        from sqlalchemy import text
+
+        if parameters:
+            raise UsageError(self._OFFLINE)
+        self._connection.execute(text(statement))
+        return -1
+
+    async def fetch(self, query: str, *parameters: object) -> list[Row]:
+        raise UsageError(self._OFFLINE)
+
+    async def in_transaction(self) -> bool:
+        raise UsageError(self._OFFLINE)
+
+    async def _check_mysql_version(self) -> None:
+        """There is no server to ask. A relay checks the version when it connects."""
+
+
+def run_blocking(work: Coroutine[Any, Any, T]) -> T:
+    """Run a coroutine that never suspends, and return its result."""
+    try:
+        work.send(None)
+    except StopIteration as stop:
+        result: T = stop.value
+        return result
+    work.close()
+    raise InvalidType("blocking code cannot wait for an asynchronous connection")
+
+
+async def resolve(result: Any) -> Any:
+    """In a coroutine, return the result of a call that may be blocking or asynchronous."""
+    return await result if inspect.isawaitable(result) else result
+
+
+def wait(result: Any) -> Any:
+    """Like `resolve`, for blocking code. An awaitable requires one of SQLAlchemy's greenlets."""
+    if not hasattr(result, "__await__"):  # much cheaper than inspect.isawaitable
+        return result
+    from sqlalchemy.util import await_only
+
+    return await_only(result)
+
+
+def _has_async_execute(connection: Any) -> bool:
+    return inspect.iscoroutinefunction(getattr(connection, "execute", None))
+
+
+def _as_tuples(rows: Any) -> list[Row]:
+    """The application may have configured its connection to return rows as dictionaries."""
+    return [tuple(row.values() if isinstance(row, Mapping) else row) for row in rows]
+
+
+def _dialect(name: str) -> Dialect:
+    """Return the dialect that has this name in SQLAlchemy or Django."""
+    if name not in DIALECT_NAMES:
+        raise InvalidType(f"database must be PostgreSQL, MySQL, MariaDB or SQLite, got {name}")
+    return DIALECT_NAMES[name]
+
+
+def _numbered(statement: str, prefix: str, parameters: Row) -> str:
+    """Replace each `?` with a numbered placeholder, such as $1 and $2."""
+    if not parameters:
+        return statement
+    numbers = itertools.count(1)
+    return re.sub(r"\?", lambda _: f"{prefix}{next(numbers)}", statement)
+
+
+def _require_await(work: Coroutine[Any, Any, Any]) -> None:
+    """Cancel the current task if it continues without starting the coroutine `work`."""
+    # Suppose a task calls `fence(connection, lock)` and forgets the `await`. Python would only
+    # print a warning, and the task would go on to commit a transaction that was never fenced. The
+    # program would appear to work until the day a former lock holder overwrites newer data.
+    try:
+        task = asyncio.current_task()
+    except RuntimeError:
+        task = None
+    if task is None:
+        work.close()
+        raise InvalidType(
+            "a call with an asynchronous connection must be made with `await`, in an asyncio task"
+        )
+
+    def check() -> None:
+        if inspect.getcoroutinestate(work) == inspect.CORO_CREATED:
+            message = f"missing `await` on a call with an asynchronous connection: {work!r}"
+            work.close()
+            logger.error("%s; cancelling %r", message, task)
+            task.cancel(message)
+
+    # Check after two iterations of the event loop. That is enough for `wait_for` or `gather` to
+    # start the coroutine in a separate task, but too soon for the caller to receive the response to
+    # another statement and then commit.
+    loop = task.get_loop()
+    loop.call_soon(loop.call_soon, check)

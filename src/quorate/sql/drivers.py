@@ -1,0 +1,175 @@
+"""The supported database drivers: how to recognize each, connect with it, and read its state."""
+
+from __future__ import annotations
+
+import enum
+import functools
+import importlib
+from collections.abc import Callable
+from types import ModuleType
+from typing import Any, NamedTuple
+from urllib.parse import parse_qsl, unquote, urlsplit
+
+from quorate.errors import InvalidType, UsageError
+from quorate.store.transports.postgres.url import PostgresUrl
+
+NETWORK_TIMEOUT_S = 10
+"""How long our own connections wait for a database server that does not respond."""
+_POSTGRESQL_DEFAULTS = {
+    "connect_timeout": str(NETWORK_TIMEOUT_S),
+    "keepalives_idle": str(NETWORK_TIMEOUT_S),
+    "tcp_user_timeout": str(NETWORK_TIMEOUT_S * 1000),
+}
+MYSQL_IN_TRANSACTION = 1
+"""The flag in PyMySQL's `server_status` that is set while a transaction is open."""
+
+
+class Dialect(enum.Enum):
+    """A kind of database. MYSQL includes MariaDB; `MySqlVersion` tells them apart."""
+
+    POSTGRESQL = "postgresql"
+    MYSQL = "mysql"
+    SQLITE = "sqlite"
+
+
+DIALECT_NAMES = {
+    "postgresql": Dialect.POSTGRESQL,
+    "postgres": Dialect.POSTGRESQL,
+    "mariadb": Dialect.MYSQL,
+    "mysql": Dialect.MYSQL,
+    "sqlite": Dialect.SQLITE,
+}
+"""The dialects by URL scheme. SQLAlchemy and Django use the same names."""
+
+
+class Driver(NamedTuple):
+    """What we need to know about a driver package.
+
+    Attributes:
+        dialect: The kind of database that the driver connects to.
+        placeholder: The parameter placeholder, if the driver follows PEP 249.
+        is_async: Whether all of the driver's connections are asynchronous.
+    """
+
+    dialect: Dialect
+    placeholder: str = "%s"
+    is_async: bool = False
+
+
+DRIVERS = {
+    "psycopg": Driver(Dialect.POSTGRESQL),  # has asynchronous classes, too
+    "psycopg2": Driver(Dialect.POSTGRESQL),
+    "asyncpg": Driver(Dialect.POSTGRESQL, is_async=True),
+    "pymysql": Driver(Dialect.MYSQL),
+    "MySQLdb": Driver(Dialect.MYSQL),
+    "aiomysql": Driver(Dialect.MYSQL, is_async=True),
+    "sqlite3": Driver(Dialect.SQLITE, "?"),
+    "aiosqlite": Driver(Dialect.SQLITE, "?", is_async=True),
+}
+"""The supported drivers, by the name of their top-level package."""
+
+
+def packages_of(thing: object) -> tuple[str, ...]:
+    """Return the top-level packages that define an object's class and then its base classes."""
+    # Unlike type(), `__class__` sees through the proxies that tracing libraries put around objects.
+    cls: Any = thing.__class__
+    return _packages_of_class(cls)
+
+
+@functools.lru_cache(maxsize=64)
+def _packages_of_class(cls: type) -> tuple[str, ...]:
+    return tuple(base.__module__.partition(".")[0] for base in cls.__mro__)
+
+
+def driver_of(thing: object) -> Driver | None:
+    """Return the driver that a connection, cursor or exception comes from, if we support it."""
+    return next((DRIVERS[name] for name in packages_of(thing) if name in DRIVERS), None)
+
+
+def in_transaction(connection: Any) -> bool:
+    """Return whether a transaction is open on a connection of a driver or of Django."""
+    if hasattr(connection, "in_transaction"):  # sqlite3, aiosqlite
+        return bool(connection.in_transaction)
+    if hasattr(connection, "is_in_transaction"):  # asyncpg
+        return bool(connection.is_in_transaction())
+    if hasattr(getattr(connection, "info", None), "transaction_status"):  # psycopg; 0 means idle
+        return bool(connection.info.transaction_status)
+    if hasattr(connection, "server_status"):  # PyMySQL, aiomysql
+        return bool(connection.server_status & MYSQL_IN_TRANSACTION)
+    if hasattr(connection, "get_autocommit"):  # Django, mysqlclient
+        return not connection.get_autocommit()
+    raise InvalidType(
+        f"cannot tell whether {connection!r} is in a transaction; "
+        f"use one of these drivers: {', '.join(DRIVERS)}"
+    )
+
+
+def is_closed(connection: Any) -> bool:
+    """Return whether a driver knows that its connection is closed. This sends nothing."""
+    if hasattr(connection, "is_closed"):  # asyncpg
+        return bool(connection.is_closed())
+    if hasattr(connection, "closed"):  # psycopg, aiomysql
+        return bool(connection.closed)
+    return not getattr(connection, "open", True)  # PyMySQL, mysqlclient
+
+
+def error_code(error: BaseException | None) -> str | int | None:
+    """Return PostgreSQL's SQLSTATE or MySQL's error number, even if a framework wrapped it."""
+    while error is not None:
+        driver = driver_of(error)
+        if driver is not None and driver.dialect is Dialect.MYSQL:
+            return error.args[0] if error.args and isinstance(error.args[0], int) else None
+        if state := getattr(error, "sqlstate", None) or getattr(error, "pgcode", None):
+            return str(state)
+        is_wrapper = not {"sqlalchemy", "django"}.isdisjoint(packages_of(error))
+        error = error.__cause__ if is_wrapper else None
+    return None
+
+
+def url_connector(dialect: Dialect, url: str, *, is_async: bool) -> Callable[[], Any]:
+    """Return a function that connects to a URL with our preferred driver for the dialect.
+
+    A driver that the URL names, as in `postgresql+asyncpg://`, is ignored. Raises UsageError if the
+    preferred driver is not installed, or a URL of PostgreSQL is malformed.
+    """
+    if dialect is Dialect.POSTGRESQL:
+        psycopg = _import_driver("psycopg")
+        opener = psycopg.AsyncConnection if is_async else psycopg
+        parameters = _POSTGRESQL_DEFAULTS | dict(PostgresUrl.parse(url).parameters)
+        return lambda: opener.connect(
+            psycopg.conninfo.make_conninfo("", **parameters),
+            prepare_threshold=None,  # PgBouncer may not support prepared statements
+        )
+    if dialect is Dialect.MYSQL:
+        mysql = _import_driver("aiomysql" if is_async else "pymysql")
+        return lambda: mysql.connect(**_mysql_options(url, is_async=is_async))
+    sqlite = _import_driver("aiosqlite" if is_async else "sqlite3")
+    path = url.partition("://")[2].removeprefix("/")  # as in SQLAlchemy's URLs
+    return lambda: sqlite.connect(path)
+
+
+def _mysql_options(url: str, *, is_async: bool) -> dict[str, Any]:
+    parts = urlsplit(url)
+    options: dict[str, Any] = {
+        "host": parts.hostname,
+        "port": parts.port or 3306,
+        "user": unquote(parts.username or ""),
+        "password": unquote(parts.password or ""),
+        "db" if is_async else "database": unquote(parts.path.removeprefix("/")) or None,
+        "connect_timeout": NETWORK_TIMEOUT_S,
+    }
+    if not is_async:  # aiomysql has no such option
+        options["read_timeout"] = NETWORK_TIMEOUT_S
+    for name, text in parse_qsl(parts.query):
+        truth = {"true": True, "false": False}.get(text.lower(), text)
+        options[name] = int(text) if text.isdigit() else truth
+    return options
+
+
+def _import_driver(name: str) -> ModuleType:
+    try:
+        return importlib.import_module(name)
+    except ImportError:
+        raise UsageError(
+            f"{name} is required to connect to this database; run `pip install {name}`"
+        ) from None

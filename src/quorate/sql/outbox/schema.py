@@ -1,0 +1,128 @@
+"""The tables of the outbox and the inbox, and helpers for the code that writes to them."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+import time
+from collections.abc import Iterator
+
+from quorate.errors import UsageError
+from quorate.sql.connection import SqlConnection
+from quorate.sql.drivers import Dialect
+
+MESSAGES = "quorate_outbox"
+SCHEDULED = "quorate_outbox_scheduled"
+KEYS = "quorate_outbox_key"
+INBOX = "quorate_inbox"
+
+_SERIAL = {
+    Dialect.POSTGRESQL: "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY",
+    Dialect.MYSQL: "BIGINT AUTO_INCREMENT PRIMARY KEY",
+    Dialect.SQLITE: "INTEGER PRIMARY KEY AUTOINCREMENT",
+}
+# InnoDB also locks the gap before a row when an upsert finds it by a secondary index, so `slot` is
+# the primary key where it can be. SQLite numbers rows only by their primary key.
+_SLOT = {
+    Dialect.POSTGRESQL: "slot VARCHAR(250) PRIMARY KEY, number BIGINT GENERATED ALWAYS AS IDENTITY",
+    Dialect.MYSQL: "slot VARCHAR(250) PRIMARY KEY, number BIGINT AUTO_INCREMENT UNIQUE",
+    Dialect.SQLITE: "slot VARCHAR(250) NOT NULL UNIQUE, number INTEGER PRIMARY KEY AUTOINCREMENT",
+}
+# Names are stored as `storage_name` encodes them, so that no collation treats two as equal. Times
+# are Unix times in milliseconds. The UNIQUE constraint serves as an index, and is written that way
+# because all dialects share its syntax.
+_COLUMNS = {
+    MESSAGES: """
+        number {serial},
+        id VARCHAR(36) NOT NULL UNIQUE,
+        outbox VARCHAR(250) NOT NULL,
+        key_name VARCHAR(250),
+        message_key {text},
+        payload {text} NOT NULL,
+        headers {text},
+        created BIGINT NOT NULL,
+        scheduled BIGINT,
+        repeat_name {text},
+        due BIGINT NOT NULL DEFAULT 0,
+        failures INTEGER NOT NULL DEFAULT 0,
+        crashes INTEGER NOT NULL DEFAULT 0,
+        error {text},
+        UNIQUE (outbox, due, number)
+    """,
+    SCHEDULED: """
+        {slot},
+        id VARCHAR(36) NOT NULL,
+        outbox VARCHAR(250) NOT NULL,
+        name {text},
+        message_key {text},
+        payload {text} NOT NULL,
+        headers {text},
+        created BIGINT NOT NULL,
+        scheduled BIGINT NOT NULL,
+        due BIGINT NOT NULL,
+        repetition {text},
+        error {text},
+        UNIQUE (outbox, due, number)
+    """,
+    KEYS: "name VARCHAR(250) PRIMARY KEY, used BIGINT NOT NULL",
+    INBOX: "name VARCHAR(250) PRIMARY KEY, received BIGINT NOT NULL",
+}
+_MISSING_TABLE = re.compile(rf"no such table: {MESSAGES}|{MESSAGES}\w*['\"] does(n't| not) exist")
+"""The errors of all dialects for MESSAGES, and for the tables whose names begin with it."""
+_CLOCK_MS = {
+    Dialect.POSTGRESQL: "SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)",
+    # UNIX_TIMESTAMP(NOW()) would be ambiguous in the hour in which daylight saving time ends.
+    Dialect.MYSQL: "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000",
+}
+
+
+async def create_table(sql: SqlConnection, table: str) -> None:
+    """Create one of the tables, unless it exists."""
+    dialect = sql.dialect
+    text = "LONGTEXT" if dialect is Dialect.MYSQL else "TEXT"
+    columns = _COLUMNS[table].format(serial=_SERIAL[dialect], slot=_SLOT[dialect], text=text)
+    await sql.create_table(table, f"CREATE TABLE IF NOT EXISTS {table} ({columns})")
+
+
+def is_missing_table(error: Exception) -> bool:
+    """Return whether a driver's error says that a table of the outbox does not exist."""
+    return bool(_MISSING_TABLE.search(str(error)))
+
+
+@contextlib.contextmanager
+def explaining_missing_tables() -> Iterator[None]:
+    """Turn a driver's error about a table that `create_outbox` creates into a UsageError."""
+    try:
+        yield
+    except Exception as error:
+        if not is_missing_table(error):
+            raise
+        raise UsageError(
+            "the tables of the outbox are missing; call quorate.sql.create_outbox(), "
+            "or in Django run `manage.py migrate`"
+        ) from error
+
+
+async def require_transaction(sql: SqlConnection, table: str, call: str) -> None:
+    """Raise UsageError if a write to `table` would be committed on its own, as in autocommit mode.
+
+    The message or id would then stay even if the caller's other changes were never committed.
+    """
+    if await sql.in_transaction():
+        return
+    await sql.execute(f"DELETE FROM {table} WHERE 0 = 1")  # many drivers begin at the first write
+    if not await sql.in_transaction():
+        raise UsageError(f"{call}() must be called inside a transaction; begin one first")
+
+
+def now_ms() -> int:
+    """Return the current Unix time in milliseconds, as the tables store it."""
+    return int(time.time() * 1000)
+
+
+async def database_now_ms(sql: SqlConnection) -> int:
+    """Like `now_ms`, by the clock of the database, which all senders and relays share."""
+    if sql.dialect is Dialect.SQLITE:  # it runs in this process
+        return now_ms()
+    [(now,)] = await sql.fetch(_CLOCK_MS[sql.dialect])
+    return int(now)

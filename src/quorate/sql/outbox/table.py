@@ -1,0 +1,228 @@
+"""The messages of one outbox that are due, and the statements that read and change them.
+
+The relay deletes each message after delivery, and always queries for the oldest remaining rows. It
+does not remember a position, because rows are numbered when inserted, not when committed. If sender
+A inserts row 7, sender B inserts row 8 and commits, and A commits a second later, then a relay that
+had moved its position past 8 would never deliver 7.
+"""
+
+from __future__ import annotations
+
+import enum
+import uuid
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from quorate.recipes.locks.fencing.tokens import storage_name
+from quorate.sql.connection import SqlConnection
+from quorate.sql.drivers import Dialect
+from quorate.sql.outbox.batches import RowBatches
+from quorate.sql.outbox.message import Content, OutboxMessage, StoredMessage
+from quorate.sql.outbox.schema import KEYS, MESSAGES, now_ms, require_transaction
+from quorate.sql.status import OutboxStatus
+
+NEVER = 2**62
+"""The due time of a dead message: one that has used up its delivery attempts."""
+
+_SENT_COLUMNS = "id, message_key, payload, headers, created, scheduled, repeat_name"
+_COLUMNS = f"{_SENT_COLUMNS}, error, failures"
+
+
+class Claim(enum.IntEnum):
+    """The value of `due` while a relay has taken a message up."""
+
+    SHARED = -1
+    ALONE = -2
+    """The relay is delivering no other message."""
+
+
+class MessageRow(NamedTuple):
+    """A message, with the state of its delivery.
+
+    Attributes:
+        message: The message.
+        due: The time of the next attempt, 0 if there has been none, `NEVER`, or a `Claim`.
+        crashes: How many relays in a row have stopped while they had claimed the message.
+    """
+
+    message: OutboxMessage
+    due: int
+    crashes: int
+
+
+class MessageTable:
+    """The messages of one outbox. Each method works within the caller's transaction.
+
+    `stored_as` is the value of the column `outbox`, for a caller that has found the outbox there.
+    """
+
+    def __init__(self, sql: SqlConnection, name: str, *, stored_as: str | None = None) -> None:
+        self._sql = sql
+        self._name = name
+        self._outbox = stored_as or storage_name(name)
+        self._rows = RowBatches(sql, MESSAGES, "id", index="id")
+
+    # For senders.
+
+    async def insert(self, content: Content) -> str:
+        """Add a message, and return its id."""
+        await require_transaction(self._sql, MESSAGES, "send")
+        if key_name := self._key_name(content.key):
+            await self._lock_key(key_name)
+        id = str(uuid.uuid4())
+        await self._insert([StoredMessage(id, *content, now_ms(), None, None)])
+        return id
+
+    async def _lock_key(self, key_name: str) -> None:
+        """Make other senders with this key wait until the current transaction ends."""
+        # Without the lock, A could insert message 7, and B could insert message 8 with the same key
+        # and commit first. The relay might see only 8 and deliver it first, or see both and deliver
+        # 7 first, against the order of the commits. With the lock, numbers follow commit order, and
+        # a reader that sees one message of a key sees all earlier ones.
+        is_mysql = self._sql.dialect is Dialect.MYSQL
+        otherwise = "ON DUPLICATE KEY UPDATE" if is_mysql else "ON CONFLICT (name) DO UPDATE SET"
+        upsert = f"INSERT INTO {KEYS} (name, used) VALUES (?, ?) {otherwise} used = ?"
+        now = now_ms()
+        await self._sql.execute(upsert, key_name, now, now)
+
+    async def _insert(self, messages: Sequence[StoredMessage]) -> None:
+        rows = [
+            (self._outbox, self._key_name(key), id, key, *content)
+            for id, key, *content, _error, _failures in messages
+        ]
+        await self._rows.insert(f"outbox, key_name, {_SENT_COLUMNS}", rows)
+
+    def _key_name(self, key: str | None) -> str | None:
+        return None if key is None else storage_name(f"{self._outbox}/{key}")
+
+    # For the relay.
+
+    async def enqueue(self, messages: Sequence[StoredMessage]) -> None:
+        """Add scheduled messages whose time has come, unless they are here already."""
+        # The key is not locked, because a slow sender would then stop the whole relay. The order
+        # between these messages and those of uncommitted transactions is undefined anyway.
+        #
+        # The id of a repeating message follows from its name and time. It can be here already if
+        # the database's clock was set back, and the message was then sent again.
+        repeated = [message.id for message in messages if message.name is not None]
+        present = {id for (id,) in await self._rows.select("id", repeated)}
+        await self._insert([message for message in messages if message.id not in present])
+
+    async def due(self, limit: int) -> list[OutboxMessage]:
+        """Return the oldest messages that can be delivered now, in order."""
+        return [entry.message for entry in await self.due_entries(limit)]
+
+    async def due_entries(self, limit: int) -> list[MessageRow]:
+        """Like `due`, with the state of each message."""
+        now = now_ms()
+        is_free = self._key_is_free()
+        outbox, keys = self._outbox, (self._outbox, self._outbox, now)
+        if self._sql.dialect is Dialect.MYSQL:  # it would store a union in temporary tables
+            return await self._select(f"due BETWEEN 0 AND ? AND {is_free}", limit, now, *keys)
+        # Most messages have never failed, and the index has those in order. With one condition for
+        # both kinds, SQLite would sort the whole backlog each time. Two statements would not do:
+        # an operator's retry in between could hide a message from both, and let its key go on.
+        parts = [
+            f"SELECT * FROM ({_query(f'{condition} AND {is_free}', limit)}) AS {alias}"
+            for alias, condition in (("untried", "due = ?"), ("retried", "due BETWEEN 1 AND ?"))
+        ]
+        query = f"{' UNION ALL '.join(parts)} ORDER BY number LIMIT {limit:d}"
+        return await self._fetch(query, outbox, 0, *keys, outbox, now, *keys)
+
+    def _key_is_free(self) -> str:
+        """Return the SQL condition that no message of the key is claimed, postponed or dead."""
+        keys = f"SELECT key_name FROM {MESSAGES} WHERE outbox = ? AND key_name IS NOT NULL"
+        is_free = f"key_name NOT IN ({keys} AND due < 0) AND key_name NOT IN ({keys} AND due > ?)"
+        return f"(key_name IS NULL OR ({is_free}))"
+
+    async def claim(self, ids: Sequence[str], claim: Claim) -> None:
+        """Record that the relay is about to deliver these messages."""
+        await self._rows.update(f"due = {claim.value}", ids)
+
+    async def release(self, ids: Sequence[str]) -> None:
+        """Undo the claim of messages that were not passed to the handler."""
+        await self._rows.update("due = 0", ids)
+
+    async def claimed(self) -> list[MessageRow]:
+        """Return the messages that a relay has claimed."""
+        return await self._select("due < 0", NEVER)
+
+    async def note_crash(self, ids: Sequence[str]) -> None:
+        """Release messages that a former relay had claimed, and remember that."""
+        await self._rows.update("due = 0, crashes = crashes + 1", ids)
+
+    async def delete(self, ids: Sequence[str]) -> None:
+        """Remove messages that have been delivered."""
+        await self._rows.delete(ids)
+
+    async def postpone(self, id: str, error: str, due: int, *, crashes: int = 0) -> None:
+        """Count a failure, and set the time of the next attempt."""
+        changes = "failures = failures + 1, error = ?, due = ?, crashes = ?"
+        update = f"UPDATE {MESSAGES} SET {changes} WHERE id = ?"
+        await self._sql.execute(update, error, due, crashes, id)
+
+    # For operators.
+
+    async def status(self) -> OutboxStatus:
+        """Count the messages. A scheduled one has been waiting only since its time."""
+        since = "CASE WHEN scheduled > created THEN scheduled ELSE created END"
+        [(total, backlog, oldest)] = await self._sql.fetch(
+            f"SELECT count(*) AS total, count(CASE WHEN due < {NEVER} THEN 1 END), "
+            f"min(CASE WHEN due < {NEVER} THEN {since} END) FROM {MESSAGES} WHERE outbox = ?",
+            self._outbox,
+        )
+        return OutboxStatus(self._name, backlog, oldest and oldest / 1000, total - backlog)
+
+    async def waiting(self, limit: int) -> list[MessageRow]:
+        """Return the oldest messages that are not dead."""
+        return await self._select(f"due < {NEVER}", limit)
+
+    async def dead(self, limit: int) -> list[OutboxMessage]:
+        """Return the oldest messages that have used up their delivery attempts."""
+        return [entry.message for entry in await self._select(f"due = {NEVER}", limit)]
+
+    async def find(self, id: str) -> MessageRow | None:
+        """Return the message with this id, if there is one."""
+        return next(iter(await self._select("id = ?", 1, id)), None)
+
+    async def requeue(self, id: str) -> bool:
+        """Make a dead message due. Return whether there was one."""
+        # A message that has killed relays stays a suspect, and so is delivered alone.
+        crashes = "CASE WHEN crashes > 0 THEN 1 ELSE 0 END"
+        change = f"UPDATE {MESSAGES} SET due = 0, failures = 0, crashes = {crashes}"
+        return await self._change_if(change, id, f"due = {NEVER}")
+
+    async def end_backoff(self, id: str) -> bool:
+        """Make a message due that awaits a retry. Return whether there was one."""
+        change = f"UPDATE {MESSAGES} SET due = 0"
+        return await self._change_if(change, id, f"due > 0 AND due < {NEVER}")
+
+    async def discard(self, id: str) -> bool:
+        """Delete a dead message. Return whether there was one."""
+        return await self._change_if(f"DELETE FROM {MESSAGES}", id, f"due = {NEVER}")
+
+    async def drop(self, id: str, *, is_claimed: bool) -> bool:
+        """Delete a message if it is claimed, or if it is not. Return whether there was one."""
+        condition = "due < 0" if is_claimed else "due >= 0"
+        return await self._change_if(f"DELETE FROM {MESSAGES}", id, condition)
+
+    async def _change_if(self, change: str, id: str, condition: str) -> bool:
+        statement = f"{change} WHERE id = ? AND outbox = ? AND {condition}"
+        return await self._sql.execute(statement, id, self._outbox) == 1
+
+    async def _select(self, condition: str, limit: int, *parameters: object) -> list[MessageRow]:
+        return await self._fetch(_query(condition, limit), self._outbox, *parameters)
+
+    async def _fetch(self, query: str, *parameters: object) -> list[MessageRow]:
+        return [
+            MessageRow(StoredMessage(*columns).decode(self._name), due, crashes)
+            for _, due, crashes, *columns in await self._sql.fetch(query, *parameters)
+        ]
+
+
+def _query(condition: str, limit: int) -> str:
+    """Return a query for the oldest rows of an outbox, whose name is the first parameter."""
+    return (
+        f"SELECT number, due, crashes, {_COLUMNS} FROM {MESSAGES} "
+        f"WHERE outbox = ? AND {condition} ORDER BY number LIMIT {limit:d}"
+    )

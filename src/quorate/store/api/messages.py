@@ -1,0 +1,1487 @@
+"""The wire protocol between clients and replicas: msgpack frames with a 4-byte length prefix.
+
+Writes are numbered within a session (see `state/sessions.py`) and are sent in batches. A batch is
+stored in the log exactly as the client sent it, and is decoded again when it is applied.
+"""
+
+from __future__ import annotations
+
+import enum
+import re
+from collections.abc import Iterator
+from typing import Annotated, Any
+
+import msgspec
+
+from quorate._util.redaction import Redacted
+from quorate.errors import BadMessage
+from quorate.store.api import users
+from quorate.store.api.errors import Code, InvalidArgument, ServiceError, error_for
+from quorate.store.api.etcd_queue_keys import LOCKS_PREFIX, QueueKey, is_queue
+from quorate.store.api.name_patterns import NamePattern
+from quorate.store.api.results import WriteResult
+from quorate.store.api.store_ids import RAISED_TOKEN_MAX
+from quorate.store.config.token_format import HASH_PATTERN
+
+VERSION = 3
+FRAME_BYTES_MAX = 4 << 20
+KEY_BYTES_MAX = 4 << 10
+VALUE_BYTES_MAX = 1536 << 10
+"""1.5 MiB, which is etcd's default limit for a whole request."""
+TRANSACTION_BYTES_MAX = 2 * VALUE_BYTES_MAX + (16 << 10)
+"""Enough to compare a key with one value of the maximum size, and set it to another."""
+TRANSACTION_DEPTH_MAX = 8
+KEYS_MAX = 10_000
+"""The maximum number of keys that one command may touch, and that one lease may have. A replica
+cannot respond to anyone while it applies a command."""
+OPERATIONS_MAX = 2 * KEYS_MAX
+"""The maximum number of commands, comparisons and operations in a Write, or reads in a Query."""
+ELEMENTS_MAX = 12 * OPERATIONS_MAX + 1024
+"""The maximum number of msgpack elements in a frame, which bounds the work of decoding it. The
+largest operation, a Put, has 12."""
+LEASE_MS_MAX = 3650 * 86_400_000
+LEASE_ID_MAX = (1 << 63) - 1
+LISTED_LEASES_MAX = 100_000
+LISTED_PAGE_MAX = 2_000
+LISTED_KEY_BYTES = 200
+"""The length at which a key is cut off in a list of leases."""
+EXPIRES_MAX = 1 << 36
+STORE_BYTES_MAX = 4 << 30
+"""The default quota of a store."""
+QUOTA_BYTES_MAX = 1 << 50
+FORMAT_MAX = 255
+"""The highest possible format of a store. PBFT's replicas announce theirs in one byte."""
+HISTORY_CHANGES_MAX = 250_000
+"""The maximum configurable length of the history. A historical read scans all later changes."""
+SEQUENCE_DIGITS = 16
+"""The length of the suffix that a sequential Put adds to its key."""
+COMMAND_NUMBER_MAX = 1 << 62
+PAGE_MAX = 10_000
+"""The maximum number of items in a page of a range."""
+PAGE_BYTES = 1 << 20
+"""The approximate maximum size of a page of a range, and of the items in a command's result."""
+NO_REVISION = -1
+"""The `since` of a watch that begins with a snapshot of all items."""
+LENGTH_BYTES = 4
+"""The size of the length that precedes each frame."""
+
+RESERVED_PREFIX = b"quorate/"
+"""The prefix of the service's own keys."""
+GROUPS_PREFIX = b"quorate/groups/"
+BATCHES_FOLDER = b"sent/"
+"""Follows a group's prefix in the keys of its messages, which thus sort after those of members."""
+_BATCH_END = b"/batch"
+VIEW_MARKER = b"view"
+"""Follows a group's prefix in the key that each join rewrites. It sorts after the other keys."""
+JOBS_PREFIX = b"quorate/jobs/"
+RUNS_PREFIX = b"quorate/runs/"
+"""The prefix of the records of runs. They are apart from the jobs, which all workers watch."""
+LEASED_PREFIXES = LOCKS_PREFIX, GROUPS_PREFIX
+"""The prefixes of keys that must have a lease. Without one, a lock might never be released."""
+BACKUP_PERMISSION = b"quorate/backup"
+"""A role that has exactly this name among its read permissions may take backups."""
+RETIRED_KEY = b"quorate/retired"
+"""A store that has this key rejects all reads and writes of keys and leases; see `StoreRetired`."""
+STATUS_PREFIX = b"quorate/status/"
+"""The prefix of the records about outboxes and transactions in doubt."""
+DECISION_LOG_PREFIX = b"quorate/decisions/"
+"""The prefix of the decision logs of two-phase commit."""
+OBJECTS_PREFIX = b"quorate/objects/"
+OBJECT_HEAD_PATH = b"log/head"
+"""Follows an object's prefix in the key whose deletion deletes the object."""
+IMPORT_MARKER_PATH = b"imported"
+"""Follows an object's prefix in a key that never exists. An import sends a delete of this key, so
+that the store audits the import. Unlike a put, a delete leaves nothing, and fits a full store."""
+RESERVE_ENTRY_MARK = "-"
+"""Ends the key of an object's entry whose calls shrink the state."""
+COMPACTION_ENTRY_MARK = "+"
+"""Ends the key of an object's entry that a snapshot depends on, such as a checkpoint."""
+PROPOSALS_PREFIX = b"quorate/proposals/"
+DATA_PREFIXES = OBJECTS_PREFIX, PROPOSALS_PREFIX
+"""The prefixes of reserved keys that hold a program's own data."""
+NAMED_DATA_PREFIXES = *DATA_PREFIXES, DECISION_LOG_PREFIX
+"""The prefixes of reserved keys that follow the read and write permissions for their names."""
+NAMED_PREFIXES = (
+    *LEASED_PREFIXES,
+    *NAMED_DATA_PREFIXES,
+    JOBS_PREFIX,
+    RUNS_PREFIX,
+    STATUS_PREFIX,
+)
+"""The prefixes that are followed by the quoted name of a lock, job, object or the like."""
+NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
+"""The names of users and roles."""
+
+
+def is_coordination_key(key: bytes) -> bool:
+    """Return whether a key belongs to a lock, a job or the like, as opposed to a program's data.
+
+    These keys can be written even if the store is full: a program that deletes keys to make room
+    may need a lock for that. A growing object would use up that reserve, and stop all locks.
+    """
+    return key.startswith(RESERVED_PREFIX) and not (
+        key.startswith(DATA_PREFIXES) or is_batch_key(key)
+    )
+
+
+def object_path(key: bytes) -> bytes:
+    """Return what follows the object's prefix in a key, or b"" for a key of no object."""
+    if not key.startswith(OBJECTS_PREFIX):
+        return b""
+    return key.removeprefix(OBJECTS_PREFIX).partition(b"/")[2]
+
+
+def is_compaction_put(key: bytes, value: bytes) -> bool:
+    """Check whether a put is one of those with which a replicated object frees space.
+
+    An object can delete its log only after it has written a snapshot, so a full store accepts these
+    puts. It still rejects the key `id` and ordinary entries, so no object is created or grows.
+    """
+    path = object_path(key)
+    if path.startswith(b"log/entries/"):
+        return not value or path.endswith(COMPACTION_ENTRY_MARK.encode())
+    return path.startswith(b"snapshots/") or path in (OBJECT_HEAD_PATH, b"log/manifest", b"writer")
+
+
+def is_shrinking_entry(key: bytes) -> bool:
+    """Check whether a key holds calls that, according to their writer, shrink an object."""
+    path = object_path(key)
+    return path.startswith(b"log/entries/") and path.endswith(RESERVE_ENTRY_MARK.encode())
+
+
+def batch_suffix(lease: int) -> bytes:
+    """Return what follows a group's prefix in the key to which the member with this lease sends."""
+    return b"%s%x%s" % (BATCHES_FOLDER, lease, _BATCH_END)
+
+
+def is_view_marker(key: bytes) -> bool:
+    """Check whether a key is the one that each join of a group rewrites."""
+    return key.startswith(GROUPS_PREFIX) and key.split(b"/")[3:] == [VIEW_MARKER]
+
+
+def is_batch_key(key: bytes) -> bool:
+    """Return whether a key holds messages to a group."""
+    return key.startswith(GROUPS_PREFIX) and key.endswith(_BATCH_END)
+
+
+class StrictStruct(
+    msgspec.Struct,
+    frozen=True,
+    array_like=True,
+    gc=False,
+    forbid_unknown_fields=True,
+    omit_defaults=True,
+):
+    """The base class of structs that are stored in the log.
+
+    Unknown fields are rejected, not skipped. Skipping a deeply nested value could exceed the
+    recursion limit on some replicas but not on others, and their states would diverge.
+    """
+
+
+class Put(StrictStruct, frozen=True, tag=1):
+    """Set `key` to `value`.
+
+    Attributes:
+        key: The key.
+        value: The value.
+        lease: The lease to attach the key to; 0 for none.
+        ttl_ms: Instead of `lease`: grant a new lease, which is revoked when it loses its last key.
+        previous: Return the item that is replaced.
+        sequential: Append the new revision to the key; see `sequential_key`. The keys with one
+            prefix then sort in the order of their creation, and the result has the `position`.
+        store_id: As in Txn.
+        keep_value: Keep the key's value. Fails with Code.KEY_NOT_FOUND if there is no such key.
+        keep_lease: Keep the key's lease. Fails in the same way.
+        etcd_client: Whether an etcd client has sent the put. `lease` is then checked as in a Revoke
+            with `protects_reserved`.
+    """
+
+    key: bytes
+    value: bytes
+    lease: int = 0
+    ttl_ms: int = 0
+    previous: bool = False
+    sequential: bool = False
+    store_id: int = 0
+    keep_value: bool = False
+    keep_lease: bool = False
+    etcd_client: bool = False
+
+
+def sequential_key(prefix: bytes, revision: int) -> bytes:
+    """Return the key that a sequential Put of `prefix` has created at `revision`."""
+    return b"%s%0*x" % (prefix, SEQUENCE_DIGITS, revision)
+
+
+class Delete(StrictStruct, frozen=True, tag=2):
+    """Delete a key or a range of keys. Succeeds if at least one key existed.
+
+    Attributes:
+        key: The key, or the start of the range.
+        end: None for one key. Otherwise the key after the range, or b"" for no end.
+        previous: Return the items that are removed.
+        limit: Delete at most this many keys, from the start of the range; 0 for all.
+        store_id: As in Txn.
+    """
+
+    key: bytes
+    end: bytes | None = None
+    previous: bool = False
+    limit: int = 0
+    store_id: int = 0
+
+
+class Range(StrictStruct, frozen=True, tag=3):
+    """Read a page of a range, in a Query or a Txn. The result is a RangeResult.
+
+    Attributes:
+        start: The first key.
+        end: The key after the range, or b"" for no end.
+        limit: The maximum number of items; 0 for as many as fit in a page.
+        revision: Read the store as of this revision; None for the latest.
+        reverse: Begin with the last key.
+        count_only: Return the number of keys, and no items.
+        counted: Return the number of keys in the whole range, as well as the items.
+    """
+
+    start: bytes
+    end: bytes
+    limit: int = 0
+    revision: int | None = None
+    reverse: bool = False
+    count_only: bool = False
+    counted: bool = False
+
+    def after(self, key: bytes) -> Range:
+        """Return the rest of the range, after a page that has ended with this key."""
+        if self.reverse:
+            return msgspec.structs.replace(self, end=key)
+        return msgspec.structs.replace(self, start=key + b"\0")
+
+
+class Target(enum.IntEnum):
+    """The field of an item that is compared. The numbers are its positions in a stored item."""
+
+    VALUE = 0
+    CREATE_REVISION = 1
+    MOD_REVISION = 2
+    VERSION = 3
+    LEASE = 4
+
+
+class Relation(enum.IntEnum):
+    """How a field must relate to the operand of a comparison."""
+
+    EQUAL = 0
+    NOT_EQUAL = 1
+    LESS = 2
+    GREATER = 3
+    LESS_OR_EQUAL = 4
+    GREATER_OR_EQUAL = 5
+
+
+class Comparison(StrictStruct, frozen=True):
+    """A condition on a key, or on every key of a range (`end` is as in Delete).
+
+    If there is no such key, any comparison of the value is false, and the other fields are 0.
+    """
+
+    key: bytes
+    target: Target
+    relation: Relation
+    operand: int | bytes
+    end: bytes | None = None
+
+
+class Txn(StrictStruct, frozen=True, tag=11):
+    """Apply the operations in `success` if all comparisons hold, otherwise those in `failure`.
+
+    All comparisons, also nested ones, see the store as it was before the command. Operations see
+    the effects of earlier ones, and all changes have one revision. If `store_id` is not 0, any
+    other store rejects the command with Code.WRONG_STORE.
+    """
+
+    compares: list[Comparison]
+    success: list[Put | Delete | Range | Txn]
+    failure: list[Put | Delete | Range | Txn] = []
+    store_id: int = 0
+
+
+class QuietTxn(Txn, frozen=True):
+    """A Txn whose changes are not worth waking other processes for.
+
+    On PostgreSQL, their watches get the changes with their next request or poll. The hint never
+    leaves the client: the encoding is that of Txn, and the other stores treat both alike.
+    """
+
+
+Operation = Put | Delete | Range | Txn
+"""A step of a transaction, from a method of `Key` or `KeyRange`, or from `nested_txn`."""
+
+
+def compare_and_set(key: bytes, expected: bytes | None, value: bytes, ttl_ms: int = 0) -> Txn:
+    """Return the command that sets `key` to `value` if its current value is `expected`.
+
+    If `expected` is None, the key must be absent.
+    """
+    if expected is None:
+        compare = Comparison(key, Target.VERSION, Relation.EQUAL, 0)
+    else:
+        compare = Comparison(key, Target.VALUE, Relation.EQUAL, expected)
+    if ttl_ms:
+        return Txn([compare], [Put(key, value, ttl_ms=ttl_ms)])
+    # Only the value is replaced. Otherwise, incrementing a counter that was put with a time to live
+    # would make the counter permanent.
+    return Txn([compare], [Put(key, value, keep_lease=expected is not None)])
+
+
+def replace_leased_value(key: bytes, lease: int, value: bytes) -> Txn:
+    """Return the command that sets `key` to `value` if the key is attached to this lease."""
+    return Txn([Comparison(key, Target.LEASE, Relation.EQUAL, lease)], [Put(key, value, lease)])
+
+
+class OpenSession(StrictStruct, frozen=True, tag=4):
+    """Open the session of the batch. This is always command number 1."""
+
+
+class CloseSession(StrictStruct, frozen=True, tag=5):
+    """Close the session of the batch: the client no longer needs the results of its commands."""
+
+
+class NoOp(StrictStruct, frozen=True, tag=6):
+    """Take the place of the command with the same number, which its caller has abandoned.
+
+    If that command was already applied, the result is its result. Otherwise the result is
+    Code.ABANDONED, and the command will never be applied, because its number is now used.
+    """
+
+
+class Grant(StrictStruct, frozen=True, tag=7):
+    """Grant a lease of `ttl_ms`. The result contains its id, which has never been used before.
+
+    With `ends_with_keys`, the lease is revoked when it loses its last key. The holder of a lock
+    whose key was deleted then finds out at its next renewal.
+
+    An etcd client may choose the `id`, which fails with Code.LEASE_EXISTS while that id is in use.
+    Only etcd clients can renew such a lease; `StateMachine._keep_alive` explains why.
+    """
+
+    ttl_ms: int
+    ends_with_keys: bool = False
+    id: int = 0
+
+
+class KeepAlive(StrictStruct, frozen=True, tag=8):
+    """Renew a lease for its full TTL. Succeeds unless the lease has expired or was revoked.
+
+    For an `etcd_client`, the lease is checked as in a Revoke with `protects_reserved`, and the
+    result includes `granted_ms`.
+    """
+
+    lease: int
+    etcd_client: bool = False
+
+
+class Revoke(StrictStruct, frozen=True, tag=9):
+    """Revoke a lease and delete its keys. Succeeds unless the lease no longer exists.
+
+    With `protects_reserved`, the command fails with Code.RESERVED_LEASE if the lease has a key with
+    RESERVED_PREFIX, other than those that Enqueue creates. The flag is set for etcd clients, which
+    know nothing of Quorate's locks and jobs, and for an operator who has not passed `force`.
+    """
+
+    lease: int
+    protects_reserved: bool = False
+
+
+class ForceRevoke(Revoke, frozen=True, tag=38):
+    """A Revoke whose sender is not the lease's holder, even if both are the same user. It has the
+    same effect, and is audited if it breaks a lock or an administrator sends it."""
+
+
+class Release(Revoke, frozen=True, tag=39):
+    """A Revoke by the holder of a lock or the member of a group, which needs no result. A store may
+    respond to a batch of these with ReleaseOrdered before it is durable."""
+
+
+class TimeToLive(StrictStruct, frozen=True, tag=12):
+    """Get the remaining time of a lease. Succeeds unless the lease no longer exists.
+
+    This goes through the log because the store's time is only as recent as the latest entry. With
+    `keys`, the result's `previous` contains the lease's items, without their values.
+    """
+
+    lease: int
+    keys: bool = False
+
+
+class Compact(StrictStruct, frozen=True, tag=13):
+    """Discard the history before `revision`, which itself stays readable. With `keep_changes`, its
+    own changes also stay available to watches. Succeeds unless it was already compacted."""
+
+    revision: int
+    keep_changes: bool = False
+
+
+class LeaveRevisionZero(StrictStruct, frozen=True, tag=15):
+    """Advance an empty store to revision 1, where etcd starts, because etcd clients use revision 0
+    to mean "latest". Has no effect on any other store."""
+
+
+class SetLimits(StrictStruct, frozen=True, tag=14):
+    """Change the limits of the store that are not None; see StoreInfo."""
+
+    quota_bytes: int | None = None
+    history_changes: int | None = None
+    history_bytes: int | None = None
+
+
+class RaiseTokens(StrictStruct, frozen=True, tag=20):
+    """Make all later fencing tokens greater than `above`, by giving the store a new id."""
+
+    above: int
+
+
+class RaiseFormat(StrictStruct, frozen=True, tag=24):
+    """Allow all that a newer format includes; see `store_format`. A format never decreases."""
+
+    format: int
+
+
+class Unknown(StrictStruct, frozen=True, tag=0):
+    """Takes the place of a command or a read that `format` does not include, so that the others in
+    its request are executed as usual. Its result is Code.INCOMPATIBLE_VERSION."""
+
+    format: int
+
+
+class Enqueue(StrictStruct, frozen=True, tag=21):
+    """Append an etcd client's key to the queue of a lock, unless its lease already has one there.
+
+    The `results` are a page with that key, a page with the first key of the queue, and the result
+    of `txn`. It does not succeed if the lease has a place that was taken the other way: with a
+    plain key instead of without one, or the reverse. See `etcd_queue_keys`.
+
+    Attributes:
+        queue: The prefix of the queue.
+        lease: The client's lease.
+        value: The value of a new key.
+        txn: Creates the client's plain key at the same revision, if it needs one.
+    """
+
+    queue: bytes
+    lease: int
+    value: bytes
+    txn: Txn | None = None
+
+
+class Dequeue(StrictStruct, frozen=True, tag=22):
+    """Delete a key that Enqueue has created. Succeeds if it was deleted.
+
+    With `if_waiting`, the key stays if it is the first of its queue, and thus holds the lock.
+    """
+
+    key: bytes
+    if_waiting: bool = False
+
+
+class Proclaim(StrictStruct, frozen=True, tag=23):
+    """Replace the value of a key that Enqueue has created. Succeeds if the key exists."""
+
+    key: bytes
+    value: bytes
+
+
+class SetUser(StrictStruct, frozen=True, tag=30):
+    """Create a user, or replace its roles."""
+
+    user: users.User
+
+
+class RemoveUser(StrictStruct, frozen=True, tag=31):
+    """Remove a user and the user's tokens. Succeeds if the user existed."""
+
+    name: str
+
+
+class SetRole(StrictStruct, frozen=True, tag=32):
+    """Create a role, or replace its permissions."""
+
+    role: users.Role
+
+
+class RemoveRole(StrictStruct, frozen=True, tag=33):
+    """Remove a role, and take it from all users who have it. Succeeds if the role existed."""
+
+    name: str
+
+
+class AddToken(StrictStruct, frozen=True, tag=34):
+    """Add the token with this hash for a user, valid until `expires` (a Unix timestamp)."""
+
+    hash: str
+    user: str
+    expires: float | None = None
+
+
+class RevokeToken(StrictStruct, frozen=True, tag=35):
+    """Revoke a token. Succeeds if the token existed."""
+
+    id: str
+
+
+class AdoptRootToken(StrictStruct, frozen=True, tag=36):
+    """Make root an administrator with this token, unless the hash was adopted before. Only a
+    replica writes this, with the hash in its configuration."""
+
+    hash: str
+
+
+class SetQuota(StrictStruct, frozen=True, tag=37):
+    """Set the quota of each user who has a role; None for the default. SetRole keeps the quota."""
+
+    role: str
+    quota_bytes: int | None
+
+
+UserCommand = (
+    SetUser | RemoveUser | SetRole | RemoveRole | SetQuota | AddToken | RevokeToken | AdoptRootToken
+)
+
+Command = (
+    Put | Delete | Txn | OpenSession | CloseSession | NoOp
+    | Grant | KeepAlive | Revoke | ForceRevoke | Release | TimeToLive | Compact
+    | LeaveRevisionZero | SetLimits | RaiseTokens | Enqueue | Dequeue | Proclaim | UserCommand
+    | RaiseFormat | Unknown
+)  # fmt: skip
+
+Result = WriteResult | Code
+"""The result of a command, or the error code if it had no effect. Code.OVERLOADED means that its
+log entry had reached the work limit, and the command may be retried. Any other code is final."""
+
+
+def parts_of(command: Command | Range) -> Iterator[Command | Range | Comparison]:
+    """Yield a command, and the comparisons and operations within it, in both branches."""
+    yield command
+    if isinstance(command, Txn):
+        yield from command.compares
+        for operation in (*command.success, *command.failure):
+            yield from parts_of(operation)
+
+
+def may_grow_store(command: Command) -> bool:
+    """Return whether a command may increase the size of the store."""
+    return any(isinstance(part, Put | Enqueue | Proclaim) for part in parts_of(command))
+
+
+def validate(command: Command | Range, depth: int = 0) -> None:
+    """Raise InvalidArgument if no store would accept a command. `depth` is its nesting level."""
+    if type(command) is Put:  # the most frequent command; a class pattern takes longer
+        return _validate_put(command)
+    match command:
+        case Delete():
+            _validate_keys(command.key, command.end)
+            _validate_number("limit", command.limit)
+        case Range():
+            _validate_keys(command.start, command.end)
+            _validate_number("limit", command.limit)
+            _validate_number("revision", command.revision)
+        case Txn():
+            _validate_txn(command, depth)
+        case Grant():
+            _validate_ttl(command.ttl_ms)
+            if not -LEASE_ID_MAX - 1 <= command.id <= LEASE_ID_MAX:
+                raise InvalidArgument(f"lease id must be a signed 64-bit integer, got {command.id}")
+        case Enqueue():
+            _validate_enqueue(command)
+        case Dequeue():
+            _validate_queue_key(command.key, b"")
+        case Proclaim():
+            _validate_queue_key(command.key, command.value)
+        case Compact():
+            _validate_number("revision", command.revision)
+        case RaiseTokens():
+            _validate_number("fencing token", command.above, RAISED_TOKEN_MAX)
+        case RaiseFormat():
+            _validate_number("format", command.format, FORMAT_MAX)
+        case SetLimits():
+            _validate_number("quota_bytes", command.quota_bytes, QUOTA_BYTES_MAX)
+            _validate_number("history_changes", command.history_changes, HISTORY_CHANGES_MAX)
+            _validate_number("history_bytes", command.history_bytes, QUOTA_BYTES_MAX)
+        case SetUser():
+            _validate_name("user", command.user.name)
+        case SetRole():
+            _validate_role(command.role)
+        case RemoveRole():
+            _validate_role(users.Role(command.name))
+        case SetQuota():
+            _validate_role(users.Role(command.role))
+            _validate_number("quota_bytes", command.quota_bytes, QUOTA_BYTES_MAX)
+        case AddToken():
+            _validate_token(command)
+
+
+def _validate_enqueue(command: Enqueue) -> None:
+    if not is_queue(command.queue):
+        raise InvalidArgument(f"queue must be the prefix of one lock, got {command.queue[:80]!r}")
+    _validate_queue_key(QueueKey(command.queue, 0, command.lease).key, command.value)
+    if command.txn is not None:
+        validate(command.txn)
+
+
+def _validate_queue_key(key: bytes, value: bytes) -> None:
+    # An etcd client that could name any key would be able to delete that of a native holder.
+    if (place := QueueKey.parse(key)) is None:
+        raise InvalidArgument(f"key must be that of an etcd client in a queue, got {key[:80]!r}")
+    _validate_put(Put(key, value, place.lease))
+
+
+def _validate_name(kind: str, name: str) -> None:
+    if not re.match(NAME_PATTERN, name, re.ASCII):
+        raise InvalidArgument(
+            f"{kind} name must be 1 to 64 letters, digits or characters from '_.@:-', "
+            f"got {name[:80]!r}"
+        )
+
+
+def _validate_role(role: users.Role) -> None:
+    _validate_name("role", role.name)
+    if role.name == users.ADMIN_ROLE:
+        raise InvalidArgument(f"cannot change the built-in role {role.name!r}")
+    validate_bound(max(map(len, (*role.read, *role.write, *role.lock)), default=0))
+    for pattern in (*role.read, *role.write, *map(str.encode, role.lock)):
+        NamePattern.parse(pattern)
+    if any(pattern.startswith(RESERVED_PREFIX) for pattern in role.write):
+        raise InvalidArgument(
+            "cannot grant write permission for keys under 'quorate/': grant write permission for "
+            "the name of the object, or lock permission for the name of the lock or job"
+        )
+
+
+def _validate_token(token: AddToken) -> None:
+    if not re.match(HASH_PATTERN, token.hash):
+        raise InvalidArgument("token hash must be 64 lowercase hexadecimal digits")
+    if token.expires is not None and not 0 < token.expires < EXPIRES_MAX:
+        raise InvalidArgument(
+            f"token expiry must be a Unix timestamp between 0 and {EXPIRES_MAX}, "
+            f"got {token.expires}"
+        )
+
+
+def _validate_put(put: Put) -> None:
+    length = len(put.key) + SEQUENCE_DIGITS if put.sequential else len(put.key)
+    if not 0 < length <= KEY_BYTES_MAX:
+        raise InvalidArgument(f"key must be 1 to {KEY_BYTES_MAX} bytes long, got {length}")
+    if len(put.value) > VALUE_BYTES_MAX:
+        raise _value_too_long(put.value)
+    if put.keep_lease and (put.lease or put.ttl_ms):
+        raise InvalidArgument("keep_lease cannot be combined with lease or ttl")
+    # A user could otherwise attach an object's head to a lease, and let the lease expire. That
+    # would delete the object without a command, and so without a line in the audit log.
+    if (put.lease or put.ttl_ms) and put.key.startswith(OBJECTS_PREFIX):
+        raise InvalidArgument("the keys of an object cannot have a lease or a ttl")
+    if put.ttl_ms:
+        _validate_ttl(put.ttl_ms)
+        if put.lease:
+            raise InvalidArgument("lease and ttl are mutually exclusive")
+    elif put.keep_lease and is_view_marker(put.key):
+        pass  # the key exists, so it has a lease
+    elif not put.lease and put.key.startswith(LEASED_PREFIXES):
+        raise InvalidArgument(
+            f"keys starting with {put.key[:16]!r} are reserved for locks and groups"
+        )
+
+
+def _value_too_long(value: bytes) -> InvalidArgument:
+    return InvalidArgument(f"value must be at most {VALUE_BYTES_MAX} bytes long, got {len(value)}")
+
+
+def _validate_txn(txn: Txn, depth: int) -> None:
+    if depth >= TRANSACTION_DEPTH_MAX:
+        raise InvalidArgument(f"transactions must be nested at most {TRANSACTION_DEPTH_MAX} deep")
+    for compare in txn.compares:
+        if compare.end is None:
+            validate_bound(len(compare.key))  # like a read, it may name a key that cannot exist
+        else:
+            _validate_keys(compare.key, compare.end)
+        if isinstance(compare.operand, bytes) != (compare.target is Target.VALUE):
+            expected = "bytes" if compare.target is Target.VALUE else "int"
+            raise InvalidArgument(
+                f"{compare.target.name.lower()} must be compared with {expected}, "
+                f"got {type(compare.operand).__name__}"
+            )
+        if isinstance(compare.operand, bytes) and len(compare.operand) > VALUE_BYTES_MAX:
+            raise _value_too_long(compare.operand)
+    for operation in (*txn.success, *txn.failure):
+        validate(operation, depth + 1)
+    if depth == 0 and (size := encoded_size(txn)) > TRANSACTION_BYTES_MAX:
+        raise InvalidArgument(
+            f"transaction must be at most {TRANSACTION_BYTES_MAX} bytes when encoded, got {size}"
+        )
+
+
+def _validate_keys(key: bytes, end: bytes | None) -> None:
+    if end is not None:
+        validate_bound(max(len(key), len(end)))
+    elif not 0 < len(key) <= KEY_BYTES_MAX:
+        raise InvalidArgument(f"key must be 1 to {KEY_BYTES_MAX} bytes long, got {len(key)}")
+
+
+def _validate_ttl(ttl_ms: int) -> None:
+    if not 0 < ttl_ms <= LEASE_MS_MAX:
+        raise InvalidArgument(f"ttl must be between 1 and {LEASE_MS_MAX} ms, got {ttl_ms}")
+
+
+def _validate_number(name: str, number: int | None, most: int = COMMAND_NUMBER_MAX) -> None:
+    if number is not None and not 0 <= number <= most:
+        raise InvalidArgument(f"{name} must be between 0 and {most}, got {number}")
+
+
+def _count_parts(txn: Txn, depth: int = 0) -> int:
+    """Count the comparisons and operations in a transaction, down to the maximum depth."""
+    operations = (*txn.success, *txn.failure)
+    count = len(txn.compares) + len(operations)
+    if depth < TRANSACTION_DEPTH_MAX and count <= OPERATIONS_MAX:
+        count += sum(
+            _count_parts(operation, depth + 1) for operation in operations if type(operation) is Txn
+        )
+    return count
+
+
+def validate_bound(length: int) -> None:
+    """Raise InvalidArgument if a key to read or watch is too long. It may exceed the limit by one
+    byte, because a range may start just after the longest key."""
+    if length > KEY_BYTES_MAX + 1:
+        raise InvalidArgument(f"key must be at most {KEY_BYTES_MAX} bytes long, got {length}")
+
+
+def encoded_size(command: Command) -> int:
+    """Return the encoded size of a command, in bytes."""
+    return len(_encoder.encode(command))
+
+
+def too_many_operations(request: str = "write") -> InvalidArgument:
+    """Return the error for a request that exceeds OPERATIONS_MAX."""
+    return InvalidArgument(
+        f"{request} must contain at most {OPERATIONS_MAX:,} comparisons and operations"
+    )
+
+
+class Write(StrictStruct, frozen=True, tag="w"):
+    """A batch of commands.
+
+    Attributes:
+        session: The id of the session, which the client has chosen at random.
+        first: The number of the first command. The others follow consecutively.
+        floor: The client no longer needs the results of commands below this number.
+        expires_ms: The leader rejects the batch after this time on its own clock, which the client
+            learns from the leader's Hello. 0 for no deadline.
+        commands: The commands.
+    """
+
+    session: int
+    first: int
+    floor: int
+    expires_ms: int
+    commands: list[Command]
+
+    def validate(self) -> None:
+        """Raise InvalidArgument if the batch is invalid, regardless of the store's contents.
+
+        This must run before the batch is proposed. A command that raised an exception while being
+        applied would stop every replica, and stop it again whenever it replays its log.
+        """
+        numbered = 0 < self.first < COMMAND_NUMBER_MAX and 0 <= self.floor < COMMAND_NUMBER_MAX
+        if not (self.commands and numbered):
+            raise InvalidArgument("write must contain at least one command, numbered from 1")
+        parts = len(self.commands)
+        for command in self.commands:
+            if isinstance(command, Txn):
+                parts += _count_parts(command)
+            elif type(command) is Enqueue and command.txn is not None:
+                parts += _count_parts(command.txn)
+            if parts > OPERATIONS_MAX:
+                raise too_many_operations()
+            validate(command)
+
+
+class Get(msgspec.Struct, frozen=True, array_like=True, tag=1, gc=False):
+    """The item at `key`: (value, create revision, mod revision, version, lease), or None."""
+
+    key: bytes
+
+
+class Info(msgspec.Struct, frozen=True, array_like=True, tag=2, gc=False):
+    """The size and the limits of the store, as a StoreInfo."""
+
+
+class WhoAmI(msgspec.Struct, frozen=True, array_like=True, tag=4, gc=False):
+    """The permissions of the client's user, as an Identity. The handler fills in `user`."""
+
+    user: str = ""
+
+
+class ListUsers(msgspec.Struct, frozen=True, array_like=True, tag=5, gc=False):
+    """All users, roles and tokens, as a Directory."""
+
+
+class ListLeases(msgspec.Struct, frozen=True, array_like=True, tag=6, gc=False):
+    """The ids of all leases, in order of expiry. Fails if there are over LISTED_LEASES_MAX."""
+
+
+class ListUsage(msgspec.Struct, frozen=True, array_like=True, tag=7, gc=False):
+    """The Usage of the first LISTED_PAGE_MAX users whose names sort after `after`."""
+
+    after: str | None = None
+
+
+class DescribeLeases(msgspec.Struct, frozen=True, array_like=True, tag=8, gc=False):
+    """The LeaseInfo of the first LISTED_PAGE_MAX leases whose ids are greater than `after`. With
+    `user`, only that user's leases are listed."""
+
+    user: str | None = None
+    after: int | None = None
+
+
+class GetSpace(msgspec.Struct, frozen=True, array_like=True, tag=9, gc=False):
+    """The Space of the client's user, and of the keys with `prefix` unless that is empty.
+
+    The handler fills in `user`, and empties a prefix that the user may not both read and write.
+    """
+
+    prefix: bytes = b""
+    user: str = ""
+
+
+Read = (
+    Get | Range | Info | WhoAmI | ListUsers | ListLeases | ListUsage | DescribeLeases | GetSpace
+    | Unknown
+)  # fmt: skip
+
+
+MONITORING_ID_MIN = 1 << 62
+"""The dashboard numbers its queries from here, so that it can leave them out of its charts."""
+
+
+class Query(msgspec.Struct, frozen=True, array_like=True, tag="q", gc=False):
+    """A batch of linearizable reads. The responses carry the same `id`."""
+
+    id: int
+    reads: list[Read]
+
+    def validate(self) -> None:
+        """Raise InvalidArgument if the reads are invalid, regardless of the store's contents."""
+        if len(self.reads) > OPERATIONS_MAX:
+            raise InvalidArgument(
+                f"query must contain at most {OPERATIONS_MAX:,} reads, got {len(self.reads):,}"
+            )
+        for read in self.reads:
+            if type(read) is Range:
+                validate(read)
+
+
+class Watch(msgspec.Struct, frozen=True, array_like=True, tag="v", gc=False):
+    """Subscribes to the changes of a range of keys.
+
+    The changes arrive as Changes with the same `id`, until Unwatch, an error, or the end of the
+    connection. If the history no longer has the changes that the watch needs, at the start or
+    because the client has fallen behind, the error has Code.COMPACTED.
+
+    Attributes:
+        id: The client's number for the watch.
+        start: The first key.
+        end: The key after the range, or b"" for no end.
+        since: The revision after which to begin; NO_REVISION to begin with a snapshot.
+        store_id: The store to which `since` refers; 0 for any.
+        previous: Include the item that each change replaced.
+    """
+
+    id: int
+    start: bytes
+    end: bytes
+    since: int
+    store_id: int = 0
+    previous: bool = False
+
+
+class QueueWatch(Watch, frozen=True, tag="k"):
+    """Waits until a key is among the first of its queue, or has been deleted.
+
+    The range begins with the prefix of the queue, and ends directly after that key. The only
+    response is one snapshot, which ends the watch. It has the key, without its value, unless the
+    key has been deleted. `since` and `store_id` say where the key was created.
+
+    PBFT's replicas do not accept this request.
+
+    Attributes:
+        permits: The watch ends when fewer than this many keys of the range are ahead of the key.
+    """
+
+    permits: Annotated[int, msgspec.Meta(ge=1)] = 1
+
+    @property
+    def key(self) -> bytes:
+        """The key that waits."""
+        return self.end[:-1]
+
+
+class Unwatch(msgspec.Struct, frozen=True, array_like=True, tag="u", gc=False):
+    """Cancels a watch."""
+
+    id: int
+
+
+class Pace(msgspec.Struct, frozen=True, array_like=True, tag="c", gc=False):
+    """Requests the changes that were held back, and says whether a watch is paced from now on.
+
+    The store may hold back the changes of a paced watch until its next response to the client. The
+    changes of the client's own writes are never held back. A new watch is not paced, and a request
+    for an unknown watch is ignored.
+    """
+
+    id: int
+    is_paced: bool
+
+
+class Ping(msgspec.Struct, frozen=True, array_like=True, tag="p", gc=False):
+    """Requests a Pong, which is sent immediately, ahead of pending responses."""
+
+
+class Status(msgspec.Struct, frozen=True, array_like=True, tag="s", gc=False):
+    """Requests a Report. Any replica responds, not only the leader. With `scrub`, the replica also
+    starts checking its files for corruption."""
+
+    scrub: bool = False
+
+
+class ReadSnapshot(msgspec.Struct, frozen=True, array_like=True, tag="b", gc=False):
+    """Requests the next SnapshotPart. All parts belong to the state that the replica had applied
+    when it received the first request."""
+
+
+class UnknownRequest(msgspec.Struct, frozen=True, array_like=True, tag="?", gc=False):
+    """Takes the place of a request that the store's format does not include, and is rejected. The
+    first field of each future kind of request must be an `id`, to which that response refers."""
+
+    id: int
+
+
+class MemberAction(enum.StrEnum):
+    """What a Reconfigure request does with its node."""
+
+    ADD = "add"
+    REMOVE = "remove"
+    LEAD = "lead"
+
+
+class Reconfigure(msgspec.Struct, frozen=True, array_like=True, tag="m", gc=False):
+    """Changes the membership: `add` a node (with the addresses `peer` and `client`), `remove` it,
+    or make it `lead`. The response is Done or an ErrorResponse."""
+
+    action: MemberAction
+    node: str
+    peer: str = ""
+    client: str = ""
+
+
+class ForwardedIdentity(Redacted, msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """The credentials of a client on whose behalf a replica connects. `proof` is a MAC of both
+    credentials under the cluster's secret, which shows that the sender is a replica."""
+
+    token_hash: str
+    common_name: str
+    proof: bytes
+
+
+class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
+    """The first frame in each direction. Every version of Quorate can decode it.
+
+    Attributes:
+        version: The version of the protocol.
+        cluster: From a replica: the name of its cluster.
+        node: From a replica: its name.
+        now_ms: From a replica: the reading of its clock.
+        leads: From a replica: whether it is the leader.
+        leader: From a follower: the leader's client address.
+        relay: From a client that cannot reach the leader: asks the replica to relay the connection.
+            The replica confirms, and the client then starts a new handshake with the leader.
+        token: From a client: its authentication token.
+        tls_cas: The certificates of a replica's CAs. A replica with TLS sends nothing else to a
+            client that connects in plain text.
+        signed_config: From a PBFT replica: its configuration. `api.pbft.signed_config` explains
+            this field and the next three.
+        challenge: From a PBFT replica: random bytes that both proofs must sign.
+        token_hash: From a PBFT client, in a second Hello, instead of `token`.
+        proof: The signature of the PBFT replica or client.
+        forwarded_identity: From a replica that proxies for an etcd client: that client's identity.
+        forwarded_address: With that identity: the client's IP address, for the audit log.
+        revoked: From a replica: the client's certificate is revoked. Nothing else follows.
+        generation: From a replica: when its cluster was last restored from a backup; 0 if never.
+            From a folder's server: a number that changes if the folder is replaced.
+        release: From a folder's server: its version of Quorate. To that server: the version of a
+            process that wants to replace it.
+        problem: From a Paxos replica without a leader: what it is waiting for, for people.
+        members: From a Paxos replica: the client address of each member. Whenever the members
+            change, the replica sends another Hello.
+        members_version: A number that grows with each change of those members.
+    """
+
+    version: int = VERSION
+    cluster: str = ""
+    node: str = ""
+    now_ms: int = 0
+    leads: bool = False
+    leader: str = ""
+    relay: bool = False
+    token: str = ""
+    tls_cas: list[bytes] = []
+    signed_config: bytes = b""
+    challenge: bytes = b""
+    token_hash: str = ""
+    proof: bytes = b""
+    forwarded_identity: ForwardedIdentity | None = None
+    forwarded_address: str = ""
+    revoked: bool = False
+    generation: int = 0
+    release: tuple[int, ...] = ()
+    problem: str = ""
+    members: dict[str, str] = {}
+    members_version: int = 0
+
+
+class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
+    """The results of commands `first`, `first` + 1, …"""
+
+    session: int
+    first: int
+    results: list[Result]
+
+
+class ReleaseOrdered(msgspec.Struct, frozen=True, array_like=True, tag="O", gc=False):
+    """Reports that every later request will see the effect of the `count` Release commands from
+    number `first`, unless the store crashes. Written follows once they are durable; until then, the
+    client resends them like any other commands."""
+
+    session: int
+    first: int
+    count: int
+
+
+class ReadResponse(msgspec.Struct, frozen=True, array_like=True, tag="A", gc=False):
+    """Results of reads `first`, `first` + 1, … of a Query, at `revision` of a store. A read that
+    failed has a Code as its result."""
+
+    id: int
+    first: int
+    revision: int
+    results: list[Any]
+    store_id: int = 0
+
+
+class RequestKind(enum.IntEnum):
+    """The kind of request that an ErrorResponse refers to."""
+
+    FRAME = 1
+    """A frame that could not be read, is of another version or an unknown kind, or has no id."""
+    WRITE = 2
+    QUERY = 3
+    WATCH = 4
+    RECONFIGURE = 5
+
+
+class ErrorResponse(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=False):
+    """Reports that a request was rejected and had no effect.
+
+    The exception is OUTCOME_UNKNOWN: such a write may still take effect, and must be retried with
+    the same command numbers.
+
+    Attributes:
+        kind: The kind of the request.
+        id: The `id` of a Query or Watch, or the `first` of a Write.
+        code: Why the request was rejected.
+        message: A human-readable explanation. Programs must not depend on its wording.
+        leader: The address to try instead, if known.
+        count: The number of commands in a Write.
+    """
+
+    kind: RequestKind
+    id: int
+    code: Code
+    message: str = ""
+    leader: str = ""
+    count: int = 0
+
+    @staticmethod
+    def of(request: Request, error: ServiceError, leader: str = "") -> ErrorResponse:
+        """Return the response that rejects `request` with `error`."""
+        code = error.code
+        message = str(error)
+        match request:
+            case Write():
+                count = len(request.commands)
+                return ErrorResponse(RequestKind.WRITE, request.first, code, message, leader, count)
+            case Query():
+                return ErrorResponse(RequestKind.QUERY, request.id, code, message, leader)
+            case Watch() | Unwatch() | Pace():
+                return ErrorResponse(RequestKind.WATCH, request.id, code, message, leader)
+            case Reconfigure():
+                return ErrorResponse(RequestKind.RECONFIGURE, 0, code, message, leader)
+            case Status() | ReadSnapshot():
+                return ErrorResponse(RequestKind.FRAME, 0, code, message, leader)
+            case UnknownRequest():
+                return ErrorResponse(RequestKind.FRAME, request.id, code, message, leader)
+
+    @staticmethod
+    def of_frame(error: ServiceError) -> ErrorResponse:
+        """Return the response to a frame that is not a valid request."""
+        return ErrorResponse(RequestKind.FRAME, 0, error.code, str(error))
+
+    def error(self) -> ServiceError:
+        """Return the exception to raise to the caller."""
+        return error_for(self.code, self.message)
+
+
+WatchEvent = tuple[bytes, Any, int, Any]
+"""A key, its new item or None, the revision of the change, and the replaced item or None."""
+
+
+class Changes(msgspec.Struct, frozen=True, array_like=True, tag="V", gc=False):
+    """A page of the events of a watch, in order.
+
+    Attributes:
+        id: The `id` of the Watch.
+        revision: All changes up to this revision have now been sent. Any later events in this page
+            are a fragment of one revision, which continues in the next page.
+        is_snapshot: The events are the items at `revision`; with `more`, a part of them.
+        events: The events.
+        more: The watch lags: further pages are to come, and Progress does not apply to it.
+        store_id: The store. A later cluster may have the same name and addresses, but not this id.
+    """
+
+    id: int
+    revision: int
+    is_snapshot: bool
+    events: list[WatchEvent]
+    more: bool = False
+    store_id: int = 0
+
+
+class Progress(msgspec.Struct, frozen=True, array_like=True, tag="G", gc=False):
+    """Reports that the watches of this connection have been sent all changes up to `revision`. It
+    does not apply to a watch whose latest page had `more` set."""
+
+    revision: int
+    store_id: int
+
+
+class SnapshotPart(msgspec.Struct, frozen=True, array_like=True, tag="B", gc=False):
+    """A record of a snapshot of the store, which has `keys` keys at `revision`. An empty `body`
+    ends the snapshot. `keys_sent` counts the keys in this part and all earlier ones."""
+
+    body: bytes
+    revision: int
+    keys: int
+    keys_sent: int = 0
+
+
+class Pong(msgspec.Struct, frozen=True, array_like=True, tag="P", gc=False):
+    """The response to Ping, with the reading of the replica's clock."""
+
+    now_ms: int = 0
+
+
+class Done(msgspec.Struct, frozen=True, array_like=True, tag="M", gc=False):
+    """The response to Reconfigure: the change was decided."""
+
+
+class ReplicaRole(enum.StrEnum):
+    """The role of a replica in its protocol. The last three are those of PBFT."""
+
+    JOINING = "joining"
+    FOLLOWER = "follower"
+    CANDIDATE = "candidate"
+    LEADER = "leader"
+    PRIMARY = "primary"
+    BACKUP = "backup"
+    CHANGING_VIEW = "changes view"
+
+
+class MemberRole(enum.StrEnum):
+    """Whether a member takes part in decisions."""
+
+    VOTER = "voter"
+    LEARNER = "learner"
+    """The member is catching up, and does not vote yet."""
+    EXPECTED = "expected"
+    """The member was added, but has not connected yet."""
+
+
+class ScrubStatus(msgspec.Struct, frozen=True, gc=False):
+    """The results of a replica's checks of its files for corruption.
+
+    Attributes:
+        running: Whether a check is in progress.
+        damaged: The files that are damaged, and have not been rewritten yet.
+        repaired: The files that were found damaged in the last hour, and have been replaced.
+    """
+
+    running: bool = False
+    damaged: list[str] = []
+    repaired: list[str] = []
+
+
+class EventKind(enum.StrEnum):
+    """The category of an OperatorEvent."""
+
+    ELECTION = "election"
+    QUORUM = "quorum"
+    """The reason why a replica has had no leader for some time."""
+    MEMBERS = "members"
+    SNAPSHOT = "snapshot"
+    DISK = "disk"
+    """A slow disk, or a snapshot that could not be written."""
+    LOGIN = "login"
+    """A failed login."""
+    CLIENT = "client"
+    """A client that was disconnected: it broke the protocol, or a limit was reached."""
+
+
+class OperatorEvent(msgspec.Struct, frozen=True, gc=False):
+    """A line of a replica's log.
+
+    Attributes:
+        time: When the event happened, as a Unix timestamp on the replica's clock.
+        kind: The category of the event.
+        text: A human-readable description.
+    """
+
+    time: float
+    kind: EventKind
+    text: str
+
+
+class Latency(msgspec.Struct, frozen=True, gc=False):
+    """Durations since a replica started. The differences between two reports give a recent mean.
+
+    Attributes:
+        count: How many were measured.
+        sum_s: Their sum, in seconds.
+    """
+
+    count: int = 0
+    sum_s: float = 0.0
+
+
+class SnapshotTransfer(msgspec.Struct, frozen=True, gc=False):
+    """How much of a snapshot a replica has copied from the replica `source`, to catch up."""
+
+    source: str
+    copied_bytes: int
+    total_bytes: int
+
+
+class CredentialStatus(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """The credentials that a replica has loaded. Certificates are named by their key IDs.
+
+    Attributes:
+        secrets: A hash of the secret that it uses, and of each other one that it accepts.
+        revoked: The certificates that it rejects, sorted.
+        certificate: Its own certificate; "" without TLS.
+        issuer: The CA that has signed that; "" if it is an intermediate one that is not listed.
+        authorities: The CAs that it trusts, sorted.
+        generation: The generation of the cluster in its settings; 0 until the first restore.
+    """
+
+    secrets: list[str] = []
+    revoked: list[str] = []
+    certificate: str = ""
+    issuer: str = ""
+    authorities: list[str] = []
+    generation: int = 0
+
+
+class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
+    """The status of one replica, in response to Status.
+
+    Attributes:
+        node: The name of the replica.
+        cluster: The name of the cluster.
+        role: The replica's role in the protocol.
+        leader: The name of the leader, or "" if no leader is known.
+        ballot: The ballot (Paxos) or view (PBFT), formatted for display.
+        decided: The last log slot that the replica knows to be decided.
+        applied: The last slot that the store has applied.
+        revision: The revision of the store.
+        keys: The number of keys in the store.
+        snapshot: The slot of the latest snapshot.
+        endpoints: The client address of each member.
+        sent: The number of protocol messages sent since startup, by type.
+        members: The role of each member.
+        warning: An urgent warning for operators, if any.
+        peers: The peer address of each member.
+        version: The replica's version of Quorate.
+        clock: The replica's time of day, as a Unix timestamp.
+        max_skew: The seconds by which the clocks of replicas may differ; 0 unless leases need that.
+        disk_free: Free bytes in the data directory, or 0 if large writes are being rejected for
+            lack of space.
+        clients: The number of connected clients.
+        clients_max: The maximum number of connected clients.
+        linked: The members to which the replica is connected.
+        digest: A checksum of the keys, values and users at the slot `applied`.
+        scrub: The results of the checks for corrupted files.
+        certificate_expires: When the certificate or one of its CAs expires, as a Unix timestamp;
+            0 without TLS.
+        writes: The number of commands accepted from clients since startup.
+        reads: The number of reads accepted since startup, except for those of dashboards.
+        write_latency: The times from proposing writes until they were applied.
+        read_latency: The times to confirm leadership for reads.
+        events: Recent events, oldest first. Only administrators see failed logins.
+        catching_up: The progress of the snapshot that the replica is downloading, if any.
+        checkpoints: With PBFT, the digests of the replica's own checkpoints and of those that other
+            replicas have announced, by replica and sequence number.
+        epoch: With PBFT, the epoch of the replica's signed config.
+        credentials: The secrets and certificates that it has loaded. Only administrators see them.
+        used_bytes: The memory that counts towards the store's quota.
+        quota_bytes: That quota, as it is enforced.
+        configured_quota_bytes: The quota as it was set. It is larger if it does not fit.
+        memory_bytes: The memory that the replica may use.
+        capacity_bytes: The largest quota that fits into that memory.
+        users_at_quota: The users whose puts are rejected. Only administrators see their names,
+            and others see "" for each.
+        format: The format of the store.
+        newest_format: The newest format that the replica can apply.
+        users_near_quota: The users whose quotas are nearly full, named as in `users_at_quota`.
+    """
+
+    node: str
+    cluster: str
+    role: ReplicaRole
+    leader: str
+    ballot: str
+    decided: int
+    applied: int
+    revision: int
+    keys: int
+    snapshot: int
+    endpoints: dict[str, str]
+    sent: dict[str, int] = {}
+    members: dict[str, MemberRole] = {}
+    warning: str = ""
+    peers: dict[str, str] = {}
+    version: str = ""
+    clock: float = 0.0
+    max_skew: float = 0.0
+    disk_free: int = 0
+    clients: int = 0
+    clients_max: int = 0
+    linked: list[str] = []
+    digest: int = 0
+    scrub: ScrubStatus = ScrubStatus()
+    certificate_expires: float = 0.0
+    writes: int = 0
+    reads: int = 0
+    write_latency: Latency = Latency()
+    read_latency: Latency = Latency()
+    events: list[OperatorEvent] = []
+    catching_up: SnapshotTransfer | None = None
+    checkpoints: dict[str, dict[int, str]] = {}
+    epoch: int = 0
+    credentials: CredentialStatus | None = None
+    used_bytes: int = 0
+    quota_bytes: int = 0
+    configured_quota_bytes: int = 0
+    memory_bytes: int = 0
+    capacity_bytes: int = 0
+    users_at_quota: list[str] = []
+    format: int = 0
+    newest_format: int = 0
+    users_near_quota: list[str] = []
+
+    @property
+    def leads(self) -> bool:
+        """Whether this replica leads, under any protocol's name for it."""
+        return self.role in (ReplicaRole.LEADER, ReplicaRole.PRIMARY)
+
+
+Request = (
+    Write | Query | Watch | QueueWatch | Unwatch | Pace | Status | Reconfigure | ReadSnapshot
+    | UnknownRequest
+)  # fmt: skip
+"""What a client may ask of the service, over any wire protocol."""
+FromClient = Hello | Ping | Request
+FromServer = (
+    Hello
+    | Written
+    | ReleaseOrdered
+    | ReadResponse
+    | Changes
+    | Progress
+    | ErrorResponse
+    | Pong
+    | Done
+    | Report
+    | SnapshotPart
+)
+
+_encoder = msgspec.msgpack.Encoder()
+encode_body = _encoder.encode
+
+
+def encode(message: Any) -> bytes:
+    """Encode a message as a frame, with its length prefix."""
+    body = _encoder.encode(message)
+    return len(body).to_bytes(LENGTH_BYTES, "big") + body
+
+
+def frame_too_long(length: int, bytes_max: int) -> BadMessage:
+    """Return the error for a frame that exceeds a limit."""
+    return BadMessage(f"frame must be at most {bytes_max} bytes, got {length}")
+
+
+class FrameReader:
+    """Splits a byte stream into frame bodies. Raises BadMessage if a frame is too long."""
+
+    def __init__(self, bytes_max: int = FRAME_BYTES_MAX) -> None:
+        self._bytes_max = bytes_max
+        self._rest = bytearray()
+        self._needed = 0
+
+    @property
+    def buffered_bytes(self) -> int:
+        """The number of bytes that have been received but not yet returned."""
+        return len(self._rest)
+
+    def clear(self) -> None:
+        """Discard the buffered bytes."""
+        self._rest = bytearray()
+
+    def feed(self, data: bytes) -> list[bytes]:
+        """Return the bodies that are complete once `data` has arrived."""
+        if self._rest:
+            self._rest += data
+            if len(self._rest) < self._needed:
+                return []
+            data = bytes(self._rest)
+            self._rest = bytearray()
+        end = len(data)
+        # The usual case is exactly one frame. The limit applies here too: otherwise a frame that
+        # is too long would be accepted whenever it arrives in one piece.
+        if end - LENGTH_BYTES == int.from_bytes(data[:LENGTH_BYTES]) <= self._bytes_max:
+            return [data[LENGTH_BYTES:]]
+        bodies = []
+        at = 0
+        while (body := at + LENGTH_BYTES) <= end:
+            length = int.from_bytes(data[at:body], "big")
+            if length > self._bytes_max:
+                raise frame_too_long(length, self._bytes_max)
+            if body + length > end:
+                self._needed = LENGTH_BYTES + length
+                break
+            at = body + length
+            bodies.append(data[body:at])
+        else:
+            self._needed = LENGTH_BYTES
+        if at < end:
+            self._rest = bytearray(data[at:])
+        return bodies

@@ -1,0 +1,236 @@
+"""Parses what a user writes to name a folder or a Quorate cluster.
+
+That may be a folder, addresses, a connection string, or a file that contains one. `locate` tells
+them apart by syntax alone. `resolve` also reads the files, and returns a `ConnectionString`. Code
+that accepts any kind of store, such as etcd, calls `transports.kinds.find_target` instead.
+"""
+
+from __future__ import annotations
+
+import functools
+import logging
+import os
+import re
+from collections.abc import Callable, Iterable, Sequence
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from quorate._util.files import explain_os_errors, read_file
+from quorate.errors import InvalidType, UsageError
+from quorate.store.config.addresses import is_path, redact
+from quorate.store.config.connection_string import EMBEDDED_SCHEME, SCHEME, ConnectionString
+from quorate.store.config.files import (
+    CLUSTER_FILE,
+    CONNECTION_FILE,
+    DEFAULT_FOLDER,
+    Members,
+    load_members,
+)
+from quorate.store.config.token_format import TOKEN_PREFIX
+
+log = logging.getLogger("quorate")
+
+CONTAINER_FILES = ("/.dockerenv", "/run/.containerenv")
+CONTAINER_VARIABLES = (
+    "KUBERNETES_SERVICE_HOST",
+    "ECS_CONTAINER_METADATA_URI_V4",
+    "K_SERVICE",
+    "DYNO",
+)
+"""Variables that are set by Kubernetes, Amazon ECS, Cloud Run and Heroku."""
+STRAY_CHARACTERS = " \t\r\n,;'\""
+"""Characters that environment files and some shells leave around an argument."""
+CONNECTION_STRING = re.compile(rf"{SCHEME}|quorate\+|{TOKEN_PREFIX}|[^/\\]*\?|.*\?ca=")
+"""Text that is meant as a connection string, and must never be mistaken for a new folder."""
+MISTYPED_POSTGRES = re.compile(
+    r"postgres(ql)?//|[\w.-]+:[^/]*@[^/]+/|(\w+=\S*\s+)*(host|hostaddr|dbname|password)="
+)
+"""A URL without its colon or its scheme, or libpq's keywords. With a slash, each would name a new
+folder."""
+
+
+class StoreUrl:
+    """The base of the parsed URLs of stores that Quorate's replicas do not serve, such as etcd."""
+
+    __slots__ = ()
+
+
+UrlSource = Callable[[], str]
+"""Returns the URL of a PostgreSQL database that is valid now."""
+NativeWhere = str | os.PathLike[str] | Sequence[str] | ConnectionString | None
+"""How a caller names a folder or a Quorate cluster; see `locate`."""
+Where = NativeWhere | StoreUrl | UrlSource
+"""How a caller names a store of any kind."""
+Location = str | list[str] | ConnectionString
+"""A `NativeWhere` that no longer depends on the environment. A string is an absolute path."""
+
+_default_folder = DEFAULT_FOLDER
+
+
+def split_endpoints(text: str) -> list[str]:
+    """Split a list of addresses that are separated by commas, spaces or quotes."""
+    return re.split(r"""[\s,;'"]+""", text.strip(STRAY_CHARACTERS))
+
+
+def set_project_directory(directory: str | os.PathLike[str]) -> None:
+    """Keep the default folder in this directory, whatever the working directory is."""
+    global _default_folder
+    _default_folder = os.path.abspath(os.path.join(directory, DEFAULT_FOLDER))
+
+
+def default_location() -> str:
+    """Return $QUORATE, or the default folder if it is unset. Raises UsageError if it is empty."""
+    where = os.environ.get("QUORATE", _default_folder)
+    # An empty value is usually a deployment mistake, such as a missing secret. If we fell back to
+    # the default folder, each host would use a private store, and all of them would acquire the
+    # same lock at once.
+    if not where.strip(STRAY_CHARACTERS):
+        raise UsageError(
+            "QUORATE is set but empty; set it to the addresses of the replicas or to a folder, "
+            f"or unset it to use the folder {_default_folder}"
+        )
+    return where
+
+
+def warn_about_default_folder() -> None:
+    """Log a warning, once per process, if $QUORATE is unset inside a container."""
+    if "QUORATE" not in os.environ:
+        _warn_in_container()
+
+
+@functools.cache
+def _warn_in_container() -> None:
+    if _in_container():
+        log.warning(
+            "QUORATE is not set, so this container uses its own store in %s, and its locks and "
+            "jobs do not exclude other containers. Set QUORATE to the store that they share, or "
+            "to that path if this is intended",
+            os.path.abspath(_default_folder),
+        )
+
+
+def log_new_store(folder: str) -> None:
+    """Log that a store was created in a folder: as a warning, if $QUORATE names it relatively."""
+    # With QUORATE=.quorate, worker A starts in /srv/shop and worker B in /srv/shop/orders. B finds
+    # no store there and creates one, and both workers run the same singleton.
+    where = os.path.expanduser(os.environ.get("QUORATE", "").strip(STRAY_CHARACTERS))
+    if is_path(where) and not os.path.isabs(where) and os.path.abspath(where) == folder:
+        log.warning(
+            "created a new, empty store in %s, because QUORATE is the relative path %s. Programs "
+            "that start in another directory do not share its locks and jobs. Set QUORATE to the "
+            "full path of the store that they should share",
+            folder,
+            where,
+        )
+    else:
+        log.info("created a new, empty store in %s, for this machine only", folder)
+
+
+def _in_container() -> bool:
+    if (manager := os.environ.get("container")) is not None:  # noqa: SIM112 (systemd's convention)
+        return bool(manager)
+    has_variable = any(name in os.environ for name in CONTAINER_VARIABLES)
+    return has_variable or any(map(os.path.exists, CONTAINER_FILES))
+
+
+def locate(where: NativeWhere) -> Location:
+    """Return a list of endpoints, a connection string, or an absolute path.
+
+    The path is that of a folder, a `cluster.toml`, or a file that contains a connection string.
+    None means `default_location()`.
+    """
+    if isinstance(where, ConnectionString):
+        return where
+    if where is None:
+        where = default_location()
+    if isinstance(where, os.PathLike):
+        where = os.path.join(".", os.path.expanduser(where))
+    if not isinstance(where, str):
+        endpoints = list(where) if isinstance(where, Iterable) else [where]
+        if any(not isinstance(endpoint, str) for endpoint in endpoints):
+            shown = redact(repr(where))
+            raise InvalidType(
+                f"endpoints must be a folder or addresses such as host1:7001, got {shown}"
+            )
+        return endpoints
+    where = where.strip(STRAY_CHARACTERS)
+    if MISTYPED_POSTGRES.match(where):
+        raise UsageError(
+            "a store in PostgreSQL must be given as a URL, such as "
+            "postgresql://USER:PASSWORD@HOST/DATABASE; for a folder, begin its path with ./"
+        )
+    if CONNECTION_STRING.match(where):
+        return ConnectionString.parse(where)
+    if is_path(where):  # the shell does not expand ~ after --endpoints= or in an environment file
+        return os.path.abspath(os.path.expanduser(where))
+    return split_endpoints(where)
+
+
+def resolve(where: NativeWhere) -> ConnectionString:
+    """Return the endpoints, name and credentials of a cluster. A folder's endpoint is its path.
+
+    Raises:
+        UsageError: If a file cannot be read, or an address is invalid.
+    """
+    location = locate(where)
+    if isinstance(location, list):
+        return _from_endpoints(location)
+    if isinstance(location, str):
+        return read_connection_string(location) or _from_path(location)
+    return location
+
+
+def find_members(location: Location) -> Members | None:
+    """Load the TOML file that `location` names, or its folder's `cluster.toml`, if there is one."""
+    if not isinstance(location, str):
+        return None
+    file = location if location.endswith(".toml") else os.path.join(location, CLUSTER_FILE)
+    if file != location and not os.path.exists(file):  # or this user has no access to it
+        return None
+    return load_members(Path(file))
+
+
+def read_connection_string(path: str) -> ConnectionString | None:
+    """Return the connection string in a file; None for a folder, a TOML file or a missing file."""
+    text = read_location_file(path)
+    if text is None:
+        return None
+    if not text.startswith((SCHEME, EMBEDDED_SCHEME)):
+        raise UsageError(f"{path} must be a folder or a file that contains a connection string")
+    return ConnectionString.parse(text)
+
+
+def _from_endpoints(texts: list[str]) -> ConnectionString:
+    """Resolve addresses, any of which may name the cluster, as in orders@host1:7001."""
+    endpoints = []
+    cluster = ""
+    for text in filter(str.strip, texts):
+        name, _, endpoint = ("", "", text) if is_path(text) else text.rpartition("@")
+        endpoints.append(endpoint)
+        cluster = cluster or name
+    return ConnectionString(tuple(endpoints), cluster)
+
+
+def _from_path(path: str) -> ConnectionString:
+    """Resolve a folder or a TOML file.
+
+    The folder of a secured cluster has root's credentials in its file `connection`. Reading them
+    lets that folder name the cluster, as in `quorate status --endpoints ./cluster`.
+    """
+    members = find_members(path)
+    found = ConnectionString((path,)) if members is None else ConnectionString.of(members)
+    root = read_connection_string(os.path.join(path, CONNECTION_FILE))
+    if root is None and found.credentials.operator:
+        beside = read_connection_string(os.path.join(os.path.dirname(path), CONNECTION_FILE))
+        if beside is not None and beside.credentials.operator == found.credentials.operator:
+            root = beside
+    return found if root is None else replace(found, credentials=root.credentials)
+
+
+def read_location_file(path: str) -> str | None:
+    """Return the text of a file that is not TOML; None for any other path. Raises UsageError."""
+    if path.endswith(".toml") or not os.path.isfile(path):
+        return None
+    with explain_os_errors(f"cannot read {path}"):
+        return read_file(Path(path)).decode("utf-8-sig", "replace").strip()

@@ -1,0 +1,61 @@
+"""Snapshots of the store that clients read part by part, to make backups."""
+
+from __future__ import annotations
+
+from collections.abc import Generator
+
+from quorate.store.api.errors import Overloaded
+from quorate.store.api.messages import SnapshotPart
+from quorate.store.replication.requester import Requester
+from quorate.store.state.state_machine import StateMachine, encode
+
+
+def snapshot_parts(machine: StateMachine) -> Generator[SnapshotPart, None, None]:
+    """Yield a snapshot in parts, followed by an empty part.
+
+    The snapshot is taken when the first part is requested, and the store may keep changing
+    afterwards.
+    """
+    revision = machine.revision
+    keys = len(machine.keyspace)
+    with machine.snapshot() as (header, chunks):
+        yield SnapshotPart(encode(header), revision, keys)
+        keys_sent = 0
+        for chunk in chunks:
+            keys_sent += len(chunk.items)
+            yield SnapshotPart(encode(chunk), revision, keys, keys_sent)
+    yield SnapshotPart(b"", revision, keys, keys)
+
+
+class BackupStreams:
+    """The snapshot that each client is reading. Clients request each part separately, so they set
+    the pace, and other requests are served in between."""
+
+    def __init__(self, machine: StateMachine) -> None:
+        self._machine = machine
+        self._streams: dict[Requester, Generator[SnapshotPart, None, None]] = {}
+
+    def send_next(self, requester: Requester) -> bool:
+        """Send a client the next part of its snapshot, or the first part of a new one.
+
+        Returns:
+            Whether a new snapshot has begun.
+
+        Raises:
+            Overloaded: If the client requests a part without reading the earlier ones.
+        """
+        if requester.congested:
+            raise Overloaded("cannot send more of the snapshot until earlier parts are read")
+        is_new = requester not in self._streams
+        if is_new:
+            self._streams[requester] = snapshot_parts(self._machine)
+        part = next(self._streams[requester])
+        if not part.body:
+            self.forget(requester)
+        requester.send(part)
+        return is_new
+
+    def forget(self, requester: Requester) -> None:
+        """Close a client's snapshot, so that the store stops keeping old items for that client."""
+        if (stream := self._streams.pop(requester, None)) is not None:
+            stream.close()

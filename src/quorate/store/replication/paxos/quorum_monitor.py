@@ -1,0 +1,156 @@
+"""Finds out why a replica has no leader, for its log and for the errors of its clients."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Collection, Mapping
+
+from quorate.kernel import NodeId
+from quorate.protocols.paxos.reconfigurable_paxos import Replica
+from quorate.runtime import Node
+from quorate.store.api.messages import EventKind
+from quorate.store.api.store_format import FORMAT
+from quorate.store.replication.operator_events import OperatorEvents
+from quorate.store.replication.paxos.member_probe import DiskState, HealthPing, HealthPong
+
+SURVEY = 0
+"""The number of the monitor's pings. Even a replica that cannot vote responds to them."""
+INTERVAL_S = 0.5
+SILENT_ROUNDS = 2
+"""After how many intervals without a response a connected replica counts as not responding."""
+LOG_ROUNDS = 4
+"""After how many intervals without a leader the reason is logged. An election ends sooner."""
+DISKS = {
+    DiskState.EMPTY: "an empty disk",
+    DiskState.OUTDATED: "a new or outdated disk",
+    DiskState.COPIED: "a copy of its disk",
+}
+
+
+class QuorumMonitor:
+    """Pings the other replicas while there is no leader. It is idle while there is one.
+
+    Args:
+        node: This replica's node.
+        events: Receives each new reason for a lasting wait.
+        has_leader: Returns whether this replica serves clients, or follows a leader.
+        endpoints: Returns the client address of each member.
+    """
+
+    def __init__(
+        self,
+        node: Node,
+        events: OperatorEvents,
+        has_leader: Callable[[], bool],
+        endpoints: Callable[[], Mapping[NodeId, str]],
+    ) -> None:
+        self._node = node
+        self._events = events
+        self._has_leader = has_leader
+        self._endpoints = endpoints
+        self._timer: asyncio.TimerHandle | None = None
+        self._is_stopped = False
+        self._round = 0  # of pings, since the leader was lost
+        self._responses: dict[NodeId, tuple[int, DiskState]] = {}  # with the round of each
+        self._logged = ""
+
+    @property
+    def _replica(self) -> Replica:
+        return self._node.actor  # type: ignore[return-value]
+
+    def start(self) -> None:
+        """Ping the other replicas until there is a leader, unless that has already begun."""
+        if self._timer is None and not (self._is_stopped or self._has_leader()):
+            self._timer = asyncio.get_running_loop().call_later(INTERVAL_S, self._ping)
+
+    def stop(self) -> None:
+        """Stop permanently."""
+        self._is_stopped = True
+        if self._timer is not None:
+            self._timer.cancel()
+
+    def _ping(self) -> None:
+        self._timer = None
+        if self._has_leader():
+            self._round = 0
+            self._responses.clear()
+            self._logged = ""
+            return
+
+        self._round += 1
+        for peer in sorted(self._node.transport.linked & self._endpoints().keys()):
+            self._node.tell(peer, HealthPing(SURVEY))
+        if self._round >= LOG_ROUNDS and (problem := self.problem()) != self._logged:
+            self._logged = problem
+            self._events.warn(EventKind.QUORUM, problem)
+        self.start()
+
+    def on_message(self, peer: NodeId, message: HealthPing | HealthPong) -> None:
+        """Handle a message from the monitor of another replica."""
+        if isinstance(message, HealthPing):
+            self._node.tell(peer, HealthPong(SURVEY, FORMAT, _disk_state(self._replica)))
+        elif self._round:
+            self._responses[peer] = self._round, message.disk
+
+    def problem(self) -> str:
+        """Return what this replica is waiting for, or "" if it has a leader."""
+        if self._has_leader():
+            return ""
+        self.start()
+
+        replica = self._replica
+        endpoints = self._endpoints()
+        disks = {replica.me: _disk_state(replica)}
+        presumed = DiskState.ADMITTED if replica.members.version else DiskState.EMPTY
+        for peer in self._node.transport.linked & endpoints.keys():
+            responded_in, disk = self._responses.get(peer, (0, presumed))
+            if self._round - responded_in <= SILENT_ROUNDS:
+                disks[peer] = disk
+        return _explain(replica, endpoints, disks)
+
+
+def _disk_state(replica: Replica) -> DiskState:
+    if not replica.members.version:
+        return DiskState.EMPTY
+    member = replica.members.get(replica.me)
+    if member is None or not member.votes or member.disk != replica.disk:
+        return DiskState.OUTDATED
+    return DiskState.COPIED if replica.copied and not replica.ready else DiskState.ADMITTED
+
+
+def _explain(
+    replica: Replica, endpoints: Mapping[NodeId, str], disks: Mapping[NodeId, DiskState]
+) -> str:
+    """Say why there is no leader. `disks` has the replicas that respond, including this one."""
+    me = replica.me
+    if me not in endpoints:
+        return f"{me} is not a member of the cluster, and knows no leader"
+
+    silent = [f"{name} ({at})" for name, at in sorted(endpoints.items()) if name not in disks]
+    causes = [f"{me} gets no response from {' or '.join(silent)}"] if silent else []
+    if set(disks.values()) == {DiskState.EMPTY}:
+        return _explain_empty_disks(replica, len(endpoints), causes)
+
+    causes += [
+        f"{name} has {DISKS[disk]}, and does not vote until it has caught up"
+        for name, disk in sorted(disks.items())
+        if disk is not DiskState.ADMITTED
+    ]
+    voters: Collection[NodeId] = replica.members.voters or endpoints
+    needed = len(voters) // 2 + 1
+    if sum(disks.get(name) is DiskState.ADMITTED for name in voters) >= needed:
+        return "; ".join((f"{me} is waiting for the election of a leader", *causes))
+    return f"no majority ({needed} of {len(voters)} replicas must vote): {'; '.join(causes)}"
+
+
+def _explain_empty_disks(replica: Replica, count: int, causes: list[str]) -> str:
+    """Explain the wait of a replica that cannot tell a first start from the loss of its disk."""
+    if not replica.may_bootstrap:
+        forbidden = f"{replica.me} has no data, and its settings forbid creating an empty store"
+        return "; ".join((forbidden, *causes))
+    if not causes:
+        return f"{replica.me} has no data, and is waiting for the store to be created"
+    return (
+        f"the first start of a cluster needs all {count} replicas, but {causes[0]}. If the cluster "
+        f"has run before, {replica.me} has an empty disk, and needs a majority to catch up"
+    )

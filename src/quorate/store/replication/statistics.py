@@ -1,0 +1,38 @@
+"""The counters of one replica. They are plain numbers, which cost a request next to nothing."""
+
+from __future__ import annotations
+
+from quorate._util.histogram import Histogram
+from quorate.store.api.messages import MONITORING_ID_MIN, Query
+
+
+class Statistics:
+    """What a replica has done since it started.
+
+    Attributes:
+        writes: The number of commands accepted from clients, including lease renewals.
+        reads: The number of reads accepted from clients.
+        monitoring_reads: How many of those reads came from dashboards.
+        failed_writes: The number of accepted write batches that were aborted because the replica
+            lost leadership or stalled.
+        leader_changes: How often the replica has learned of a new leader.
+        write_latency: For each batch of writes, the time from its proposal until it was applied.
+        read_latency: For each client in a round of reads, the time to confirm the leadership.
+        fsyncs: The durations of the syncs of the log.
+    """
+
+    def __init__(self) -> None:
+        self.writes = 0
+        self.reads = 0
+        self.monitoring_reads = 0
+        self.failed_writes = 0
+        self.leader_changes = 0
+        self.write_latency = Histogram()
+        self.read_latency = Histogram()
+        self.fsyncs = Histogram()
+
+    def count_reads(self, query: Query) -> None:
+        """Count the reads of a query that the replica has accepted."""
+        self.reads += len(query.reads)
+        if query.id >= MONITORING_ID_MIN:
+            self.monitoring_reads += len(query.reads)

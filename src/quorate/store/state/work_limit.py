@@ -1,0 +1,38 @@
+"""Limits the work for one log entry, because a replica cannot respond while it applies the entry.
+
+Work is counted, not timed. With a time limit, a fast replica would execute a command that a slow
+one rejects, and their states would diverge. One unit is the work of changing one key, which takes a
+few microseconds.
+"""
+
+from __future__ import annotations
+
+from quorate.store.api.messages import KEYS_MAX
+
+ENTRY_WORK = KEYS_MAX
+CHANGES_PER_UNIT = 16
+"""How many changes of the history can be scanned in one unit of work."""
+BYTES_PER_UNIT = 16 << 10
+"""How many bytes of values can be compared in one unit of work."""
+RESULT_BYTES_PER_UNIT = 100
+"""How many bytes of items in a result count as one unit. Counting these bytes as work also keeps
+the results of a batch small enough for one network frame."""
+
+
+class WorkLimit:
+    """Counts how much more work may be done for one log entry.
+
+    A command that starts before the limit is reached runs to completion.
+    """
+
+    def __init__(self) -> None:
+        self._left = ENTRY_WORK
+
+    @property
+    def is_spent(self) -> bool:
+        """Whether further work must wait for another entry."""
+        return self._left <= 0
+
+    def charge(self, work: int) -> None:
+        """Count work that was done."""
+        self._left -= work

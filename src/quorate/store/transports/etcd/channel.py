@@ -1,0 +1,463 @@
+"""Makes calls to an etcd cluster, through any member that responds.
+
+Every member forwards requests to the leader, so the client stays with one member until that member
+fails, loses its leader, or stops responding. A call that could take effect twice is never resent
+unless the first attempt is known to have had no effect.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import math
+import random
+from collections.abc import Awaitable, Callable
+from functools import partial
+from itertools import cycle
+from typing import Any
+
+from quorate._util.backoff import Backoff
+from quorate.store.api.errors import (
+    ACCESS_ERRORS,
+    OutcomeUnknown,
+    PermissionDenied,
+    RequestFailed,
+    ServiceError,
+    TlsError,
+    Unavailable,
+    unresolvable,
+)
+from quorate.store.etcd import schema
+from quorate.store.etcd.errors import PREFIX, EtcdError
+from quorate.store.etcd.grpc import GrpcError
+from quorate.store.etcd.schema import Method
+from quorate.store.transports.etcd import errors
+from quorate.store.transports.etcd.member_connection import (
+    GrpcConnection,
+    NotSent,
+    ResponseStream,
+)
+from quorate.store.transports.etcd.url import EtcdUrl
+from quorate.store.transports.native.connection import CONNECT_ERRORS
+from quorate.store.transports.native.dispatcher import (
+    PING_S,
+    SILENCE_S,
+    WATCH_ONLY_FACTOR,
+    timeout_message,
+)
+
+ATTEMPT_S = 1.0
+"""The timeout of the first attempt to connect, or to make an idempotent call. A timeout is needed
+because a member does not report that a request was lost with the leader. It doubles with each
+retry, in case the cluster is merely slow."""
+ATTEMPT_MAX_S = 30.0
+SLOWNESS_MEMORY_S = 30.0
+"""For how long a slow attempt lengthens the first attempts of later calls."""
+BACKOFF_FIRST_S = 0.02
+BACKOFF_MAX_S = 0.25
+FRESH_S = 1.0
+"""A member that has been silent for this long must respond to a probe before it is sent a write.
+A write to a dead member would have an unknown outcome, whereas a probe can be retried."""
+
+_PROBE = schema.RangeRequest(key=b"health", count_only=True)
+"""A read that needs a quorum. An HTTP/2 ping does not, and etcd disconnects frequent pingers."""
+_READS = Method.RANGE, Method.LEASE_TIME_TO_LIVE, Method.STATUS, Method.USER_GET, Method.ROLE_GET
+
+Exchange = Callable[[Method, Any], Awaitable[Any]]
+"""Makes one idempotent call on a particular connection."""
+
+
+class Login:
+    """A user's auth token, which is replaced when etcd no longer accepts it."""
+
+    def __init__(self, url: EtcdUrl) -> None:
+        self.token = ""
+        self._url = url
+        self._lock = asyncio.Lock()
+
+    @property
+    def has_password(self) -> bool:
+        """Whether the URL has a password with which to request a token."""
+        return bool(self._url.password)
+
+    async def renew(self, connection: GrpcConnection, rejected: str) -> None:
+        """Replace the token `rejected`, unless a concurrent call has already done so.
+
+        Raises Unauthenticated, and GrpcError or NotSent in an outage.
+        """
+        async with self._lock:
+            if self.token != rejected:
+                return
+            request = schema.AuthenticateRequest(name=self._url.user, password=self._url.password)
+            with connection.begin(Method.AUTHENTICATE, request, "", is_repeatable=True) as stream:
+                try:
+                    self.token = (await stream.receive()).token
+                except GrpcError as error:
+                    if errors.identify(error) is not EtcdError.AUTHENTICATION_OFF:
+                        raise errors.permanent_error(error) or error from None
+                    self.token = ""
+
+
+class Slowness:
+    """Remembers how long a member has recently taken for idempotent calls.
+
+    On slow disks, a read may take 9 s. If each call began with ATTEMPT_S, it would first abandon
+    attempts of 1, 2, 4 and 8 s. A renewal makes two such calls, so its lease would expire although
+    etcd responds to every request.
+    """
+
+    def __init__(self) -> None:
+        self._time = asyncio.get_running_loop().time
+        self._allowed_s = ATTEMPT_S
+        self._until = -math.inf
+
+    @property
+    def attempt_s(self) -> float:
+        """The timeout for the first attempt of a call."""
+        return self._allowed_s if self._time() < self._until else ATTEMPT_S
+
+    def note_attempt(self, began_at: float) -> None:
+        """Record that an attempt has ended, with or without a response."""
+        needed_s = 2 * (self._time() - began_at)
+        if needed_s > ATTEMPT_S:
+            self._allowed_s = min(max(needed_s, self.attempt_s), ATTEMPT_MAX_S)
+            self._until = self._time() + SLOWNESS_MEMORY_S
+
+
+class Channel:
+    """Maintains a connection to one member, and makes calls on it.
+
+    Deadlines are on the event loop's clock.
+
+    Args:
+        url: The cluster.
+        greet: Called for each new connection, before any other call uses it.
+        detects_proxy: Whether to find out if an endpoint is an `etcd grpc-proxy`.
+
+    Attributes:
+        has_grpc_proxy: Whether any endpoint so far has turned out to be an `etcd grpc-proxy`.
+    """
+
+    def __init__(
+        self,
+        url: EtcdUrl,
+        greet: Callable[[Exchange], Awaitable[None]] | None = None,
+        *,
+        detects_proxy: bool = False,
+    ) -> None:
+        self.has_grpc_proxy = False
+        self._url = url
+        self._greet = greet
+        self._unclassified = set(url.endpoints if detects_proxy else ())
+        self._loop = asyncio.get_running_loop()
+        self._login = Login(url)
+        self._endpoints = cycle(random.sample(url.endpoints, len(url.endpoints)))
+        self._connections: list[GrpcConnection] = []  # only the last may accept calls
+        self._search: asyncio.Task[ServiceError | None] | None = None
+        self._monitor: asyncio.Task[None] | None = None
+        self._is_busy = asyncio.Event()
+        self._attempt_s = ATTEMPT_S
+        self._slowness = Slowness()
+        self._problem = ""
+        self._stopped_because = ""
+
+    @property
+    def connection(self) -> GrpcConnection | None:
+        """The connection for new calls, if there is one."""
+        if self._connections and self._connections[-1].accepts_calls:
+            return self._connections[-1]
+        return None
+
+    @property
+    def token(self) -> str:
+        """The auth token that new calls carry."""
+        return self._login.token
+
+    @property
+    def timeout_message(self) -> str:
+        """The message for a call that timed out, with the reason if one is known."""
+        if self._stopped_because:
+            return self._stopped_because
+        return timeout_message(self._problem)
+
+    def stop(self, why: str) -> None:
+        """Close all connections, and fail pending and later calls."""
+        self._stopped_because = self._stopped_because or why
+        self.disconnect(why)
+
+    def disconnect(self, why: str = "the event loop has ended") -> None:
+        """Close all connections."""
+        for task in filter(None, (self._search, self._monitor)):
+            task.cancel()
+        for connection in self._connections:
+            connection.abort(why)
+
+    async def close(self) -> None:
+        """Stop, and wait until no task is left."""
+        self.stop("the client was closed")
+        await asyncio.gather(*filter(None, (self._search, self._monitor)), return_exceptions=True)
+
+    def reconnect(self) -> None:
+        """Use a new connection for further calls, and for all watches."""
+        for connection in self._connections:
+            connection.retire("the client is reconnecting")
+
+    # Calls.
+
+    async def call(
+        self,
+        method: Method,
+        request: Any,
+        deadline: float,
+        *,
+        is_repeatable: bool = True,
+        is_urgent: bool = False,
+    ) -> Any:
+        """Send a request, retry it where that is safe, and return the response.
+
+        Args:
+            method: The gRPC method.
+            request: The request message.
+            deadline: When to stop retrying.
+            is_repeatable: Whether the request is idempotent.
+            is_urgent: Whether the call may use the streams that are kept free for renewals.
+
+        Raises:
+            RequestFailed: If the request had no effect: etcd rejected it, or it timed out unsent.
+            OutcomeUnknown: If a write was sent and no response arrived.
+        """
+        backoff = Backoff(BACKOFF_FIRST_S, BACKOFF_MAX_S)
+        attempt_s = ATTEMPT_S if is_repeatable else math.inf
+        is_in_doubt = False
+        # Once an attempt may have reached etcd's log, only an idempotent request is retried.
+        # Suppose that a compare-and-set commits and the member crashes before responding. A retry
+        # would fail its comparison, and report that the write had not happened.
+        while is_repeatable or not is_in_doubt:
+            try:
+                connection = await self.connect(deadline, verified=not is_repeatable)
+            except RequestFailed:
+                if is_in_doubt and _writes(method, request):
+                    break
+                raise
+            slowness, began_at = self._slowness, self._loop.time()
+            attempt_s = max(attempt_s, slowness.attempt_s)
+            try:
+                async with until(min(deadline, began_at + attempt_s)):
+                    return await self._exchange(
+                        connection, method, request, is_repeatable, is_urgent
+                    )
+            except TimeoutError:
+                is_in_doubt = True
+                attempt_s *= 2
+            except NotSent as error:
+                self._note(connection.endpoint, str(error))
+                await backoff.wait()
+            except GrpcError as error:
+                is_in_doubt |= not errors.had_no_effect(error)
+                self.report(connection, error)
+                await backoff.wait()
+            finally:
+                if is_repeatable:
+                    slowness.note_attempt(began_at)
+        advice = "the outcome of a write cannot be resolved on etcd; read the keys instead"
+        raise OutcomeUnknown(self.timeout_message, unresolvable(advice))
+
+    def begin_watches(
+        self, connection: GrpcConnection, request: schema.WatchRequest
+    ) -> ResponseStream:
+        """Open a stream for watches, with its first request. Raises NotSent."""
+        self._is_busy.set()
+        return connection.begin(Method.WATCH, request, self.token, is_repeatable=True)
+
+    def report(self, connection: GrpcConnection, error: GrpcError) -> None:
+        """Stop using the member at which a call failed, unless the member is merely busy."""
+        if connection is self._connections[-1]:
+            self._note(connection.endpoint, error.message)
+        if not errors.is_busy(error):
+            connection.retire(error.message)
+
+    async def _exchange(
+        self,
+        connection: GrpcConnection,
+        method: Method,
+        request: Any,
+        is_repeatable: bool = True,
+        is_urgent: bool = True,
+    ) -> Any:
+        """Make a call on one connection, and log in again if the token is rejected.
+
+        Raises RequestFailed if etcd rejects the call, and GrpcError or NotSent in an outage.
+        """
+        self._is_busy.set()
+        try:
+            while True:
+                token = self._login.token
+                is_renewal = method is Method.LEASE_KEEP_ALIVE
+                stays_open = is_renewal and self.has_grpc_proxy
+                try:
+                    with connection.begin(
+                        method,
+                        request,
+                        token,
+                        is_repeatable=is_repeatable,
+                        is_urgent=is_urgent,
+                        stays_open=stays_open,
+                    ) as stream:
+                        return await stream.receive()
+                except GrpcError as error:
+                    if is_renewal and not stays_open and errors.is_cancelled(error):
+                        self.has_grpc_proxy = True
+                        raise errors.RenewalCancelled(error.message) from None
+                    if not (errors.needs_login(error) and self._login.has_password):
+                        raise
+                await self._login.renew(connection, token)
+        except GrpcError as error:
+            raise errors.permanent_error(error) or error from None
+
+    # The choice of a member.
+
+    async def connect(self, deadline: float, *, verified: bool = False) -> GrpcConnection:
+        """Return a connection; with `verified`, a recently active one. Raises RequestFailed."""
+        while not self._stopped_because and self._loop.time() < deadline:
+            connection = self.connection
+            if connection is None:
+                await self._wait_for_search(deadline)
+            elif verified and self._loop.time() > connection.heard_at + FRESH_S:
+                with contextlib.suppress(TimeoutError):
+                    async with until(deadline):
+                        await self._check(connection)
+            else:
+                return connection
+        raise Unavailable(self.timeout_message, retryable=not self._stopped_because)
+
+    async def _wait_for_search(self, deadline: float) -> None:
+        if self._search is None or self._search.done():
+            self._search = self._loop.create_task(self._try_members())
+        search = self._search
+        timeout_s = None if deadline == math.inf else deadline - self._loop.time()
+        await asyncio.wait({search}, timeout=timeout_s)
+        if search.done() and not search.cancelled() and (error := search.result()):
+            raise type(error)(str(error))
+
+    async def _try_members(self) -> ServiceError | None:
+        """Try each member once. Returns the error if a retry cannot help."""
+        tls_errors = []
+        was_slow = False
+        for _ in self._url.endpoints:
+            endpoint = next(self._endpoints)
+            if not self._problem:
+                self._note(endpoint, "no response")
+            try:
+                async with asyncio.timeout(self._attempt_s):
+                    self._adopt(await self._open(endpoint))
+                return None
+            except TimeoutError:
+                was_slow = True
+                self._note(endpoint, "timed out")
+            except GrpcError as error:
+                self._note(endpoint, error.message)
+            except ConnectionRefusedError:
+                self._note(endpoint, "connection refused")
+            except (*CONNECT_ERRORS, NotSent) as error:
+                self._note(endpoint, str(error))
+            except TlsError as error:
+                self._problem = str(error)
+                tls_errors.append(error)
+            except RequestFailed as error:
+                return error
+        if len(tls_errors) == len(self._url.endpoints):
+            return tls_errors[0]
+        if was_slow:
+            self._attempt_s = min(2 * self._attempt_s, ATTEMPT_MAX_S)
+        await asyncio.sleep(random.uniform(BACKOFF_FIRST_S, BACKOFF_MAX_S))
+        return None
+
+    async def _open(self, endpoint: str) -> GrpcConnection:
+        connection = await GrpcConnection.open(self._url, endpoint, self._attempt_s)
+        try:
+            if self._login.has_password and not self._login.token:
+                # Log in first. Without a token, etcd would act as the certificate's user.
+                await self._login.renew(connection, "")
+            await self._classify(connection)
+            await (self._greet or _probe)(partial(self._exchange, connection))
+        except BaseException:
+            connection.abort("no response")
+            raise
+        if not connection.accepts_calls:
+            raise NotSent("the server ended the connection before the first call")
+        return connection
+
+    async def _classify(self, connection: GrpcConnection) -> None:
+        """Set `has_grpc_proxy` if the endpoint is such a proxy.
+
+        etcd responds to a renewal on a half-closed stream, whereas its proxy cancels the call at
+        once. No lease has the id 0, so this renewal has no effect.
+        """
+        if connection.endpoint in self._unclassified and not self.has_grpc_proxy:
+            renewal = schema.LeaseKeepAliveRequest(ID=0)
+            with contextlib.suppress(errors.RenewalCancelled, *ACCESS_ERRORS):
+                await self._exchange(connection, Method.LEASE_KEEP_ALIVE, renewal)
+            self._unclassified.discard(connection.endpoint)
+
+    def _adopt(self, connection: GrpcConnection) -> None:
+        self._connections = [existing for existing in self._connections if not existing.is_closed]
+        self._connections.append(connection)
+        self._attempt_s = ATTEMPT_S
+        self._slowness = Slowness()  # the previous member may have been silent, and not slow
+        self._problem = ""
+        if self._monitor is not None:
+            self._monitor.cancel()
+        self._monitor = self._loop.create_task(self._keep_checking(connection))
+
+    def _note(self, endpoint: str, problem: str) -> None:
+        self._problem = f"etcd at {endpoint}: {problem.removeprefix(PREFIX)}"
+
+    # Health checks.
+
+    async def _keep_checking(self, connection: GrpcConnection) -> None:
+        """Probe the member whenever it is silent while calls or watches are waiting."""
+        while connection.accepts_calls:
+            if connection.is_idle:
+                self._is_busy.clear()
+                await self._is_busy.wait()
+            await asyncio.sleep(PING_S)
+            factor = 1.0 if connection.has_pending_calls else WATCH_ONLY_FACTOR
+            is_quiet = self._loop.time() >= connection.heard_at + PING_S * factor
+            if is_quiet and not connection.is_idle:
+                await self._check(connection)
+
+    async def _check(self, connection: GrpcConnection) -> None:
+        """Probe a member, and stop using it if it does not respond or has lost its leader."""
+        heard_at = connection.heard_at
+        try:
+            async with asyncio.timeout(SILENCE_S):
+                await _probe(partial(self._exchange, connection))
+        except GrpcError as error:
+            self.report(connection, error)
+        except (TimeoutError, RequestFailed):
+            if connection.heard_at == heard_at:
+                self._note(connection.endpoint, "timed out")
+                connection.retire("timed out")
+        except NotSent:
+            await asyncio.sleep(BACKOFF_FIRST_S)
+
+
+async def _probe(exchange: Exchange) -> None:
+    with contextlib.suppress(PermissionDenied):  # etcd contacts a quorum before that check
+        await exchange(Method.RANGE, _PROBE)
+
+
+def until(deadline: float) -> asyncio.Timeout:
+    """Return a timeout for a deadline, which may be infinite."""
+    return asyncio.timeout_at(None if deadline == math.inf else deadline)
+
+
+def _writes(method: Method, request: Any) -> bool:
+    return changes_keys(request) if method is Method.TXN else method not in _READS
+
+
+def changes_keys(txn: schema.TxnRequest) -> bool:
+    """Whether a transaction has anything but reads in a branch."""
+    return not all(
+        operation.HasField("request_range") for operation in (*txn.success, *txn.failure)
+    )

@@ -1,0 +1,51 @@
+"""An etcd cluster as a store."""
+
+from __future__ import annotations
+
+from quorate.store.etcd import require_extra
+from quorate.store.health.problems import HealthReason
+from quorate.store.transports.etcd.url import EtcdUrl
+from quorate.store.transports.target import StoreTarget
+from quorate.store.transports.transport import ClientTransport
+
+
+class EtcdCluster(StoreTarget):
+    """A store in etcd. Using it requires the extra ``quorate[etcd]``.
+
+    Args:
+        url: The URL of the cluster.
+        file: The absolute path of the file from which the URL was read, if there is one.
+
+    Attributes:
+        url: The parsed URL.
+    """
+
+    has_sessions = False
+    remedies = {  # noqa: RUF012 (the base class declares it read-only)
+        HealthReason.STORE_UNAVAILABLE: "check etcd's members with `quorate status`",
+        HealthReason.STORE_FULL: "`quorate status` shows the size and the alarms of each member",
+        HealthReason.UNAUTHENTICATED: "then restart this program",
+        HealthReason.PERMISSION_DENIED: (
+            "grant the permission with `etcdctl role grant-permission`, and restart this program"
+        ),
+        HealthReason.TLS_FAILED: "check the files in the etcd URL, with `quorate status`",
+        HealthReason.REQUEST_REJECTED: "check etcd's members with `quorate status`",
+    }
+    has_queue_watches = False
+
+    def __init__(self, url: str | EtcdUrl, file: str | None = None) -> None:
+        self.url = EtcdUrl.parse(url) if isinstance(url, str) else url
+        self.name = str(self.url)
+        self.endpoints = self.url.endpoints
+        self._file = file
+
+    def location(self) -> str | EtcdUrl:
+        return self._file or self.url
+
+    def check_client(self) -> None:
+        require_extra()
+
+    def transport(self) -> ClientTransport:
+        from quorate.store.transports.etcd.transport import EtcdTransport
+
+        return EtcdTransport(self.url)

@@ -1,0 +1,210 @@
+"""Administrative requests, which need no session: replica status and membership changes."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import time
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from msgspec.structs import replace
+
+from quorate.errors import UsageError
+from quorate.store.api import messages
+from quorate.store.api.errors import (
+    RequestFailed,
+    ServiceError,
+    Unavailable,
+)
+from quorate.store.config.addresses import Address, client_address
+from quorate.store.config.connection_string import NO_CREDENTIALS, ConnectionString, Credentials
+from quorate.store.config.files import Members
+from quorate.store.transports import untrusted_status
+from quorate.store.transports.native.cluster_pin import ClusterPin, WrongCluster
+from quorate.store.transports.native.connection import (
+    CONNECT_ERRORS,
+    Link,
+    connect,
+    version_mismatch,
+)
+from quorate.store.transports.replica_status import ReplicaStatus
+
+STATUS_TIMEOUT_S = 2.0
+
+
+def reports_in(statuses: Iterable[ReplicaStatus]) -> list[messages.Report]:
+    """Return the reports of the replicas that responded."""
+    return [status.report for status in statuses if status.report]
+
+
+async def status(
+    endpoint: str, timeout_s: float = STATUS_TIMEOUT_S, *, credentials: Credentials = NO_CREDENTIALS
+) -> messages.Report:
+    """Query the status of the replica at `endpoint`. Raises Unavailable if it does not respond."""
+    report = await send_request(endpoint, messages.Status(), timeout_s, credentials=credentials)
+    if isinstance(report, messages.ErrorResponse):
+        raise report.error()
+    if not isinstance(report, messages.Report):
+        raise Unavailable(f"{endpoint} sent an unexpected response to a status request")
+    return report
+
+
+async def collect_reports(
+    endpoints: Iterable[str], timeout_s: float, *, credentials: Credentials = NO_CREDENTIALS
+) -> list[messages.Report]:
+    """Query these replicas concurrently, and return the reports of those that respond."""
+    requests = (status(endpoint, timeout_s, credentials=credentials) for endpoint in endpoints)
+    responses = await asyncio.gather(*requests, return_exceptions=True)
+    return [response for response in responses if isinstance(response, messages.Report)]
+
+
+async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
+    """Query the replicas that `connection` names, and all others that those report.
+
+    This trusts each replica; see `survey_members` for PBFT. If `connection` names a cluster, a
+    replica of another cluster gets the error WrongCluster.
+    """
+    cluster, credentials = connection.cluster, connection.credentials
+    found: dict[Address, ReplicaStatus] = {}
+    reports: list[messages.Report] = []
+    unasked = list(connection.endpoints)
+    while unasked:
+        statuses = await asyncio.gather(
+            *(_probe(endpoint, cluster, credentials) for endpoint in unasked)
+        )
+        found |= {client_address(status.endpoint): status for status in statuses}
+        reports = reports_in(found.values())
+        # Do not query a replica again under another address: a container's address differs
+        # inside and outside of its network.
+        responded = {(report.cluster, report.node) for report in reports}
+        known = {
+            endpoint
+            for report in reports
+            for node, endpoint in report.endpoints.items()
+            if (report.cluster, node) not in responded
+        }
+        unasked = sorted(endpoint for endpoint in known if client_address(endpoint) not in found)
+    if not any(report.leads for report in reports):
+        leader = await _leader_through(
+            [status.endpoint for status in found.values() if status.report], credentials
+        )
+        if leader is not None:
+            former = found.get(client_address(leader.endpoint), leader)
+            found[client_address(leader.endpoint)] = replace(leader, endpoint=former.endpoint)
+    return list(found.values())
+
+
+async def survey_members(
+    members: Members, credentials: Credentials, timeout_s: float = STATUS_TIMEOUT_S
+) -> list[ReplicaStatus]:
+    """Query each replica of a PBFT cluster, and sanitize the reports for display."""
+    # Require this configuration's epoch, so that a key which has been replaced is rejected.
+    credentials = replace(credentials, epoch=members.epoch)
+    requests = (_probe_member(node, members, credentials, timeout_s) for node in members.clients())
+    statuses = await asyncio.gather(*requests)
+    reports = reports_in(statuses)
+    return [
+        replace(
+            status,
+            report=status.report
+            and untrusted_status.with_confirmed_role(status.report, reports, members.faults_max),
+            faults_max=members.faults_max,
+        )
+        for status in statuses
+    ]
+
+
+async def _probe_member(
+    node: str, members: Members, credentials: Credentials, timeout_s: float
+) -> ReplicaStatus:
+    endpoint = members.replicas[node].client
+    try:
+        probed = await _probe(endpoint, "", credentials, timeout_s)
+    except ServiceError as error:  # a faulty replica may respond with any error code
+        probed = ReplicaStatus(endpoint, error=error)
+    if probed.report is None:
+        if probed.error is not None:
+            probed.error.args = (untrusted_status.printable(str(probed.error)),)
+        return probed
+    if probed.report.node != node:
+        return ReplicaStatus(endpoint, error=Unavailable(f"{endpoint} did not identify as {node}"))
+    report = untrusted_status.sanitized(probed.report, members)
+    ahead_s = probed.ahead_s if report.clock == probed.report.clock else report.clock - time.time()
+    return replace(probed, report=report, ahead_s=ahead_s)
+
+
+async def _probe(
+    endpoint: str, cluster: str, credentials: Credentials, timeout_s: float = STATUS_TIMEOUT_S
+) -> ReplicaStatus:
+    wall_time = time.time()
+    began = time.monotonic()
+    try:
+        report = await status(endpoint, timeout_s, credentials=credentials)
+    except (RequestFailed, UsageError) as error:
+        return ReplicaStatus(endpoint, error=error)
+    if cluster not in ("", report.cluster):
+        return ReplicaStatus(endpoint, error=WrongCluster(endpoint, report.cluster, cluster))
+    half_s = (time.monotonic() - began) / 2
+    return ReplicaStatus(
+        endpoint, report, ahead_s=report.clock - wall_time - half_s, uncertainty_s=half_s
+    )
+
+
+async def _leader_through(others: Sequence[str], credentials: Credentials) -> ReplicaStatus | None:
+    """Query the status of a leader that can be reached only through other replicas."""
+    requests = (
+        send_request(via, messages.Status(), STATUS_TIMEOUT_S, relay=True, credentials=credentials)
+        for via in others
+    )
+    responses = await asyncio.gather(*requests, return_exceptions=True)
+    for via, report in zip(others, responses, strict=True):
+        if isinstance(report, messages.Report) and report.leads:
+            # A leader that has just been removed has no address any more.
+            endpoint = report.endpoints.get(report.node, report.node)
+            return ReplicaStatus(endpoint, report, via=via, uncertainty_s=math.inf)
+    return None
+
+
+async def send_request(
+    endpoint: str,
+    message: messages.Status | messages.Reconfigure,
+    timeout_s: float,
+    relay: bool = False,
+    pin: ClusterPin | None = None,
+    *,
+    credentials: Credentials = NO_CREDENTIALS,
+) -> messages.Report | messages.Done | messages.ErrorResponse:
+    """Send one request to one replica, and return the response.
+
+    With `relay`, the replica relays the connection to the leader, which responds.
+
+    Raises:
+        Unavailable: If there is no response. The request may still have been received.
+        IncompatibleVersion: If the replica speaks another version of the protocol.
+        WrongCluster: If the replica is not in the cluster of `pin`. The request was not sent.
+    """
+    loop = asyncio.get_running_loop()
+    response: asyncio.Future[Any] = loop.create_future()
+
+    def received(_: Link, message: Any) -> None:
+        if not response.done():
+            response.set_result(message)
+
+    try:
+        link = await connect(received, client_address(endpoint), timeout_s, False, pin, credentials)
+    except CONNECT_ERRORS as error:
+        raise Unavailable(f"cannot connect to {endpoint} ({str(error) or 'timeout'})") from error
+    try:
+        if relay and not await link.request_relay(timeout_s):
+            raise Unavailable(f"{endpoint} cannot reach the leader")
+        if (mismatch := version_mismatch(link.hello, client_address(endpoint))) is not None:
+            raise mismatch
+        link.write(message)
+        lost = loop.create_task(link.lost.wait())
+        await asyncio.wait((response, lost), timeout=timeout_s, return_when="FIRST_COMPLETED")
+    finally:  # even if this task is cancelled
+        link.close()
+    if not response.done():
+        raise Unavailable(f"{endpoint} did not respond")
+    return response.result()  # type: ignore[no-any-return]

@@ -1,0 +1,478 @@
+"""Sends a client's requests, retries them, and times them out.
+
+Concurrent requests are batched: those made in one iteration of the event loop share a frame.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from collections.abc import Callable, Iterable, Iterator
+from contextvars import ContextVar
+from itertools import count
+from typing import Any
+
+import msgspec
+from msgspec.structs import replace
+
+from quorate._util.fork import this_process
+from quorate._util.type_preparation import prepared
+from quorate.store.api import messages
+from quorate.store.api.errors import (
+    Code,
+    RequestFailed,
+    ServiceError,
+    Unavailable,
+    error_for,
+)
+from quorate.store.api.items import Item
+from quorate.store.api.permitted_keys import PermittedKeys
+from quorate.store.api.results import RangeResult, WriteResult
+from quorate.store.api.users import Identity
+from quorate.store.api.values import prefix_end
+from quorate.store.transports.native.connection import Link
+from quorate.store.transports.native.leader import RETRY_S, ConnectionManager, Connector
+from quorate.store.transports.native.server_start import waits_for_start
+from quorate.store.transports.native.session import ClientSession, PendingWrite
+from quorate.store.transports.watch import WatchBuffer, WatchSpec, WatchTable
+
+TICK_S = 0.01
+"""The minimum interval between two checks of the pending calls."""
+PING_S = 0.25
+"""How long a replica that owes a response may be silent before the client pings it."""
+SILENCE_S = 0.75
+"""How long that replica may be silent before the client switches to another one."""
+SILENCE_FACTOR_MAX = 4
+"""The factor by which that limit can grow while no write gets a response."""
+WATCH_ONLY_FACTOR = 4.0
+"""The factor by which both limits grow while a client has only watches."""
+CLOCK_READING_MAX_S = 1.0
+"""The maximum age of a reading of the replica's clock. Frames expire by that clock, and clocks
+drift apart: with an old reading, the replica would eventually reject every write as expired."""
+READS_PER_FRAME_MAX = messages.FRAME_BYTES_MAX // (2 * messages.KEY_BYTES_MAX + 32)
+TIMED_OUT = "the call timed out"
+IS_MONITORING = ContextVar("is_monitoring", default=False)
+"""Whether the dispatchers that are created in this context mark their reads as a dashboard's."""
+
+
+def timeout_message(problem: str | None = None) -> str:
+    """Return the message for a call that timed out. The message begins with the cause."""
+    return f"{problem or 'the store has not responded'} ({TIMED_OUT})"
+
+
+class _Read(msgspec.Struct, eq=False):
+    request: messages.Read
+    future: asyncio.Future[Any]
+    deadline: float
+    waits_for_start: bool = False
+
+    def fail(self, error: ServiceError) -> None:
+        if not self.future.done():
+            self.future.set_exception(error)
+
+
+class _PendingReads:
+    """The reads that await a response. A read has no effect, so resending it is always safe."""
+
+    def __init__(self, ids: Iterator[int]) -> None:
+        self.unsent: list[_Read] = []
+        self._queries: dict[int, list[_Read]] = {}
+        self._ids = ids
+
+    def __bool__(self) -> bool:
+        return bool(self.unsent or self._queries)
+
+    def _all(self) -> list[_Read]:
+        return [*self.unsent, *(read for reads in self._queries.values() for read in reads)]
+
+    def send(self, link: Link) -> None:
+        reads = self.unsent
+        self.unsent = []
+        for start in range(0, len(reads), READS_PER_FRAME_MAX):
+            self._send_query(link, reads[start : start + READS_PER_FRAME_MAX])
+
+    def _send_query(self, link: Link, reads: list[_Read]) -> None:
+        query_id = next(self._ids)
+        self._queries[query_id] = reads
+        link.write(messages.Query(query_id, [read.request for read in reads]))
+
+    def requeue(self) -> None:
+        """Queue the pending reads again, because their link was lost."""
+        self.unsent = [read for read in self._all() if not read.future.done()]
+        self._queries = {}
+
+    def on_response(self, response: messages.ReadResponse) -> None:
+        reads = self._queries.pop(response.id, [])
+        if response.first + len(response.results) < len(reads):
+            self._queries[response.id] = reads  # more results will follow
+        for read, result in zip(reads[response.first :], response.results, strict=False):
+            if isinstance(result, int):
+                read.fail(error_for(Code(result)))
+            elif not read.future.done():
+                read.future.set_result(result)
+
+    def on_error(self, link: Link, response: messages.ErrorResponse) -> None:
+        reads = self._queries.pop(response.id, [])
+        for read in reads:
+            # A single read may have caused the error, so retry each one separately.
+            if len(reads) > 1 or response.code is Code.OVERLOADED:
+                self._send_query(link, [read])
+            else:
+                read.fail(response.error())
+
+    def expire(self, now: float, why: str) -> float:
+        """Fail the reads that have timed out. Returns the next deadline."""
+        earliest = math.inf
+        for read in self._all():
+            if read.deadline <= now:
+                read.fail(Unavailable(why))
+            else:
+                earliest = min(earliest, read.deadline)
+        self.unsent = [read for read in self.unsent if not read.future.done()]
+        return earliest
+
+    def fail_all(self, failure: Callable[[str], ServiceError], why: str) -> None:
+        for read in self._all():
+            read.fail(failure(why))
+
+
+class Dispatcher:
+    """Carries the writes, reads and watches of one client on one event loop.
+
+    A single timer enforces all deadlines, and also detects a leader that has stopped responding.
+
+    Attributes:
+        loop: The event loop.
+        process: The process in which the loop runs.
+        store_id: The id of the store that served the latest read.
+        connections: Maintains a link to the leader while requests are pending.
+    """
+
+    def __init__(self, connector: Connector) -> None:
+        self.loop = asyncio.get_running_loop()
+        self.process = this_process()
+        self.store_id = 0
+        self._time = self.loop.time
+        self._connector = connector
+        self._ids = count(1)  # of queries and watches
+        self._session = ClientSession(self._time())
+        query_ids = count(messages.MONITORING_ID_MIN) if IS_MONITORING.get() else self._ids
+        self._reads = _PendingReads(query_ids)
+        self._watches = WatchTable(self._ids, self._send_if_linked)
+        self._flush_is_scheduled = False
+        self._timer: asyncio.TimerHandle | None = None
+        self._next_check = math.inf  # of pending writes and reads; infinite if there are none
+        self._waiting_since = 0.0  # the replica's silence is measured from this time
+        self._silence_factor = 1
+        self.connections = ConnectionManager(connector, self)
+
+    @property
+    def timeout_message(self) -> str:
+        """The message for a call that timed out, with the reason if one is known."""
+        return timeout_message(self._connector.problem)
+
+    @property
+    def start_deadline(self) -> float:
+        """Until when calls wait for a server that this client has started; otherwise -inf."""
+        return self._connector.server_start.deadline(self._time())
+
+    @property
+    def is_connected(self) -> bool:
+        """Whether there is a link to a leader."""
+        return self.connections.link is not None
+
+    def when_closed(self) -> asyncio.Future[None]:
+        """Return a future that is done after `stop`."""
+        return self.connections.task
+
+    def stop(self, why: str) -> None:
+        """End the session and the connection, and fail everything that is pending."""
+        self.connections.stop()
+        self._session.fail_all(why)
+        self._reads.fail_all(Unavailable, why)
+        self._watches.fail_all(why)
+        if self._timer is not None:
+            self._timer.cancel()
+
+    async def close(self) -> None:
+        """Stop, and wait until no task is left."""
+        self.stop("the client was closed")
+        await self.connections.wait_stopped()
+
+    # Requests are queued in order, and sent together in the event loop's next iteration.
+
+    def write(self, command: messages.Command, timeout_s: float) -> asyncio.Future[WriteResult]:
+        """Queue a write, and return the future of its result."""
+        deadline = self._schedule(timeout_s)
+        future = self.loop.create_future()
+        return self._session.submit(command, future, deadline, waits_for_start(timeout_s))
+
+    def read(self, request: messages.Read, timeout_s: float) -> asyncio.Future[Any]:
+        """Queue a read, and return the future of its response."""
+        deadline = self._schedule(timeout_s)
+        read = _Read(request, self.loop.create_future(), deadline, waits_for_start(timeout_s))
+        self._reads.unsent.append(read)
+        return read.future
+
+    def begin_watch(self, spec: WatchSpec) -> WatchBuffer:
+        """Begin a watch, which is resumed on each new link."""
+        watch = self._watches.begin(spec)
+        if self._timer is None:  # otherwise a silent replica would get more time
+            self._check_by(math.inf)
+        return watch
+
+    def end_watch(self, watch: WatchBuffer) -> None:
+        """End a watch, unless it has ended or belongs to another dispatcher."""
+        self._watches.end(watch)
+
+    def pace_watch(self, watch: WatchBuffer, *, is_paced: bool) -> None:
+        """Begin or end the pacing of a watch, and request the changes that were held back."""
+        self._watches.pace(watch, is_paced=is_paced)
+
+    async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
+        """Wait until a watch is up to date. A read's response follows all earlier changes."""
+        await self.read(messages.Get(watch.spec.start), timeout_s)
+
+    async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
+        """Return the prefixes that start with `prefix` and that the client's user may read."""
+        me = msgspec.convert(await self.read(messages.WhoAmI(), timeout_s), prepared(Identity))
+        prefixes = PermittedKeys(me).readable_prefixes()
+        return [readable for readable in prefixes if readable.startswith(prefix)]
+
+    def enqueue(
+        self, put: messages.Put, timeout_s: float, also: messages.Txn | None = None
+    ) -> asyncio.Future[WriteResult]:
+        """Queue a sequential Put, in one transaction with `also`."""
+        return self.write(put if also is None else messages.Txn([], [put, also]), timeout_s)
+
+    def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
+        """Return the key that `enqueue` created."""
+        return messages.sequential_key(prefix, queued.revision)
+
+    async def read_queue(
+        self, prefix: bytes, count: int, back_from: int | None, timeout_s: float
+    ) -> RangeResult:
+        """Read the first keys of a queue, or the last ones up to the revision `back_from`."""
+        query = messages.Range(prefix, prefix_end(prefix))
+        if back_from is not None:
+            end = messages.sequential_key(prefix, back_from) + b"\0"
+            query = messages.Range(prefix, end, reverse=True)
+        items: list[Item] = []
+        # New keys appear only at the end, so the pages may be read at different revisions.
+        while True:
+            response = await self.read(replace(query, limit=count - len(items)), timeout_s)
+            page = msgspec.convert(response, prepared(RangeResult))
+            items += page.items
+            if not page.more or len(items) >= count:
+                return RangeResult(tuple(items), False, len(items), page.revision, page.store_id)
+            query = query.after(items[-1].key)
+
+    def _send_if_linked(self, message: Any) -> None:
+        if self.connections.link is not None:
+            self.connections.link.write(message)
+
+    def _schedule(self, timeout_s: float) -> float:
+        """Make sure that a new request is sent and checked in time. Returns its deadline."""
+        deadline = self._time() + timeout_s
+        if not self._flush_is_scheduled:
+            self._flush_is_scheduled = True
+            self.loop.call_soon(self._flush)
+        if deadline < self._next_check:
+            self._check_by(deadline)
+        return deadline
+
+    def _flush(self) -> None:
+        self._flush_is_scheduled = False
+        link = self.connections.link
+        if link is None:
+            return
+        if self._session.waiting:
+            self._session.send(link, self._session.new_frames(*self._clocks(link)))
+        if self._reads.unsent:
+            self._reads.send(link)
+
+    def _resend(self, link: Link, numbers: Iterable[int] | None = None) -> None:
+        if link is self.connections.link:
+            self._session.send(link, self._session.retry_frames(*self._clocks(link), numbers))
+
+    def _clocks(self, link: Link) -> tuple[float, int]:
+        """Return the event loop's time, and an estimate of the replica's clock that errs early."""
+        now = self._time()
+        return now, link.hello.now_ms + int((now - link.hello_at) * 1000)
+
+    # Events from the connection manager.
+
+    def on_connected(self, link: Link) -> None:
+        """Send everything that is pending over a new link."""
+        self._waiting_since = link.hello_at
+        self._extend_deadlines()
+        self._connector.server_start.reset()
+        if (why := self._connector.take_discontinuity()) is not None:
+            self._session.restart(self._time(), why)
+        self._resend(link)
+        self._reads.requeue()
+        self._watches.on_connected()
+        self._flush()
+
+    def on_leaving(self, link: Link) -> None:
+        """End the session, and close the link."""
+        self._session.leave(link)
+
+    def on_incompatible(self, error: RequestFailed) -> None:
+        """Fail pending calls at once. Established watches wait for another leader."""
+        why = str(error)
+        self._session.expire(math.inf, why, type(error))
+        self._reads.fail_all(type(error), why)
+        self._watches.expire(math.inf, why, type(error))
+
+    def on_message(self, link: Link, message: Any) -> None:
+        """Handle a message that came over `link`."""
+        if link is not self.connections.link:
+            return
+        now = self._waiting_since = self._time()
+        kind = type(message)
+        if kind is messages.Written:
+            self._silence_factor = 1
+            if deferred := self._session.on_written(message, now):
+                self._resend(link, deferred)
+            if self._session.can_send and not self._flush_is_scheduled:
+                self._flush()  # the window has room again
+        elif kind is messages.ReleaseOrdered:
+            self._session.on_ordered(message)
+        elif kind is messages.ReadResponse:
+            self.store_id = message.store_id
+            self._reads.on_response(message)
+        elif kind is messages.Changes:
+            self._watches.on_changes(message)
+        elif kind is messages.Progress:
+            self._watches.on_progress(message)
+        elif kind is messages.ErrorResponse:
+            self._on_error(link, message)
+        elif kind is messages.Pong:
+            link.hello = replace(link.hello, now_ms=message.now_ms)
+            link.hello_at = now
+
+    def _on_error(self, link: Link, response: messages.ErrorResponse) -> None:
+        code = response.code
+        is_write = response.kind is messages.RequestKind.WRITE
+        if code in (Code.NOT_LEADER, Code.OUTCOME_UNKNOWN):
+            # Only NOT_LEADER proves that the frame had no effect. After OUTCOME_UNKNOWN, the old
+            # leader may have proposed the frame, and the next leader can still commit it.
+            if is_write and code is Code.NOT_LEADER:
+                self._session.on_not_executed(response)
+            self._connector.redirect(response.leader)
+            link.close()
+        # While OpenSession is pending, SESSION_EXPIRED means only that a later frame got ahead of
+        # it, for example because the first frame was rejected. Both frames are then resent.
+        elif code is Code.SESSION_EXPIRED and not self._session.is_opening:
+            self._session.on_not_executed(response)
+            self._session.restart(self._time())
+            self._connector.stay()
+            # An ErrorResponse names numbers but no session. Another one on this link would be
+            # applied to the new session's commands, and mark them as not executed.
+            link.close()
+        elif is_write:
+            self._on_write_error(link, response)
+        elif response.kind is messages.RequestKind.WATCH:
+            self._watches.on_error(response)
+        else:
+            self._reads.on_error(link, response)
+
+    def _on_write_error(self, link: Link, response: messages.ErrorResponse) -> None:
+        numbers = range(response.id, response.id + response.count)
+        if response.code in (Code.OVERLOADED, Code.DEADLINE_EXCEEDED, Code.SESSION_EXPIRED):
+            self._session.on_not_executed(response)
+            self.loop.call_later(RETRY_S, self._resend, link, numbers)
+        elif response.code in (Code.UNAUTHENTICATED, Code.QUOTA_EXCEEDED):  # it has no session
+            self._session.on_unauthenticated(response)
+            self._flush()  # the window has room again
+        elif response.count > 1:  # a single command may be the cause, so resend each separately
+            self._session.on_not_executed(response)
+            for number in numbers:
+                self._resend(link, range(number, number + 1))
+        else:
+            self._session.on_rejected(response)
+            self.loop.call_later(RETRY_S, self._resend, link, numbers)  # as NoOp, if the call ended
+
+    # The timer.
+
+    def _check_by(self, deadline: float) -> None:
+        """Check pending calls soon, and not long after `deadline`."""
+        now = self._time()
+        if self._next_check == math.inf:
+            self._waiting_since = now
+            self.connections.wanted.set()
+        due = max(min(deadline, now + PING_S), now + TICK_S)
+        self._next_check = min(self._next_check, due)
+        self._set_timer(self._next_check)
+
+    def _set_timer(self, due: float, is_deferred: bool = False) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer = self.loop.call_at(due, self._on_timer, due, is_deferred)
+
+    def _on_timer(self, due: float, is_deferred: bool) -> None:
+        now = self._time()
+        # Time during which this event loop was blocked does not count as the replica's silence.
+        self._waiting_since = min(self._waiting_since + now - due, now)
+        if is_deferred or now <= due + TICK_S:
+            self._check()
+        else:  # before timing calls out, read the responses that arrived in the meantime
+            self._set_timer(now + TICK_S, is_deferred=True)
+
+    def _check(self) -> None:
+        """Fail the calls that timed out, disconnect from a silent replica, and reset the timer."""
+        now = self._time()
+        why = self.timeout_message
+        self.connections.revive()
+        self._extend_deadlines()
+        due = min(self._session.expire(now, why), self._reads.expire(now, why))
+        self._watches.expire(now, why, Unavailable)
+
+        has_calls = bool(self._session or self._reads)
+        due = min(due, self._check_silence(now, 1.0 if has_calls else WATCH_ONLY_FACTOR))
+        if self._session.has_abandoned:
+            due = min(due, now + self._connector.check_abandoned())
+
+        if has_calls or self._watches:
+            due = max(due, now + TICK_S)
+            self._next_check = due if has_calls else math.inf
+            self._set_timer(due)
+        else:
+            self._timer = None
+            self._next_check = math.inf
+            self.connections.wanted.clear()
+
+    def _extend_deadlines(self) -> None:
+        """Let the unsent calls wait for a server that the connector has started."""
+        if (deadline := self.start_deadline) > self._time():
+            calls: list[PendingWrite | _Read | WatchBuffer]
+            calls = [*self._session.waiting, *self._reads.unsent, *self._watches.unestablished]
+            for call in calls:
+                if call.waits_for_start:
+                    call.deadline = max(call.deadline, deadline)
+
+    def _check_silence(self, now: float, factor: float) -> float:
+        """Ping a silent replica, or disconnect from it. Returns the time of the next check."""
+        link = self.connections.link
+        if link is None:
+            return now + PING_S * factor
+        silent_since = max(self._waiting_since, link.heard_at) + self._session.upload_s
+        silent_s = (now - silent_since) / factor
+        limit_s = SILENCE_S * self._silence_factor
+        if silent_s >= limit_s:
+            # The response to a write is lost with the link. Suppose that a commit takes 3 s on
+            # slow disks, and that the overloaded leader stalls for a second every 2 s. With a fixed
+            # limit, the client would leave before each response, and resend the write for ever.
+            if self._session:
+                self._silence_factor = min(2 * self._silence_factor, SILENCE_FACTOR_MAX)
+            self._connector.avoid()
+            link.abort()
+        elif silent_s >= PING_S:
+            link.write(messages.Ping())
+            if not self._session:  # otherwise ping again soon, so that a short stall is outlasted
+                return silent_since + limit_s * factor
+            return min(silent_since + limit_s, now + PING_S)
+        elif link.hello.now_ms and now > link.hello_at + CLOCK_READING_MAX_S:
+            link.write(messages.Ping())  # the Pong carries a new reading of the clock
+        return silent_since + PING_S * factor

@@ -1,0 +1,181 @@
+"""A local folder, which a background process serves on demand."""
+
+from __future__ import annotations
+
+import functools
+import logging
+import os
+import re
+from pathlib import Path
+
+from quorate._platform import shell
+from quorate._platform.file_locks import DIRECTORY_LOCK_FILE
+from quorate.errors import UsageError
+from quorate.store.api import folder_layout, messages
+from quorate.store.config.addresses import Address
+from quorate.store.config.files import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
+from quorate.store.transports.native.cluster_pin import ClusterPin
+from quorate.store.transports.native.connection import Receiver, ReplicaConnection
+from quorate.store.transports.native.leader import LeaderSearch
+from quorate.store.transports.native.loss_notice import LossNotice
+from quorate.store.transports.native.target import NativeTarget
+
+log = logging.getLogger("quorate")
+
+FILES_OF_A_NEW_FOLDER = {
+    ".gitignore",
+    "lost+found",
+    DIRECTORY_LOCK_FILE,
+    folder_layout.LOCK_FILE,
+    folder_layout.LOG_FILE,
+    folder_layout.SOCKET,
+    folder_layout.HEALTH_SOCKET,
+}
+"""What a folder may contain before its store is created."""
+FILE_NAME = re.compile(
+    r".\.[a-z]+$|(^|[\W_])(connection|conn|credentials?|secrets?|token|url|dsn|env)($|[\W_])",
+    re.IGNORECASE,
+)
+"""Matches a name that has an extension, or a word that describes a connection string."""
+SETTINGS_DIRECTORIES = {"etc", "secrets", ".secrets", "credentials"}
+"""Directories that hold files with settings, and no data."""
+
+
+class _FolderPin:
+    """Remembers which store a client has found in its folder, on whichever event loop."""
+
+    def __init__(self, path: str) -> None:
+        self.loss_notice = LossNotice(f"the folder {path} was deleted or replaced")
+        self._generation: int | None = None
+
+    def check(self, generation: int) -> None:
+        # After `git clean`, the next connection creates an empty store at the same path. Without
+        # this check, a counter would start from 0 again, and the program would never learn why.
+        if self._generation not in (None, generation):
+            log.error(
+                "%s while this program was using it; keys, locks and jobs continue from what the "
+                "folder holds now",
+                self.loss_notice.cause,
+            )
+            self.loss_notice.note_loss()
+        self._generation = generation
+
+
+class _FolderSearch(LeaderSearch):
+    """Connects to a folder's server, and notices if that serves another store than before."""
+
+    def __init__(self, addresses: list[Address], pin: ClusterPin, folder: _FolderPin) -> None:
+        super().__init__(addresses, pin)
+        self._folder = folder
+
+    async def connect(self, receiver: Receiver) -> ReplicaConnection | None:
+        # A call may time out during the attempt, which includes the start of the server.
+        self._explain_delay()
+        link = await super().connect(receiver)
+        if link is None:
+            self._explain_delay()
+        else:
+            self._folder.check(link.hello.generation)
+            link.loss_notice = self._folder.loss_notice
+        return link
+
+    def _explain_delay(self) -> None:
+        """Say what a call is waiting for, unless a more specific problem is known."""
+        self.problem = self.problem or (
+            f"cannot connect to {self._addresses[0][0]} yet. Its server may still be starting, "
+            "which is slow the first time and on a busy machine; try again, or use a longer timeout"
+        )
+
+    def take_discontinuity(self) -> str | None:
+        cause = self._folder.loss_notice.cause
+        return super().take_discontinuity() and f"{cause} before a response arrived"
+
+
+class Folder(NativeTarget):
+    """A store with a single replica, which the first client to connect starts."""
+
+    @property
+    def path(self) -> str:
+        """The path of the folder."""
+        return self.endpoints[0]
+
+    @functools.cached_property
+    def _folder_pin(self) -> _FolderPin:
+        return _FolderPin(self.path)
+
+    def connector(self) -> LeaderSearch:
+        return _FolderSearch(self._addresses, self._pin, self._folder_pin)
+
+    def check_client(self) -> None:
+        # QUORATE=/etc/quorate/connection names a file, which was not copied to hosts A and B. If
+        # each of them created a store at that path, both would acquire the same lock at once.
+        path = Path(self.path)
+        if path.name == CONNECTION_FILE or path.suffix == ".quorate":  # as in the guides
+            # An empty directory is not consent: Docker creates one if a file to mount is missing.
+            if not self.exists():
+                problem = "is a directory" if path.is_dir() else "does not exist"
+                raise UsageError(
+                    f"{path} must be a file that contains a connection string, but it {problem}; "
+                    "copy the file there, or check the mount that should provide it"
+                )
+        elif not os.path.lexists(path) and _is_meant_as_file(path):
+            raise UsageError(
+                f"{path} does not exist, and looks like the path of a file; copy the file with the "
+                "connection string there. To create a store for this machine at that path instead, "
+                f"run `mkdir {shell.quote(self.path)}`"
+            )
+        elif not os.path.lexists(path) and _is_misspelled_connection_file(path):
+            raise UsageError(
+                f"{path} does not exist; did you mean {path.with_name(CONNECTION_FILE)}? To create "
+                f"a store at that path instead, run `mkdir {shell.quote(self.path)}`"
+            )
+
+    def exists(self, *, may_create: bool = False) -> bool:
+        try:
+            names = os.listdir(self.path)
+        except FileNotFoundError:
+            return may_create
+        except OSError:  # the user may have permission to use the folder, but not to list it
+            return True
+        if may_create and FILES_OF_A_NEW_FOLDER.issuperset(names):
+            return True
+        return any(
+            name == CLUSTER_FILE or name.startswith(folder_layout.DATA_PREFIX) for name in names
+        )
+
+    def explain_absence(self, given: str) -> str:
+        problem = "no store found in" if os.path.exists(self.name) else "no such folder:"
+        return (
+            f"{problem} {given}; the first program that uses a store creates it. If one has run, "
+            "change to its directory, or put the store's full path or URL in QUORATE or --endpoints"
+        )
+
+    def unavailable_hint(self) -> str:
+        return ""
+
+    def title(self, cluster: str) -> str:
+        return self.path
+
+    async def start(self, timeout_s: float) -> None:
+        transport = self.transport()
+        try:
+            await transport.read(messages.Info(), timeout_s)
+        finally:
+            await transport.close()
+
+
+def _is_meant_as_file(path: Path) -> bool:
+    """Guess whether a path that does not exist names a connection file, and not a new folder."""
+    if path.name == Path(DEFAULT_FOLDER).name:
+        return False
+    in_settings = not SETTINGS_DIRECTORIES.isdisjoint(path.parent.parts[-2:])
+    return in_settings or FILE_NAME.search(path.name) is not None
+
+
+def _is_misspelled_connection_file(path: Path) -> bool:
+    """Return whether a connection file with nearly the same name is next to a path."""
+    if not os.path.isfile(path.parent / CONNECTION_FILE):
+        return False
+    import difflib
+
+    return bool(difflib.get_close_matches(path.name, [CONNECTION_FILE], cutoff=0.7))

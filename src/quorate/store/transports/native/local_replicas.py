@@ -1,0 +1,195 @@
+"""Starts this machine's replicas of an embedded cluster, and keeps them running.
+
+This is the program's side of `api.attachment`. It uses threads and not an event loop, because the
+other hosts need the replica even while this program makes no call.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import enum
+import logging
+import socket
+import time
+import weakref
+from pathlib import Path
+
+from quorate._platform import local_sockets
+from quorate._util.backoff import Backoff
+from quorate._util.fork import PerProcess
+from quorate._util.threads import start_thread
+from quorate.errors import UsageError
+from quorate.store.api.attachment import Attach, LocalStatus, decode_line, encode_line
+from quorate.store.api.folder_layout import LOG_FILE, SOCKET
+from quorate.store.config import embedded
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.transports.native import folder_launcher
+
+log = logging.getLogger("quorate")
+
+POLL_S = 0.01
+STOP_CHECK_S = 1.0
+"""The interval at which an attached program checks whether its last client has been closed."""
+GREETING_TIMEOUT_S = 5.0
+"""How long a replica may be silent before another process is started, which checks its health."""
+RESTART_S = 0.3
+"""How long the supervisor of a replica that has died gets to replace it."""
+RETRY_MAX_S = 30.0
+
+
+class _Phase(enum.Enum):
+    RESOLVING = enum.auto()
+    ELSEWHERE = enum.auto()
+    """The host is another machine, or its name does not resolve at present."""
+    STARTING = enum.auto()
+    FAILED = enum.auto()
+    """The replica has not run so far."""
+    STARTED = enum.auto()
+    """The replica has run. Later problems are logged, and calls use the other replicas."""
+
+
+class _Attachment:
+    """Keeps one replica running if it belongs on this machine.
+
+    Attributes:
+        phase: How far the start has come.
+        problem: Why the replica does not run, or "".
+    """
+
+    def __init__(self, connection: ConnectionString, node: str, *, is_chosen: bool) -> None:
+        self.phase = _Phase.STARTING if is_chosen else _Phase.RESOLVING
+        self.problem = ""
+        self._connection = connection
+        self._node = node
+        self._request = Attach.of(connection)
+        self._backoff = Backoff(1.0, RETRY_MAX_S)
+        self._is_stopped = False
+
+    def stop(self) -> None:
+        """Let `run` detach from the replica, and return."""
+        self._is_stopped = True
+
+    def run(self) -> None:
+        """Start the replica whenever it does not run, until `stop`."""
+        if self.phase is _Phase.RESOLVING and not self._is_this_machine():
+            self.phase = _Phase.ELSEWHERE
+            return
+        self.phase = _Phase.STARTING
+        try:
+            folder = embedded.replica_folder(self._connection.cluster, self._node)
+            folder_launcher.check_can_launch(str(folder))
+        except UsageError as error:
+            return self._report(LocalStatus(str(error)))
+
+        while not self._is_stopped:
+            try:
+                was_attached = self._stay_attached(folder)
+                if self._is_stopped:
+                    return
+                if was_attached:
+                    log.warning(
+                        "the replica %s has ended, and is being restarted; its log is %s",
+                        *(self._node, folder / LOG_FILE),
+                    )
+                    time.sleep(RESTART_S)
+                else:
+                    folder_launcher.start_embedded(folder, self._connection, self._node)
+            except OSError as error:
+                self._report(LocalStatus(str(error)))
+                time.sleep(self._backoff.next_delay_s())
+
+    def _is_this_machine(self) -> bool:
+        endpoint = embedded.replicas_of(self._connection)[self._node].client
+        while not self._is_stopped:
+            try:
+                return embedded.is_this_machine(endpoint)
+            except embedded.LOOKUP_ERRORS:  # a machine may start its programs before DNS works
+                self.phase = _Phase.ELSEWHERE
+                time.sleep(self._backoff.next_delay_s())
+        return False
+
+    def _stay_attached(self, folder: Path) -> bool:
+        """Attach until the replica ends. Returns False if there was no replica to attach to."""
+        has_status = False
+        with (
+            contextlib.suppress(OSError),
+            local_sockets.connect_blocking(folder / SOCKET, GREETING_TIMEOUT_S) as link,
+        ):
+            link.recv(1)
+            link.sendall(encode_line(self._request))
+            link.settimeout(STOP_CHECK_S)
+
+            unfinished = b""
+            while data := self._receive(link):
+                *lines, unfinished = (unfinished + data).split(b"\n")
+                for line in lines:
+                    has_status = True
+                    self._report(decode_line(line, LocalStatus))
+        return has_status
+
+    def _receive(self, link: socket.socket) -> bytes:
+        while not self._is_stopped:
+            with contextlib.suppress(TimeoutError):
+                return link.recv(4096)
+        return b""
+
+    def _report(self, status: LocalStatus) -> None:
+        if status.warning:
+            log.warning("%s", status.warning)
+        problem = status.problem and f"cannot start the replica {self._node}: {status.problem}"
+        if problem not in ("", self.problem):
+            log.error("%s", problem)
+
+        self.problem = problem
+        if not problem:
+            self._backoff.reset()
+            self.phase = _Phase.STARTED
+        elif self.phase is _Phase.STARTING:
+            self.phase = _Phase.FAILED
+
+
+class LocalReplicas:
+    """Keeps this machine's replicas running for as long as a reference to this object exists."""
+
+    def __init__(self, connection: ConnectionString, chosen: list[str] | None) -> None:
+        self._attachments = [
+            _Attachment(connection, node, is_chosen=chosen is not None)
+            for node in (embedded.replicas_of(connection) if chosen is None else chosen)
+        ]
+        for attachment in self._attachments:
+            weakref.finalize(self, attachment.stop)
+            start_thread(attachment.run)
+
+    @classmethod
+    def shared(cls, connection: ConnectionString, chosen: list[str] | None) -> LocalReplicas:
+        """Return the object that this process's clients share. `chosen` is from `chosen_nodes`."""
+        in_use = _in_use.get_or_create(weakref.WeakValueDictionary)
+        key = connection, None if chosen is None else tuple(chosen)
+        return in_use.get(key) or in_use.setdefault(key, cls(connection, chosen))
+
+    @property
+    def is_starting(self) -> bool:
+        """Whether the outcome of the first attempt to start the replicas is still unknown."""
+        phases = self._phases() - {_Phase.ELSEWHERE}
+        return _Phase.STARTING in phases or phases == {_Phase.RESOLVING}
+
+    @property
+    def has_failed(self) -> bool:
+        """Whether a replica has not been able to start so far."""
+        return _Phase.FAILED in self._phases()
+
+    @property
+    def problem(self) -> str | None:
+        """Why this machine does not run its replica, or any replica."""
+        if self._phases() == {_Phase.ELSEWHERE}:
+            return (
+                "this machine runs no replica, because it has none of the listed addresses; if it "
+                f"should run one, set {embedded.NODE_VARIABLE} to its entry"
+            )
+        return next((each.problem for each in self._attachments if each.problem), None)
+
+    def _phases(self) -> set[_Phase]:
+        return {attachment.phase for attachment in self._attachments}
+
+
+_in_use: PerProcess[weakref.WeakValueDictionary[object, LocalReplicas]] = PerProcess()

@@ -1,0 +1,76 @@
+"""Tells a program, once, that its store has lost writes."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from typing import Any
+
+from quorate.store.api import messages
+from quorate.store.api.errors import WritesLost
+
+
+class LossNotice:
+    """Rejects a client's first request for the program's own keys after a loss, with WritesLost.
+
+    Recipes recover by themselves, and would only hide the error from the program.
+
+    Attributes:
+        cause: What has happened to the store, for messages.
+    """
+
+    def __init__(self, cause: str) -> None:
+        self.cause = cause
+        self._has_used_keys = False
+        self._is_due = False
+
+    def note_loss(self) -> None:
+        """Record that the store may lack what the client has read or written so far."""
+        self._is_due = self._has_used_keys
+
+    def intercept(
+        self, request: Any, link_lost: asyncio.Event, respond: Callable[[Any], None]
+    ) -> bool:
+        """Return whether a request must not be sent. `respond` then gets its error soon."""
+        if self._has_used_keys and not self._is_due:
+            return False
+        if not isinstance(request, messages.Write | messages.Query):
+            return False
+        parts = request.commands if isinstance(request, messages.Write) else request.reads
+        if not any(map(_names_own_key, parts)):
+            return False
+        self._has_used_keys = True
+        if not self._is_due:
+            return False
+        self._is_due = len(parts) > 1  # the dispatcher resends the parts separately
+        asyncio.get_running_loop().call_soon(self._reject, request, link_lost, respond)
+        return True
+
+    def _reject(
+        self,
+        request: messages.Write | messages.Query,
+        link_lost: asyncio.Event,
+        respond: Callable[[Any], None],
+    ) -> None:
+        # A second failover may have closed the link since the request was checked. The dispatcher
+        # then resends the request over the next link. If the loss counted as reported, the program
+        # would find its acknowledged write gone, without an error.
+        if link_lost.is_set():
+            self._is_due = True
+            return
+        error = WritesLost(
+            f"{self.cause}, so values that this client has read or written may be gone; read them "
+            "again, and retry"
+        )
+        respond(messages.ErrorResponse.of(request, error))
+
+
+def _names_own_key(request: messages.Command | messages.Read) -> bool:
+    parts = messages.parts_of(request) if isinstance(request, messages.Txn) else [request]
+    keys = (getattr(part, "key", getattr(part, "start", None)) for part in parts)
+    # A lost decision of `propose` cannot be recovered: the next proposal would silently replace it.
+    return any(
+        key.startswith(messages.PROPOSALS_PREFIX) or not key.startswith(messages.RESERVED_PREFIX)
+        for key in keys
+        if key is not None
+    )

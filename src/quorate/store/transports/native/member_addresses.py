@@ -1,0 +1,40 @@
+"""The addresses at which a client looks for its cluster, as the members change."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Sequence
+
+from quorate.errors import UsageError
+from quorate.store.api.messages import Hello
+from quorate.store.config.addresses import Address, address
+
+
+class MemberAddresses:
+    """The members that replicas have reported to a client."""
+
+    def __init__(self) -> None:
+        self._members: dict[str, Address] = {}
+        self._version = (0, 0)  # the cluster's generation, and the version of its members
+        self._node_at: dict[Address, str] = {}
+
+    def learn(self, source: Address, hello: Hello) -> None:
+        """Record the members in a Hello from a verified replica of the client's cluster."""
+        self._node_at[source] = hello.node
+        version = hello.generation, hello.members_version
+        # Suppose that n3 was down while n4 and n5 replaced n1 and n2. If the client believed n3
+        # when it came back, it would forget the only members that can serve it.
+        if hello.members and (hello.leads or version > self._version):
+            self._members = {}
+            for node, endpoint in hello.members.items():
+                with contextlib.suppress(UsageError):  # only host:port is of use to other machines
+                    self._members[node] = address(endpoint)
+            self._version = version
+
+    def added_to(self, configured: Sequence[Address]) -> list[Address]:
+        """Return the configured addresses, followed by those of all other members."""
+        # A member that responds at a configured address is not tried at a second one. Behind NAT
+        # or a tunnel, the address that the member advertises may be unreachable from here.
+        reached = {self._node_at.get(at) for at in configured}
+        others = [at for node, at in self._members.items() if node not in reached]
+        return list(dict.fromkeys((*configured, *others)))

@@ -1,0 +1,487 @@
+"""A client's session, which makes each write take effect at most once.
+
+Each command gets a sequence number, which is never used for another command. The store remembers
+the result for each number, and returns that result instead of executing a duplicate. So the client
+can safely resend every pending command, over any connection.
+
+A call that times out or is cancelled is *abandoned*: from then on, its number is resent with `NoOp`
+in place of the command. See `PendingWrite.abandon`.
+
+Source: Ongaro, Consensus (thesis) 2014, section 6.3. The store's half is `state.sessions`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import secrets
+from collections import deque
+from collections.abc import Iterable, Iterator
+
+import msgspec
+
+from quorate.store.api import messages
+from quorate.store.api.errors import (
+    Code,
+    OutcomeUnknown,
+    Overloaded,
+    RequestFailed,
+    ServiceError,
+    Unavailable,
+    error_for,
+)
+from quorate.store.api.results import WriteResult
+from quorate.store.transports.native.connection import Link
+
+COMMANDS_PER_FRAME_MAX = 512
+FRAME_BYTES = 1 << 18
+"""The size at which a frame takes no more commands. The client also sends a ping after this many
+bytes."""
+WINDOW_BYTES = 2 << 20
+"""The maximum number of bytes that await a response. With more, a lease renewal could be queued
+behind them until the lease has expired."""
+WINDOW_COMMANDS = 8_192
+"""The maximum number of commands that await a response. The store keeps twice as many results per
+session."""
+SLOW_BYTES_PER_S = 1 << 19
+"""The slowest upload rate that is tolerated. No responses arrive during a long upload."""
+
+# A frame must expire before the store may forget a closed session (`state.sessions.CLOSED_MS`).
+# Suppose that a copy of the session's first frame is delayed in the network. The client resends
+# the frame, gets its results and closes the session, which the store purges 60 s later. If the
+# delayed copy were still accepted then, its OpenSession would create the session again, and its
+# commands would be executed a second time.
+FRAME_TTL_S = 30.0
+"""How long a frame is valid. The leader rejects an expired frame, and the client resends it."""
+
+# The client must stop using a session before the store may evict it (`state.sessions.IDLE_MS`).
+# Suppose that the first frame was executed, its response was lost, and the client was then
+# partitioned for 15 minutes. Resending that frame would reopen the evicted session with no stored
+# results, and execute the commands twice.
+SESSION_IDLE_S = 300.0
+"""How long the client keeps using a session without a response. The store waits twice as long."""
+
+SESSION_EXPIRED = "the session expired before a response arrived"
+
+NO_DEADLINE = 0.0
+"""The deadline of the client's internal commands, for which no caller waits."""
+
+
+class PendingWrite(msgspec.Struct, eq=False):
+    """A command, and the future of its result.
+
+    Attributes:
+        command: The command; a NoOp once the call has been abandoned.
+        future: The result, for the caller.
+        deadline: When the call is abandoned, on the event loop's clock; NO_DEADLINE for never.
+        in_flight: The number of copies that were sent and may have been executed. While this is
+            0, the command has certainly had no effect.
+        outcome: The result of an abandoned call, for `resolve`; None until the call is abandoned.
+        size: The encoded size of the command, in bytes.
+        frame_size: The size of the frame in which the command was last sent, in bytes.
+        last_error: The code with which the leader last declined to execute the command.
+        is_withdrawn: Whether the NoOp has been sent in place of the abandoned command.
+        is_ordered: Whether the call is a release that has returned, but may not be durable yet.
+        waits_for_start: Whether the deadline is extended while the client starts a server.
+    """
+
+    command: messages.Command
+    future: asyncio.Future[WriteResult]
+    deadline: float
+    in_flight: int = 0
+    outcome: asyncio.Future[WriteResult | None] | None = None
+    size: int = 0
+    frame_size: int = 0
+    last_error: Code | None = None
+    is_withdrawn: bool = False
+    is_ordered: bool = False
+    waits_for_start: bool = False
+
+    def __post_init__(self) -> None:
+        self.size = messages.encoded_size(self.command)
+
+    @property
+    def is_cancelled(self) -> bool:
+        """Whether the call has ended without a result, so that its command must not be resent."""
+        return self.future.done() and not self.is_ordered
+
+    def settle(self, result: messages.Result) -> None:
+        """Deliver the result to the caller, or to `resolve` if the call was abandoned."""
+        if self.outcome is not None:
+            if not self.outcome.done():
+                self.outcome.set_result(None if isinstance(result, Code) else result)
+        elif not self.future.done():
+            if not isinstance(result, Code):
+                self.future.set_result(result)
+            else:
+                self.future.set_exception(error_for(result))
+
+    def abandon(self, why: str, failure: type[RequestFailed] = Unavailable) -> None:
+        """End a call that timed out or was cancelled, and never send its command again."""
+        if self.outcome is None:
+            # Keep the number, but resend it with NoOp. Suppose that put #7 times out at 5 s, the
+            # caller moves on, and the client reconnects at 60 s. Resending the put would apply it
+            # long after the call had ended. Dropping #7 would leave its outcome unknown forever.
+            # With NoOp, whichever copy of #7 the store executes first decides: either the put has
+            # happened and its stored result is returned, or a late put is ignored as a duplicate.
+            self.command = messages.NoOp()
+            self.outcome = self.future.get_loop().create_future()
+            if not self.future.done():
+                # RequestFailed tells the caller that a retry is safe. If any copy is unaccounted
+                # for, the leader may have executed it and crashed before responding, and the
+                # caller's retry would apply the write twice.
+                if self.in_flight > 0:
+                    self.future.set_exception(OutcomeUnknown(why, self.resolve))
+                elif self.last_error is Code.OVERLOADED:
+                    self.future.set_exception(Overloaded("the store is overloaded; retry later"))
+                else:
+                    self.future.set_exception(failure(why))
+
+    def fail(self, error: ServiceError) -> None:
+        """End the call with an error. No result will arrive, not even for `resolve`."""
+        if self.outcome is not None and not self.outcome.done():
+            self.outcome.cancel()
+        if not self.future.done():
+            self.future.set_exception(error)
+
+    async def resolve(self, timeout: float | None) -> WriteResult | None:
+        """Wait for the outcome of an abandoned call. Returns None if it had no effect."""
+        assert self.outcome is not None
+        if not self.outcome.done() and self.outcome.get_loop() is not asyncio.get_running_loop():
+            why = "resolve() must be called on the event loop that sent the write"
+            raise OutcomeUnknown(why, self.resolve)
+        why = f"the outcome of the write is still unknown after {timeout} s"
+        try:
+            async with asyncio.timeout(timeout):
+                return await asyncio.shield(self.outcome)
+        except TimeoutError:
+            pass
+        except asyncio.CancelledError:
+            if not self.outcome.cancelled():
+                raise
+            why = (
+                "the outcome of the write can no longer be determined: the client was closed, or "
+                "its session has ended"
+            )
+        raise OutcomeUnknown(why, self.resolve) from None
+
+
+class ClientSession:
+    """The pending writes of a client, in the order of the calls.
+
+    Attributes:
+        id: The random number that identifies the session in the store.
+        waiting: The calls that have not been sent yet, and so have no sequence number.
+        last_contact: When a leader last returned results, on the event loop's clock.
+    """
+
+    def __init__(self, now: float) -> None:
+        self.waiting: deque[PendingWrite] = deque()
+        self._sent: dict[int, PendingWrite] = {}  # by number, ascending
+        self._bytes_since_ping = 0
+        self._begin(now)
+
+    def _begin(self, now: float) -> None:
+        self.id = secrets.randbits(62) + 1
+        self._next_number = 1
+        self._pending_bytes = 0
+        self.last_contact = now
+
+    def submit(
+        self,
+        command: messages.Command,
+        future: asyncio.Future[WriteResult],
+        deadline: float,
+        waits_for_start: bool = False,
+    ) -> asyncio.Future[WriteResult]:
+        """Queue a command. Lease renewals jump the queue; all other commands keep their order."""
+        call = PendingWrite(command, future, deadline, waits_for_start=waits_for_start)
+        if type(command) is messages.KeepAlive:
+            self.waiting.appendleft(call)
+        else:
+            self.waiting.append(call)
+        return future
+
+    @property
+    def upload_s(self) -> float:
+        """How long uploading the largest pending frame may delay the next response."""
+        longest = max((call.frame_size for call in self._sent.values()), default=0)
+        return longest / SLOW_BYTES_PER_S
+
+    @property
+    def can_send(self) -> bool:
+        """Whether a command is waiting and fits in the window. Lease renewals always fit."""
+        if not self.waiting:
+            return False
+        if self._pending_bytes < WINDOW_BYTES and len(self._sent) < WINDOW_COMMANDS:
+            return True
+        return type(self.waiting[0].command) is messages.KeepAlive
+
+    def __bool__(self) -> bool:
+        """Whether any call is waiting for a result."""
+        return bool(self.waiting or self._sent)
+
+    @property
+    def has_abandoned(self) -> bool:
+        """Whether the command of an abandoned call has yet to be replaced by its NoOp."""
+        calls = self._sent.values()
+        return any(call.outcome is not None and not call.is_withdrawn for call in calls)
+
+    @property
+    def is_open(self) -> bool:
+        """Whether OpenSession has been sent, so that the store may know the session."""
+        return self._next_number > 1
+
+    @property
+    def is_opening(self) -> bool:
+        """Whether OpenSession has been sent, but has no result yet."""
+        return 1 in self._sent
+
+    def new_frames(self, now: float, clock_ms: int) -> Iterator[messages.Write]:
+        """Yield frames with the unsent commands. `clock_ms` is the leader's current time."""
+        if now - self.last_contact > SESSION_IDLE_S and not self._sent:
+            self._begin(now)
+        while self.can_send:
+            first = self._next_number
+            size = 0
+            calls: list[PendingWrite] = []
+            while self.can_send and len(calls) < COMMANDS_PER_FRAME_MAX and size < FRAME_BYTES:
+                call = self.waiting.popleft()
+                if call.is_cancelled:
+                    continue
+                if NO_DEADLINE < call.deadline <= now:  # the event loop was blocked
+                    call.fail(Unavailable("the request timed out before it was sent"))
+                    continue
+                if self._next_number == 1:
+                    opened: asyncio.Future[WriteResult] = asyncio.get_running_loop().create_future()
+                    opened.set_result(WriteResult(True))  # nobody waits for it
+                    calls.append(
+                        self._add(PendingWrite(messages.OpenSession(), opened, NO_DEADLINE))
+                    )
+                calls.append(self._add(call))
+                size += call.size
+            if calls:
+                yield self._frame(first, calls, size, now, clock_ms)
+
+    def retry_frames(
+        self, now: float, clock_ms: int, among: Iterable[int] | None = None
+    ) -> Iterator[messages.Write]:
+        """Yield frames that resend the commands without a result: all, or the numbers `among`."""
+        if now - self.last_contact > SESSION_IDLE_S:  # the store may have evicted the session
+            self.restart(now)
+            return (yield from self.new_frames(now, clock_ms))
+        first = 0
+        size = 0
+        calls: list[PendingWrite] = []
+        for number in list(self._sent) if among is None else among:
+            if (call := self._sent.get(number)) is None:
+                continue
+            if call.deadline != NO_DEADLINE and call.is_cancelled:
+                # The call was cancelled after the last `expire`; its command must not be resent.
+                call.abandon("the call was cancelled")
+            full = len(calls) >= COMMANDS_PER_FRAME_MAX or size >= FRAME_BYTES
+            if calls and (full or number != first + len(calls)):
+                yield self._frame(first, calls, size, now, clock_ms)
+                calls = []
+                size = 0
+            if not calls:
+                first = number
+            calls.append(call)
+            size += messages.encoded_size(call.command)
+        if calls:
+            yield self._frame(first, calls, size, now, clock_ms)
+
+    def send(self, link: Link, frames: Iterator[messages.Write]) -> None:
+        """Send frames, with pings in between.
+
+        A large backlog can take long to commit. In the meantime, only the responses to the pings
+        show that the leader is alive, and keep the client from switching to another replica.
+        """
+        for frame in frames:
+            link.write(frame)
+            self._bytes_since_ping += self._sent[frame.first].frame_size
+            if self._bytes_since_ping >= FRAME_BYTES:
+                self._bytes_since_ping = 0
+                link.write(messages.Ping())
+
+    def leave(self, link: Link) -> None:
+        """Close the connection, and also the session unless a call is pending.
+
+        Queued lease revocations are sent first. Otherwise their locks would stay held until the
+        leases expire.
+        """
+        if link.lost.is_set():
+            return
+        waiting = self.waiting
+        self.waiting = deque(call for call in waiting if isinstance(call.command, messages.Revoke))
+        for call in self.waiting:
+            call.deadline = NO_DEADLINE
+        self._pending_bytes = 0  # ignore the window: nothing will wait behind them
+        for frame in self.new_frames(self.last_contact, 0):
+            link.write(frame)
+        self.waiting = waiting
+        if self.is_open and not waiting and all(call.is_ordered for call in self._sent.values()):
+            link.write(
+                messages.Write(
+                    self.id, self._next_number, self._next_number, 0, [messages.CloseSession()]
+                )
+            )
+        link.close()
+
+    def on_written(self, message: messages.Written, now: float) -> list[int]:
+        """Deliver the results of a frame. Returns the numbers that were deferred for a resend."""
+        deferred = []
+        # Numbers start at 1 again after `restart`. A late result for #2 of the previous session
+        # must not complete #2 of this one, which is a different command.
+        if message.session == self.id:
+            self.last_contact = now
+            for number, result in enumerate(message.results, message.first):
+                if result is Code.OVERLOADED:
+                    if (call := self._sent.get(number)) is not None:
+                        call.in_flight -= 1
+                        call.last_error = result
+                        deferred.append(number)
+                elif (call := self._sent.pop(number, None)) is not None:
+                    self._pending_bytes -= call.size
+                    call.settle(result)
+        return deferred
+
+    def on_ordered(self, message: messages.ReleaseOrdered) -> None:
+        """Let releases return. They stay pending, so that they are resent if a crash loses them."""
+        if message.session == self.id:
+            for number in range(message.first, message.first + message.count):
+                if (call := self._sent.get(number)) is not None and not call.future.done():
+                    call.is_ordered = True
+                    call.future.set_result(WriteResult(True))
+
+    def on_not_executed(self, message: messages.ErrorResponse) -> list[PendingWrite]:
+        """Record that one copy of a frame had no effect. Returns the frame's pending calls."""
+        calls = [
+            self._sent[number]
+            for number in range(message.id, message.id + message.count)
+            if number in self._sent
+        ]
+        for call in calls:
+            call.in_flight -= 1
+            call.last_error = message.code
+        return calls
+
+    def on_rejected(self, message: messages.ErrorResponse) -> None:
+        """Fail the calls whose commands the leader will never accept, and resend them as NoOp."""
+        for call in self.on_not_executed(message):
+            # A rejection applies to one copy only. Suppose that leader n1 committed the put and
+            # crashed before responding, and n2 now rejects the resent copy because its disk is
+            # full. Raising that error would report that an applied write had failed, so the call
+            # stays pending while another copy is unaccounted for.
+            if call.in_flight <= 0 and type(call.command) is not messages.OpenSession:
+                if call.outcome is None:
+                    call.fail(message.error())
+                else:
+                    call.settle(Code.ABANDONED)
+                call.command = messages.NoOp()
+
+    def on_unauthenticated(self, message: messages.ErrorResponse) -> None:
+        """Fail the calls of a frame for which not even NoOp would be accepted: the credentials are
+        invalid, or the user's quota has no room for the session.
+
+        A command that was also sent while the credentials were valid may have been executed, so
+        its call raises OutcomeUnknown.
+        """
+        self.on_not_executed(message)
+        for number in range(message.id, message.id + message.count):
+            if (call := self._sent.pop(number, None)) is not None:
+                self._pending_bytes -= call.size
+                if call.in_flight <= 0 and call.outcome is None:
+                    call.fail(message.error())
+                else:
+                    call.fail(_error_without_result(call, message.message))
+
+    def restart(self, now: float, unknown: str = SESSION_EXPIRED) -> None:
+        """Start a new session, because the store has or may have forgotten parts of this one.
+
+        Calls that may have been executed raise OutcomeUnknown, with the message `unknown`.
+        """
+        # Only calls that certainly had no effect move to the new session. The new session has no
+        # record of the old numbers: if an increment had been executed and its response lost,
+        # resending it under a new number would execute it twice.
+        moved = []
+        for call in self._sent.values():
+            if type(call.command) is messages.OpenSession:
+                continue
+            # A release is the exception: it is idempotent, because not even a restored store issues
+            # a lease id again. If it were dropped, a failover of PostgreSQL that loses it would
+            # leave the lock taken until its lease expires.
+            is_repeatable = call.in_flight <= 0 or type(call.command) is messages.Release
+            if is_repeatable and call.outcome is None and not call.is_cancelled:
+                moved.append(call)
+            else:
+                call.fail(_error_without_result(call, unknown))
+        self._sent.clear()
+        self.waiting.extendleft(reversed(moved))
+        self._begin(now)
+
+    def expire(self, now: float, why: str, failure: type[RequestFailed] = Unavailable) -> float:
+        """End the calls that timed out or were cancelled. Returns the next deadline."""
+        calls = self.waiting
+        self.waiting = deque()
+        earliest = math.inf
+        for call in calls:
+            if call.deadline <= now or call.is_cancelled:
+                call.fail(failure(f"{why}; the request was not sent"))
+            else:
+                self.waiting.append(call)
+                earliest = min(earliest, call.deadline)
+        for call in self._sent.values():
+            if call.outcome is None and call.deadline != NO_DEADLINE:
+                if call.deadline <= now or call.is_cancelled:
+                    call.abandon(why, failure)
+                else:
+                    earliest = min(earliest, call.deadline)
+        return earliest
+
+    def fail_all(self, why: str) -> None:
+        """Fail every call, because the client is closed."""
+        for call in self.waiting:
+            call.fail(Unavailable(why))
+        for call in self._sent.values():
+            call.fail(_error_without_result(call, why))
+        self.waiting.clear()
+        self._sent.clear()
+
+    def _add(self, call: PendingWrite) -> PendingWrite:
+        self._sent[self._next_number] = call
+        self._pending_bytes += call.size
+        self._next_number += 1
+        return call
+
+    def _frame(
+        self, first: int, calls: list[PendingWrite], size: int, now: float, clock_ms: int
+    ) -> messages.Write:
+        ttl_s = math.inf
+        commands: list[messages.Command] = []
+        for call in calls:
+            call.in_flight += 1
+            call.frame_size = size
+            call.is_withdrawn = call.outcome is not None
+            commands.append(call.command)
+            if call.outcome is None and call.deadline != NO_DEADLINE:
+                ttl_s = min(ttl_s, call.deadline - now, FRAME_TTL_S)
+        # A Paxos leader rejects the frame after the earliest deadline of its calls, so a frame
+        # that was stuck in the network is not proposed after a caller has stopped waiting.
+        expires_ms = 0 if ttl_s == math.inf else clock_ms + int(ttl_s * 1000)
+        # The store drops the results below the floor, so the floor must not pass a pending call.
+        # If it passed #5, whose response was lost, the store would report a resent #5 as not
+        # executed, although it was.
+        floor = next(iter(self._sent))
+        return messages.Write(self.id, first, floor, expires_ms, commands)
+
+
+def _error_without_result(call: PendingWrite, why: str) -> ServiceError:
+    """Return the error for a sent call whose result will never arrive."""
+    if call.outcome is not None:
+        return OutcomeUnknown(why, call.resolve)
+    if call.in_flight <= 0:
+        return Unavailable(why)
+    call.outcome = call.future.get_loop().create_future()
+    call.outcome.cancel()
+    return OutcomeUnknown(why, call.resolve)

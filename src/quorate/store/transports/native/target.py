@@ -1,0 +1,74 @@
+"""What the stores that speak Quorate's native protocol have in common."""
+
+from __future__ import annotations
+
+from quorate.errors import UsageError
+from quorate.store.config.addresses import client_address
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.files import Members
+from quorate.store.config.location import Location
+from quorate.store.transports.native.admin import collect_reports, survey_cluster
+from quorate.store.transports.native.cluster_pin import ClusterPin
+from quorate.store.transports.native.dispatcher import Dispatcher
+from quorate.store.transports.native.leader import Connector, LeaderSearch
+from quorate.store.transports.replica_status import ReplicaStatus
+from quorate.store.transports.target import StoreTarget
+
+
+class NativeTarget(StoreTarget):
+    """A store that is served by Quorate's replicas. By default, each replica is trusted.
+
+    Args:
+        location: What the user named.
+        connection: The endpoints and credentials that `location` resolves to.
+        members: The cluster's configuration, if `location` has one.
+    """
+
+    has_replicas = True
+
+    def __init__(
+        self, location: Location | Members, connection: ConnectionString, members: Members | None
+    ) -> None:
+        self.name = str(location)
+        self.endpoints = connection.endpoints
+        self._addresses = [client_address(endpoint) for endpoint in self.endpoints]
+        if not self._addresses:
+            raise UsageError(
+                "endpoints must not be empty; pass a folder or an address such as host1:7001"
+            )
+        self._location = location
+        self._connection = connection
+        self._members = members
+        self._pin = ClusterPin(
+            connection if isinstance(location, Members) else location,
+            members.cluster if members else "",
+        )
+
+    def location(self) -> Location | Members:
+        # Bare addresses do not name a cluster. Pass on the name that this client has learned, so
+        # that a copy of the client also rejects another cluster at the same addresses.
+        if isinstance(self._location, list) and self._pin.cluster:
+            first, *others = self.endpoints
+            return [f"{self._pin.cluster}@{first}", *others]
+        return self._location
+
+    def transport(self) -> Dispatcher:
+        return Dispatcher(self.connector())
+
+    def connector(self) -> Connector:
+        """Create the object with which a Dispatcher reaches the replicas."""
+        return LeaderSearch(self._addresses, self._pin)
+
+    async def clocks(self, timeout_s: float) -> list[float]:
+        credentials = self._pin.credentials()
+        reports = await collect_reports(self.endpoints, timeout_s, credentials=credentials)
+        return [report.clock for report in reports if self._pin.cluster in ("", report.cluster)]
+
+    def connection_string(self) -> ConnectionString:
+        return self._connection
+
+    def check_reconfigurable(self) -> None:
+        pass
+
+    async def replicas(self) -> list[ReplicaStatus]:
+        return await survey_cluster(self._connection)

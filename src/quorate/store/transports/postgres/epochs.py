@@ -1,0 +1,82 @@
+"""Epoch changes: what follows a failover or a restore, which may have lost the end of the log.
+
+With asynchronous replication, the primary may grant a lock to A, and die before the standby has the
+entry. The promoted standby knows nothing of A. Without this rule it would grant the same lock to B,
+with the same fencing token, while A still relied on it. Nobody can tell from the surviving log
+whether entries were lost, so every failover is treated as if they were:
+
+1. The database appends nothing but an epoch change to a log that has been moved (`Head.is_intact`),
+   and each append names its epoch, so no request from an earlier epoch takes effect in the new one.
+2. An epoch change gives the store a new id, which makes all later tokens higher than the lost ones.
+3. A holder relies on one renewal for less than the grace period, whatever its TTL. A contender that
+   queues within a grace period after the change leaves again, until all lost holders are gone.
+4. Leases are extended, because their latest renewals may be among the lost entries.
+
+A contender whose key has survived needs no delay. Every lost contender queued behind it, so none of
+them has held the lock for as long as the survivor's lease has been valid without interruption.
+
+All of this assumes that the old primary has stopped before the epoch change is declared.
+"""
+
+from __future__ import annotations
+
+import secrets
+
+from quorate.store.api import messages, store_ids
+from quorate.store.api.store_format import RELEASE
+from quorate.store.api.values import prefix_end
+from quorate.store.state.cursor import LEASE
+from quorate.store.state.state_machine import StateMachine
+from quorate.store.transports.postgres.entries import Action, DatabaseEntry, encode_entry
+from quorate.store.transports.postgres.table import Append, Head
+
+GRACE_S = 20.0
+"""The default grace period. A longer one lets holders outlast longer outages of the database, and
+delays new contenders for longer after a failover."""
+
+
+def new_epoch(clock_ms: int) -> int:
+    """An epoch that begins at this time. The new id of the store is derived from it."""
+    return store_ids.new_id(clock_ms, secrets.randbits(store_ids.RANDOM_BITS))
+
+
+def is_change_due(head: Head, lost_epoch: int) -> bool:
+    """Whether an epoch change must be declared before the log is used.
+
+    Args:
+        head: The head of the log.
+        lost_epoch: The latest epoch of which this process has applied entries that are no longer
+            in the log; 0 for none.
+    """
+    # A server whose disk was rolled back to a snapshot looks as if it had only been restarted.
+    # Only a process that has seen the lost entries can tell, so its word counts, too.
+    return not head.is_intact or head.epoch <= lost_epoch
+
+
+def declaration(head: Head, lost_epoch: int) -> Append:
+    """The request that changes the epoch. If several processes send one, only the first counts."""
+    # The new primary's clock may be behind the old one's. An epoch from that clock alone could be
+    # lower than the last, and so would the store's new id and its fencing tokens: a fence would
+    # then accept the lost holder of a lock, and reject the new one.
+    epoch = max(new_epoch(head.clock_ms), head.epoch + 1, lost_epoch + 1)
+    entry = encode_entry(DatabaseEntry(Action.EPOCH_CHANGE, RELEASE, epoch=epoch))
+    return Append(entry, head.epoch, new_epoch=epoch)
+
+
+def has_survived(slot: int, epoch: int, head: Head) -> bool:
+    """Whether the entries up to a slot of an epoch are in the log, as far as the head tells."""
+    return epoch == head.epoch or (epoch == head.previous_epoch and slot < head.epoch_slot)
+
+
+def extend_leases(machine: StateMachine, now_ms: int, grace_ms: int) -> None:
+    """Make each lease last as long as its holder may rely on a renewal that was lost."""
+    # The leases of locks and groups are renewed several times in each grace period, so they need no
+    # more than that. A lock with a TTL of an hour whose release was lost is free again soon.
+    renewed_often = {
+        item[LEASE]
+        for prefix in messages.LEASED_PREFIXES
+        for _, item in machine.keyspace.items(prefix, prefix_end(prefix))
+    }
+    for lease in machine.leases.snapshot():
+        ttl_ms = min(lease.ttl_ms, grace_ms) if lease.id in renewed_often else lease.ttl_ms
+        machine.leases.set_expiry(lease.id, now_ms + ttl_ms)

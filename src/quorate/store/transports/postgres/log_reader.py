@@ -1,0 +1,255 @@
+"""Keeps a copy of the store up to date with the database's log, across connections and epochs."""
+
+from __future__ import annotations
+
+import contextlib
+import logging
+from collections.abc import Callable
+
+from quorate._util import clock
+from quorate.store.api.errors import IncompatibleVersion, RequestFailed
+from quorate.store.api.messages import Result, Write
+from quorate.store.api.store_format import FORMAT, RELEASE
+from quorate.store.state.state_machine import StateMachine
+from quorate.store.transports.postgres import epochs, snapshots
+from quorate.store.transports.postgres.entries import (
+    Action,
+    DatabaseEntry,
+    encode_entry,
+    newer_log,
+)
+from quorate.store.transports.postgres.store_clock import StoreClock
+from quorate.store.transports.postgres.store_copy import CopyDamaged, StoreCopy
+from quorate.store.transports.postgres.table import (
+    Append,
+    Head,
+    LogTable,
+    StoreMissing,
+    TablesLocked,
+    Tail,
+)
+from quorate.store.transports.target import StoreAccess
+
+log = logging.getLogger("quorate")
+
+Outcomes = list[list[Result] | RequestFailed]
+
+
+class LogReader:
+    """Reads the log, applies it, and declares an epoch change when one is due.
+
+    Args:
+        name: The name of the store, for messages.
+        copy: A copy to continue from, such as that of a parent process.
+        is_passive: Whether to write nothing: to read only what others have flushed, and to do so
+            even if an epoch change is due.
+        access: Which entries the reader may append of its own accord.
+
+    Attributes:
+        access: The present access.
+        copy: The store; None until it is loaded.
+        head: The latest head that was read.
+        clock: The time in the database.
+        losses: How often entries that this process had applied have disappeared from the log.
+        on_entry: Called after each entry, with its bytes, its outcomes and the revision before it.
+        on_batch: Called after the entries that were read together have been applied.
+        on_interruption: Called before the copy is replaced or enters another epoch. Watches and
+            sessions cannot simply continue across either.
+    """
+
+    def __init__(
+        self,
+        name: str,
+        copy: StoreCopy | None = None,
+        *,
+        is_passive: bool = False,
+        access: StoreAccess = StoreAccess.FULL,
+    ) -> None:
+        self.access = StoreAccess.INSPECT if is_passive else access
+        self.copy = copy
+        self.head: Head | None = None
+        self.clock = StoreClock()
+        self.losses = 0
+        self.on_entry: Callable[[bytes, Outcomes, int], None] = lambda *_: None
+        self.on_batch: Callable[[], None] = lambda: None
+        self.on_interruption: Callable[[], None] = lambda: None
+        self._name = name
+        self._is_passive = is_passive
+        self._lost_epoch = 0
+        self._is_ahead = False  # whether the copy has expired leases that the log has not
+
+    @property
+    def has_seen_store(self) -> bool:
+        """Whether the store is known to have existed."""
+        return self.head is not None or self.copy is not None
+
+    @property
+    def expires_leases(self) -> bool:
+        """False while an epoch change is due, which will extend all leases."""
+        return self.head is not None and not epochs.is_change_due(self.head, self._lost_epoch)
+
+    async def exchange(
+        self, table: LogTable, append: Append | None = None, listen: frozenset[str] | None = None
+    ) -> Tail:
+        """Append an entry, and read what follows the copy. Pass the result to `catch_up`."""
+        sent_at = clock.now()
+        after = None if self.copy is None else self.copy.machine.slot
+        tail = await table.exchange(after, append, listen, flush=not self._is_passive)
+        if tail.head is not None:
+            self.head = tail.head
+            self.clock.observe(tail.head, sent_at)
+        return tail
+
+    async def catch_up(self, table: LogTable, tail: Tail) -> None:
+        """Apply the log at least up to the head in `tail`. Raises RequestFailed."""
+        while True:
+            head = self._check(tail)
+            if self.access is StoreAccess.FULL and epochs.is_change_due(head, self._lost_epoch):
+                self.on_interruption()
+                tail = await self.exchange(table, epochs.declaration(head, self._lost_epoch))
+                continue
+            if self.copy is None:
+                await self._load(table, head)
+            elif self._apply(self.copy, head, tail):
+                return
+            tail = await self.exchange(table)
+
+    async def expire_leases(self, table: LogTable) -> None:
+        """Append entries until no lease is overdue, and no step of the clock is unrecorded."""
+        assert self.head is not None
+        due_ms = self.head.current_ms
+        has_stepped = self.clock.has_stepped
+        while self.copy and (has_stepped or self.copy.machine.leases.next_expired(due_ms)):
+            if not self.expires_leases:
+                return
+            if self.access is StoreAccess.INSPECT:
+                return self._expire_in_copy(self.copy.machine, due_ms)
+            # When a lease is due, all processes with watches notice at once. Only one of them
+            # appends, and the others get that entry in response.
+            tick = self.append_of([], only_after=self.copy.machine.slot)
+            await self.catch_up(table, await self.exchange(table, tick))
+            due_ms = min(due_ms, self.head.current_ms)
+            has_stepped = False
+
+    def append_of(
+        self,
+        writes: list[Write],
+        *,
+        only_after: int | None = None,
+        deadline_ms: int | None = None,
+        channels: frozenset[str] = frozenset(),
+    ) -> Append:
+        """The request that appends these writes in the epoch of the copy."""
+        copy = self.copy
+        assert copy is not None
+        assert self.access is not StoreAccess.INSPECT
+        seen = copy.chain, copy.machine.digest
+        entry = DatabaseEntry(Action.WRITES, RELEASE, *seen, writes, format=FORMAT)
+        return Append(
+            encode_entry(entry),
+            copy.epoch,
+            only_after=only_after,
+            deadline_ms=deadline_ms,
+            now_max_ms=self.clock.now_max_ms,
+            channels=channels,
+        )
+
+    def discard_copy(self) -> None:
+        """Load the store from the database again before the next use."""
+        self.on_interruption()
+        self.copy = None
+        self._is_ahead = False
+
+    def _expire_in_copy(self, machine: StateMachine, due_ms: int) -> None:
+        """Show the store as the next entry would leave it, without appending one."""
+        self._is_ahead = True
+        machine.now_ms = due_ms
+        while machine.leases.next_expired(due_ms):
+            machine.expire_leases()
+
+    def _check(self, tail: Tail) -> Head:
+        """Return the head, and discard a copy that the log contradicts."""
+        head = tail.head
+        if head is None:
+            raise StoreMissing(
+                f"there is no store at {self._name}; wait if a restore is in progress, and "
+                "otherwise check the URL. A program creates a missing store only when it starts"
+            )
+        if head.format > FORMAT:
+            raise newer_log(f"format {head.format}, and this version knows only {FORMAT}")
+        if self.copy is not None and self.copy.is_contradicted_by(head, tail.rows):
+            log.error(
+                "the store at %s has lost writes that this process had seen, in a failover or a "
+                "restore; locks, jobs and watches continue from what remains",
+                self._name,
+            )
+            self.losses += 1
+            self._lost_epoch = max(self._lost_epoch, self.copy.epoch)
+            self.discard_copy()
+        return head
+
+    def _apply(self, copy: StoreCopy, head: Head, tail: Tail) -> bool:
+        """Apply the rows that were read. Returns whether the copy has reached the head."""
+        machine = copy.machine
+        if head.slot > machine.slot and not tail.rows:
+            if head.snapshot_slot <= machine.slot:
+                raise self._incomplete()
+            # The next entries have been deleted. Skipping to those that remain would leave keys
+            # unchanged forever, so start from the snapshot. Watches resume from its history, or
+            # are told that it does not reach back far enough.
+            self.discard_copy()
+            return False
+        if self._is_ahead and tail.rows:
+            self.discard_copy()
+            return False
+        if head.epoch != copy.epoch:
+            self.on_interruption()
+        try:
+            for row in tail.rows:
+                revision = machine.keyspace.revision
+                outcomes = copy.apply(row)
+                self.on_entry(row.entry, outcomes, revision)
+        except CopyDamaged:
+            self.discard_copy()
+            return False
+        self.on_batch()
+        return machine.slot == head.slot
+
+    async def _load(self, table: LogTable, head: Head) -> None:
+        self.copy = await snapshots.load(table, head)
+        if self.copy is None:
+            latest = (await table.exchange(None, flush=False)).head
+            if latest is None or latest.snapshot_writer == head.snapshot_writer:
+                raise self._incomplete()
+
+    def _incomplete(self) -> StoreMissing:
+        return StoreMissing(
+            f"rows of the store at {self._name} are missing; wait if a restore is in progress, and "
+            "otherwise restore all three of Quorate's tables from one backup"
+        )
+
+
+async def read_store(table: LogTable, name: str, *, partial: bool = False) -> StateMachine:
+    """Load the store with every write acknowledged before the call. This appends nothing.
+
+    With `partial`, stop with a warning before an entry that this release cannot apply.
+    """
+    # While a standby is down, another session waits in its flush, and a backup must still succeed.
+    # All that it can lack then are releases, as after a crash.
+    with contextlib.suppress(TablesLocked):
+        await table.exchange(None)
+    reader = LogReader(name, is_passive=True)
+    try:
+        await reader.catch_up(table, await reader.exchange(table))
+    except IncompatibleVersion as error:
+        if not partial or reader.copy is None or reader.head is None:
+            raise
+        slot = reader.copy.machine.slot
+        log.warning(
+            "the last %d entries of the log are left out, from slot %d on: %s",
+            reader.head.slot - slot,
+            slot + 1,
+            error.problem,
+        )
+    assert reader.copy is not None
+    return reader.copy.machine

@@ -1,0 +1,473 @@
+"""The log of a store in PostgreSQL's tables: the statements behind `table.LogTable`.
+
+Values are written into the statements, which is safe because they are numbers, hexadecimal digits,
+and names that `PostgresUrl` or `notifications` restrict to letters, digits and `_.-`. Numbers are
+quoted, so that pg_stat_statements sees one statement whatever their size.
+"""
+
+from __future__ import annotations
+
+import binascii
+import functools
+import logging
+import math
+import re
+import struct
+from collections.abc import Callable, Collection
+
+import msgspec
+from psycopg.pq.abc import PGresult
+
+from quorate._util import clock
+from quorate._util.type_preparation import prepared
+from quorate.store.api.errors import PermissionDenied, RequestFailed, StoreFull
+from quorate.store.api.store_format import FORMAT
+from quorate.store.transports.postgres import schema
+from quorate.store.transports.postgres.connection import (
+    PostgresConnection,
+    StatementFailed,
+    connect,
+    read_only_server,
+    rows_of,
+)
+from quorate.store.transports.postgres.flush_pace import FlushPace
+from quorate.store.transports.postgres.notifications import POLL_MAX_S, POLL_S
+from quorate.store.transports.postgres.publications import explain_publications, publications_sql
+from quorate.store.transports.postgres.table import (
+    Append,
+    AppendBlocked,
+    AppendFailed,
+    Head,
+    LogRow,
+    LogTable,
+    SnapshotId,
+    StoreMissing,
+    TablesLocked,
+    Tail,
+)
+from quorate.store.transports.postgres.url import DEFAULT_SCHEMA, PostgresUrl
+
+log = logging.getLogger("quorate")
+
+LOCK_TIMEOUT_MS = 1_250
+"""How long the server waits for each lock. A server does not notice that a waiting session's client
+has left. So without a limit, each retry would add a session, until the application could no longer
+log in. Locking a row takes up to two waits, which together are less than `connection.SILENCE_S`."""
+SHORT_READ_BYTES = 32 << 10
+"""The most entries for a plain query. Their text fits the buffers of any socket."""
+NOTIFY_RETRY_S = 10.0
+"""For how long after a failed notification a process polls, and notifies apart from its appends."""
+
+_STORE = "current_setting('quorate.store')"
+_SLOT = "current_setting('quorate.slot')::bigint"
+_WRITER = "current_setting('quorate.writer')::bigint"
+_PART = "current_setting('quorate.part')::integer"
+_SLOT_NUMBER = re.compile(r"[0-9]{1,19}")
+_ROW_HEADER = struct.Struct(">qqi")
+_decode_head = msgspec.json.Decoder(prepared(Head)).decode
+
+_INSUFFICIENT_PRIVILEGE = "42501"
+_READ_ONLY = "25006"
+_DISK_FULL = "53100"
+_LOCK_TIMEOUT = "55P03"
+_UNDEFINED = "3F000", "42P01", "42883"  # a schema, a table, a function
+_FROM_EXECUTION = _INSUFFICIENT_PRIVILEGE, _READ_ONLY, _DISK_FULL, _LOCK_TIMEOUT, *_UNDEFINED
+"""Errors that come from the server, in order with the results. A pooler's own error may replace
+results that the server has produced, so it proves nothing about what was committed."""
+_QUEUE_FULL = "54000"
+_NOT_SUPPORTED = "0A000"
+_FROM_NOTIFY = _QUEUE_FULL, _NOT_SUPPORTED, _INSUFFICIENT_PRIVILEGE, *_UNDEFINED
+_FROM_NOTIFYING_COMMIT = _QUEUE_FULL, _LOCK_TIMEOUT
+"""The server queues notifications before it commits, so these errors abort the transaction."""
+
+
+class _NotifyFailed(Exception):
+    """An append was rolled back, and may succeed without its notifications."""
+
+
+class SqlTable(LogTable):
+    """A `LogTable` on one connection.
+
+    Attributes:
+        connection: The connection.
+        schema: The quoted name of the schema.
+    """
+
+    def __init__(self, connection: PostgresConnection, url: PostgresUrl) -> None:
+        self.connection = connection
+        self.schema = schema.quoted(url.schema)
+        # Behind a pooler, LISTEN succeeds, but in a session that other clients use next.
+        self.can_listen = not connection.is_pooled
+        self.on_notification: Callable[[str, int], None] = lambda *_: None
+        self.on_lost: Callable[[], None] = lambda: None
+        self._url = url
+        self._store = url.store
+        self._channels = frozenset[str]()
+        self._notify_failed_at = -math.inf
+        self._pace = FlushPace()
+        # The database's default may be a stricter level, at which concurrent appends would fail.
+        self._begin = (
+            "BEGIN ISOLATION LEVEL READ COMMITTED",
+            f"SET LOCAL lock_timeout = {LOCK_TIMEOUT_MS}",
+        )
+        connection.on_lost = lambda: self.on_lost()
+        connection.on_notification = self._on_notification
+
+    async def exchange(
+        self,
+        after: int | None,
+        append: Append | None = None,
+        listen: frozenset[str] | None = None,
+        *,
+        flush: bool = True,
+    ) -> Tail:
+        # The read has a transaction of its own. In that of the flush, its result would have to be
+        # sent while other sessions wait for the lock, and before the entries are durable.
+        later = (
+            [f"SELECT {self._function('flush', self._store, self._pace.delay_ms)}"] if flush else []
+        )
+        read = self._function("read", self._store, after, SHORT_READ_BYTES)
+        later.append(f"SELECT encode({read}, 'hex')")
+        self.connection.extra_silence_s = self._pace.extra_silence_s
+        sent_at = clock.now()
+        appended, results = await self._request(append, listen, later)
+        self._pace.observe(clock.now() - sent_at, has_appended=appended > 0)
+        text = results[-2].get_value(0, 0)
+        found = None if text is None else binascii.unhexlify(text)
+        if found == b"":
+            found = await self._read_long(
+                f"{self.schema}.quorate_read({_STORE}, {_SLOT}, NULL)", slot=after
+            )
+        if found is None:
+            return Tail(None, [])
+        end = found.index(b"]") + 1
+        head = _decode_head(found[:end])
+        if flush and head.is_intact and not head.is_confirmed:
+            flushed, _commit, _timeout, _read, _commit = results[-5:]
+            await self._confirm(head, is_own=flushed.get_value(0, 0) == b"%d" % head.chain)
+        return Tail(head, _unpack_rows(found, end), appended)
+
+    async def append(self, append: Append) -> int:
+        return (await self._request(append, None, []))[0]
+
+    async def notify(self, channels: Collection[str], slot: int) -> None:
+        if (problem := await self.try_notify(channels, slot)) is not None:
+            _warn_about_notifying(problem)
+
+    async def try_notify(self, channels: Collection[str], slot: int) -> str | None:
+        """Notify channels of a slot. Returns the server's error if that fails."""
+        names = self._array(channels)
+        try:
+            await self.connection.execute(
+                f"{self._begin[0]};SET LOCAL lock_timeout = {schema.NOTIFY_TIMEOUT_MS};"
+                f"SELECT pg_notify(name, '{slot}') FROM unnest('{names}'::text[]) name;COMMIT"
+            )
+        except StatementFailed as error:
+            await self._on_notify_failed()
+            return str(error)
+        return None
+
+    async def clock_ms(self) -> int:
+        return int(await self._call("clock") or 0)
+
+    async def write_part(self, snapshot: SnapshotId, part: int, data: bytes) -> None:
+        values = _literals(self._store, *snapshot, part)
+        statement = f"SELECT {self.schema}.quorate_write_part({values}, $1, '{LOCK_TIMEOUT_MS}')"
+        await self._execute(statement, data)
+
+    async def read_part(self, snapshot: SnapshotId, part: int) -> bytes | None:
+        return await self._read_long(
+            f"(SELECT data FROM {self.schema}.quorate_snapshot "
+            f"WHERE (store, slot, writer, part) = ({_STORE}, {_SLOT}, {_WRITER}, {_PART}))",
+            slot=snapshot.slot,
+            writer=snapshot.writer,
+            part=part,
+        )
+
+    async def create(
+        self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int, format: int
+    ) -> bool:
+        values = self._store, format, grace_ms, epoch, now_ms, writer, parts
+        return await self._call("create", *values) == "t"
+
+    async def publish(
+        self, snapshot: SnapshotId, parts: int, chain: int, kept_ms: int, kept_bytes: int
+    ) -> None:
+        await self._call(
+            "publish",
+            self._store,
+            snapshot.slot,
+            chain,
+            snapshot.writer,
+            parts,
+            kept_ms,
+            kept_bytes,
+        )
+
+    def close(self) -> None:
+        self.connection.close()
+
+    async def try_write(self) -> None:
+        """Do what an append needs, without changing the store. Raises RequestFailed."""
+        await self._call("try_write", self._store)
+
+    async def query(self, statement: str) -> list[tuple[str | None, ...]]:
+        """Execute a statement in a transaction of its own, and return its rows as text."""
+        return rows_of((await self._execute(";".join((*self._begin, statement, "COMMIT"))))[-2])
+
+    async def check_tables(self, *, may_create: bool) -> None:
+        """Create the tables if that is allowed. Raises RequestFailed unless they are usable."""
+        tables, keys, is_allowed = await self._count_objects()
+        if not tables and may_create:
+            await self._create_tables()
+            tables, keys, is_allowed = await self._count_objects()
+        # pg_restore creates the primary keys after it has loaded all rows. Before that, a store
+        # would appear to be missing, and creating it would make the restore fail.
+        if keys < len(schema.TABLES):
+            raise self._tables_missing()
+        if not is_allowed:
+            user = self.connection.user
+            raise self._denied(f"role {user} lacks privileges in the schema {self._url.schema}")
+
+    async def _confirm(self, head: Head, *, is_own: bool) -> None:
+        """Return once the synchronous standby has the log up to a head; see `quorate_confirm`."""
+        position = self._store, head.slot, head.chain
+        if is_own or await self._call("await_confirmation", *position) != "t":
+            await self._call("confirm", *position)
+
+    async def _request(
+        self, append: Append | None, listen: frozenset[str] | None, later: list[str]
+    ) -> tuple[int, list[PGresult]]:
+        """Like `_send`, but an append also succeeds if its notifications fail."""
+        can_notify = clock.now() > self._notify_failed_at + NOTIFY_RETRY_S
+        self.can_listen = can_notify and not self.connection.is_pooled
+        if append is None or not append.channels:
+            return await self._send(append, listen, later)
+        if can_notify:
+            try:
+                return await self._send(append, listen, later)
+            except _NotifyFailed:
+                await self._on_notify_failed()
+        silent = msgspec.structs.replace(append, channels=())
+        slot, results = await self._send(silent, listen, later)
+        await self.notify(append.channels, slot)
+        return slot, results
+
+    async def _on_notify_failed(self) -> None:
+        # The notifications of other processes probably fail as well, so this process polls.
+        self._notify_failed_at = clock.now()
+        self.can_listen = False
+        await self.connection.execute("ROLLBACK")
+
+    async def _send(
+        self, append: Append | None, listen: frozenset[str] | None, later: list[str]
+    ) -> tuple[int, list[PGresult]]:
+        """Listen and append in one transaction, and then run each later statement in its own.
+
+        Returns the slot of the new entry or 0, and the results of all statements.
+        """
+        former_channels = self._channels
+        first = self._subscribe(listen)
+        if append is not None:
+            first.append(self._append_sql(append))
+        transactions = [";".join(first), *later] if first else later
+        begin, timeout = self._begin
+        body = f";COMMIT AND CHAIN;{timeout};".join(transactions)
+        first_commit = len(self._begin) + len(first)  # the index of that statement
+        try:
+            results = await self.connection.execute(f"{begin};{timeout};{body};COMMIT")
+        except StatementFailed as error:
+            causes = _FROM_NOTIFY if error.completed < first_commit else _FROM_NOTIFYING_COMMIT
+            notifies = append is not None and append.channels
+            if notifies and error.completed <= first_commit and error.sqlstate in causes:
+                self._channels = former_channels
+                raise _NotifyFailed from None
+            # AppendFailed lets the caller report that the write did not happen, or send it again.
+            # If the commit or anything after it fails, the entry may be in the log nevertheless,
+            # and the same is true of any error that a pooler has made up.
+            is_undone = error.completed < first_commit and error.sqlstate in _FROM_EXECUTION
+            if is_undone:  # and so are LISTEN and UNLISTEN
+                self._channels = former_channels
+            if is_busy := error.sqlstate == _LOCK_TIMEOUT:
+                await self.connection.execute("ROLLBACK")
+            if append is not None and is_undone:
+                raise (AppendBlocked if is_busy else AppendFailed)(self._explain(error)) from None
+            raise self._explain(error) from None
+        slot = None if append is None else results[first_commit - 1].get_value(0, 0)
+        return int(slot or 0), results
+
+    async def _read_long(self, expression: str, **values: int | None) -> bytes | None:
+        """Evaluate an expression of type bytea, which reads the store and `values` as settings."""
+        # A server that sends a long result to a paused client waits in the middle of the query. It
+        # would keep its snapshot and its table locks, and so hold back VACUUM in the whole
+        # database. A cursor WITH HOLD is evaluated at the commit, and sent afterwards. Its values
+        # are settings, because pg_stat_statements may tell cursors apart by their constants.
+        settings = ", ".join(
+            f"set_config('quorate.{name}', '{value}', true)"
+            for name, value in {"store": self._store, **values}.items()
+        )
+        statements = (
+            *self._begin,
+            f"SELECT {settings}",
+            f"DECLARE quorate_result BINARY CURSOR WITH HOLD FOR SELECT {expression}",
+            "COMMIT",
+            "FETCH quorate_result",
+            "CLOSE quorate_result",
+        )
+        return (await self._execute(";".join(statements)))[-2].get_value(0, 0)
+
+    def _subscribe(self, channels: frozenset[str] | None) -> list[str]:
+        """The statements after which the session listens to exactly these channels."""
+        if channels is None or channels == self._channels or self.connection.is_pooled:
+            return []
+        before, self._channels = self._channels, channels
+        changes = self._array(channels - before), self._array(before - channels)
+        return [f"SELECT {self._function('listen', *changes)}"]
+
+    def _array(self, channels: Collection[str]) -> str:
+        """Channels belong to the database, and their names have at most 63 bytes."""
+        return "{" + ",".join(f"quorate.{self._store[:40]}.{channel}" for channel in channels) + "}"
+
+    def _on_notification(self, channel: str, payload: str) -> None:
+        if _SLOT_NUMBER.fullmatch(payload):  # any role of the database can send any payload
+            self.on_notification(channel.rpartition(".")[2], int(payload))
+
+    def _append_sql(self, append: Append) -> str:
+        conditions = append.new_epoch, append.only_after, append.deadline_ms, append.now_max_ms
+        return (
+            f"SELECT {self.schema}.quorate_append({_literals(self._store, FORMAT, append.epoch)}, "
+            f"decode('{append.entry.hex()}', 'hex'), "
+            f"{_literals(*conditions, self._array(append.channels))})"
+        )
+
+    def _function(self, name: str, *arguments: str | int | None) -> str:
+        return f"{self.schema}.quorate_{name}({_literals(*arguments)})"
+
+    async def _call(self, name: str, *arguments: str | int) -> str | None:
+        """Call a function in a transaction of its own, and return its result as text."""
+        return (await self.query(f"SELECT {self._function(name, *arguments)}"))[0][0]
+
+    async def _execute(self, sql: str, parameter: bytes | None = None) -> list[PGresult]:
+        try:
+            return await self.connection.execute(sql, parameter)
+        except StatementFailed as error:
+            if error.sqlstate == _LOCK_TIMEOUT and parameter is None:  # in an explicit transaction
+                await self.connection.execute("ROLLBACK")
+            raise self._explain(error) from None
+
+    async def _count_objects(self) -> tuple[int, int, bool]:
+        """How many of the tables and of their primary keys exist, and whether all can be used."""
+        namespace = f"to_regnamespace('{self.schema}')"
+        ((tables, keys, is_allowed),) = await self.query(
+            "SELECT count(DISTINCT tables.oid), count(DISTINCT indexrelid), "
+            "bool_and(has_table_privilege(tables.oid, privilege)) "
+            f"AND has_schema_privilege({namespace}, 'USAGE') "
+            "FROM pg_class tables LEFT JOIN pg_index ON indrelid = tables.oid AND indisprimary, "
+            f"unnest(ARRAY{list(schema.PRIVILEGES)}) privilege "
+            f"WHERE relnamespace = {namespace} AND relname IN {schema.TABLES}"
+        )
+        return int(tables or 0), int(keys or 0), is_allowed == "t"
+
+    async def _create_tables(self) -> None:
+        ((publications,),) = await self.query(publications_sql(f"'{self._url.schema}'"))
+        if publications:
+            sql = f"the SQL that `{self._schema_command()}` prints"
+            raise PermissionDenied("; ".join(explain_publications(publications, sql)))
+        # IF NOT EXISTS does not see a table that another transaction is creating.
+        lock = "SELECT pg_advisory_xact_lock(hashtext('quorate_head'))"
+        script = schema.create_sql(self._url.schema)
+        try:
+            await self.connection.execute(";".join((*self._begin, lock, script, "COMMIT")))
+        except StatementFailed as error:
+            await self.connection.execute("ROLLBACK")
+            if (await self._count_objects())[0]:  # another process was faster
+                return
+            if error.sqlstate != _INSUFFICIENT_PRIVILEGE:
+                raise self._explain(error) from None
+            raise PermissionDenied(
+                f"role {self.connection.user} cannot create Quorate's tables in the schema "
+                f"{self._url.schema}: {error}; have an administrator run the SQL that "
+                f"`{self._schema_command()}` prints, or add ?schema=NAME to the URL for a schema "
+                "in which this role may create tables"
+            ) from None
+        log.info("created Quorate's tables in PostgreSQL at %s", self.connection.endpoint)
+
+    def _explain(self, error: StatementFailed) -> RequestFailed:
+        if error.sqlstate == _READ_ONLY:
+            return read_only_server(self.connection.endpoint)
+        if error.sqlstate == _INSUFFICIENT_PRIVILEGE:
+            return self._denied(str(error))
+        if error.sqlstate == _DISK_FULL:
+            return StoreFull(f"{error}; free space on the database's disk")
+        if error.sqlstate == _LOCK_TIMEOUT:
+            return TablesLocked(f"{error}; `quorate doctor` names the session that has the lock")
+        return self._tables_missing() if error.sqlstate in _UNDEFINED else error
+
+    def _denied(self, cause: str) -> PermissionDenied:
+        advice = f"as the owner of the tables, run the SQL that `{self._schema_command()}` prints"
+        return PermissionDenied(f"{cause}; {advice}")
+
+    def _schema_command(self) -> str:
+        name = "" if self._url.schema == DEFAULT_SCHEMA else f" {self._url.schema}"
+        return f"quorate schema{name} --grant {self.connection.user}"
+
+    def _tables_missing(self) -> StoreMissing:
+        return StoreMissing(
+            f"Quorate's tables in the schema {self._url.schema} at {self.connection.endpoint} are "
+            "missing or incomplete; wait if a restore is in progress, and otherwise check the "
+            f"name of the database, or run the SQL that `{self._schema_command()}` prints"
+        )
+
+
+async def open_table(url: PostgresUrl, may_create: bool) -> SqlTable:
+    """Connect to the log of the store that a URL names. Raises RequestFailed."""
+    table = SqlTable(await connect(url), url)
+    try:
+        await table.check_tables(may_create=may_create)
+    except BaseException:
+        table.close()
+        raise
+    return table
+
+
+async def open_table_to_follow(url: PostgresUrl, may_create: bool) -> SqlTable:
+    """Like `open_table`, and log once if the process has to poll."""
+    table = await open_table(url, may_create)
+    if not table.can_listen:
+        _warn_about_polling(table.connection.endpoint)
+    return table
+
+
+@functools.cache
+def _warn_about_polling(endpoint: str) -> None:
+    log.warning(
+        "notifications from PostgreSQL at %s cannot be relied on, probably because of a connection "
+        "pooler. Quorate polls instead, so watches and waiters may be up to %g s late; connect "
+        "directly to avoid that",
+        endpoint,
+        POLL_MAX_S,
+    )
+
+
+@functools.cache
+def _warn_about_notifying(problem: str) -> None:
+    log.warning(
+        "cannot send notifications (%s). Writes succeed, but watches and waiters poll, and may be "
+        "up to %g s late; run `quorate doctor`",
+        problem,
+        POLL_S,
+    )
+
+
+def _unpack_rows(packed: bytes, start: int) -> list[LogRow]:
+    rows = []
+    end = start
+    while end < len(packed):
+        chain, now_ms, size = _ROW_HEADER.unpack_from(packed, end)
+        end += _ROW_HEADER.size + size
+        rows.append(LogRow(chain, now_ms, packed[end - size : end]))
+    return rows
+
+
+def _literals(*values: str | int | None) -> str:
+    return ", ".join("NULL" if value is None else f"'{value}'" for value in values)

@@ -1,0 +1,109 @@
+"""A PostgreSQL database as a store."""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+
+import msgspec
+
+from quorate.store.api.errors import RequestFailed, Unsupported
+from quorate.store.config.location import Where, read_location_file
+from quorate.store.health.problems import HealthReason
+from quorate.store.transports.native.dispatcher import Dispatcher
+from quorate.store.transports.postgres import require_extra
+from quorate.store.transports.postgres.url import PostgresUrl
+from quorate.store.transports.target import StoreAccess, StoreTarget
+
+
+class _UrlFile(msgspec.Struct, frozen=True):
+    """A file as the source of a URL. All clients with the same file share a connection."""
+
+    path: str
+
+    def __call__(self) -> str:
+        if (text := read_location_file(self.path)) is None:
+            raise FileNotFoundError(f"no such file: {self.path}")
+        return text
+
+
+class PostgresDatabase(StoreTarget):
+    """A store whose log is in PostgreSQL. Using it requires the extra ``quorate[postgres]``.
+
+    Args:
+        url: The URL of the database.
+        file: The absolute path of the file from which the URL was read, if there is one.
+
+    Attributes:
+        url: The parsed URL.
+    """
+
+    job_records_max = 20  # 12 kB, so that 1,000 jobs leave most of the default quota free
+    remedies = {  # noqa: RUF012 (the base class declares it read-only)
+        HealthReason.UNAUTHENTICATED: "then restart this program",
+        HealthReason.PERMISSION_DENIED: "then restart this program",
+        HealthReason.TLS_FAILED: "`quorate doctor` tests the connection",
+        HealthReason.INCOMPATIBLE_VERSION: "this program cannot use the store until then",
+    }
+
+    def __init__(self, url: str | PostgresUrl, file: str | None = None) -> None:
+        if isinstance(url, str):
+            url = PostgresUrl.parse(url, None if file is None else _UrlFile(file))
+        self.url = url
+        self.name = str(self.url)
+        self.endpoints = self.url.endpoints
+        self._file = file
+
+    def location(self) -> str | PostgresUrl:
+        return self._file or self.url
+
+    def check_client(self) -> None:
+        require_extra()
+
+    def transport(self) -> Dispatcher:
+        from quorate.store.transports.postgres import sharing
+        from quorate.store.transports.postgres.link import DatabaseConnector
+
+        acquire = functools.partial(sharing.acquire, self.url)
+        return Dispatcher(DatabaseConnector(acquire, self._set_grace))
+
+    def _set_grace(self, grace_s: float) -> None:
+        self.renewal_validity_s = grace_s
+
+    async def clocks(self, timeout_s: float) -> list[float]:
+        from quorate.store.transports.postgres import sharing
+
+        reading = sharing.database_clock(self.url)
+        return [] if reading is None else [reading]
+
+    def with_access(self, given: Where, access: StoreAccess) -> PostgresUrl:
+        return msgspec.structs.replace(self.url, access=access)
+
+    def unavailable_hint(self) -> str:
+        return ""
+
+    def exists(self, *, may_create: bool = False) -> bool:
+        if may_create:
+            return True
+        require_extra()
+        from quorate.store.transports.postgres.admin import store_exists
+
+        try:
+            return asyncio.run(store_exists(self.url))
+        except RequestFailed:  # the command runs into the same error, and reports it
+            return True
+
+    def explain_absence(self, given: str) -> str:
+        return (
+            f"no store found at {self.name}; check the names of the database, the schema and the "
+            "store. A store is created by the first program that uses it, or by `quorate restore`"
+        )
+
+    def check_dashboard(self) -> None:
+        pass
+
+    def unsupported(self, action: str) -> Unsupported:
+        return Unsupported(
+            f"{action} requires a Quorate cluster, got {self.name}; a store in PostgreSQL has no "
+            "members or users of its own, so manage its servers and roles in the database"
+        )

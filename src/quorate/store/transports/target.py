@@ -1,0 +1,136 @@
+"""The interface that every kind of store implements."""
+
+from __future__ import annotations
+
+import enum
+import math
+from abc import ABC, abstractmethod
+from collections.abc import Mapping
+from types import MappingProxyType
+
+from quorate.store.api.errors import Unsupported
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.files import Members
+from quorate.store.config.location import Where
+from quorate.store.health.problems import HealthReason
+from quorate.store.transports.replica_status import ReplicaStatus
+from quorate.store.transports.transport import ClientTransport
+
+
+class StoreAccess(enum.Enum):
+    """What a client may write in order to serve reads, where no server keeps the store up to date.
+
+    A command may be pointed at a copy of a database, such as a logical subscriber. If the command
+    took that copy over as a program does, the next replicated row would conflict with its own.
+    """
+
+    FULL = enum.auto()
+    """For programs: records a failover, and the expiry of leases."""
+    WATCH = enum.auto()
+    """Leaves a copy alone until the client's first write, and otherwise records expiries."""
+    INSPECT = enum.auto()
+    """Records nothing. The client must not write."""
+
+
+class StoreTarget(ABC):
+    """One store, and the operations whose implementation depends on its kind.
+
+    Creating a target reads local files, but opens no connection. A kind must implement the
+    abstract methods. Its status, diagnosis and backups are in `admin.store_admin`.
+
+    Attributes:
+        name: Identifies the store in messages and within this process. It contains no secret.
+        endpoints: The addresses of the servers, or the path of a folder.
+        has_sessions: Whether a client can find out if a write that timed out took effect, and
+            prevent it from taking effect later. Two-phase commit depends on this.
+        has_queue_watches: Whether the store tells a waiter when it has reached the head of a lock's
+            queue: see `messages.QueueWatch`. If not, the waiter reads the queue after each wake-up.
+        renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
+            may lose its lease and grant the lock again after this time. Known once connected.
+        job_records_max: How many records of its runs each job keeps.
+        remedies: Advice for health problems, where that for Quorate's own replicas would be wrong.
+        has_replicas: Whether `replicas` works. If not, the dashboard shows the status table.
+    """
+
+    name: str
+    endpoints: tuple[str, ...]
+    has_sessions = True
+    has_queue_watches = True
+    renewal_validity_s = math.inf
+    job_records_max = 100
+    remedies: Mapping[HealthReason, str] = MappingProxyType({})
+    has_replicas = False
+
+    # For clients.
+
+    @abstractmethod
+    def location(self) -> Where | Members:
+        """Return a picklable value with which a process in any directory reaches this store."""
+
+    @abstractmethod
+    def transport(self) -> ClientTransport:
+        """Create a transport for the running event loop."""
+
+    def check_client(self) -> None:  # noqa: B027 (most kinds have nothing to check)
+        """Raise an error now if no client could work, for example because a library is missing."""
+
+    def attach(self) -> None:  # noqa: B027 (most kinds run on their own)
+        """Keep this machine's replica running, if programs start the replicas of this store."""
+
+    def detach(self) -> None:  # noqa: B027
+        """Undo `attach`, because the client has been closed."""
+
+    async def clocks(self, timeout_s: float) -> list[float]:
+        """Return the wall-clock time of each server that reports it, in seconds since 1970."""
+        return []
+
+    # For commands.
+
+    def with_access(self, given: Where, access: StoreAccess) -> Where:
+        """Return the endpoints for a client with this access. `given` is what the user wrote."""
+        return given
+
+    def exists(self, *, may_create: bool = False) -> bool:
+        """Return False if the store is known not to exist. This blocks, and creates nothing.
+
+        With `may_create`, a place in which a client would create a store also counts.
+        """
+        return True
+
+    def explain_absence(self, given: str) -> str:
+        """Return the error message for a missing store. `given` is what the user wrote."""
+        return f"no store found at {self.name}"
+
+    def unavailable_hint(self) -> str:
+        """Return what the user should check if the store is unavailable, or ""."""
+        return f"is a cluster up at {','.join(self.endpoints)}?"
+
+    def title(self, cluster: str) -> str:
+        """Return the dashboard's heading, given the cluster name that the replicas report."""
+        return cluster
+
+    def connection_string(self) -> ConnectionString:
+        """Return the endpoints, name and credentials of Quorate's own replicas."""
+        raise self.unsupported("this command")
+
+    def check_dashboard(self) -> None:
+        """Raise Unsupported unless the dashboard can show this store."""
+        self.connection_string()
+
+    def check_reconfigurable(self) -> None:
+        """Raise Unsupported unless `quorate member` can change the members."""
+        raise self.unsupported("changing the members")
+
+    async def start(self, timeout_s: float) -> None:  # noqa: B027 (most kinds run on their own)
+        """Start the store's server, if it is one that runs on demand. Raises RequestFailed."""
+
+    async def replicas(self) -> list[ReplicaStatus]:
+        """Query the status of the known replicas, and of all others that those report."""
+        raise self.unsupported("querying replicas")
+
+    def unsupported(self, action: str) -> Unsupported:
+        """Return the error for an action that this kind of store does not have."""
+        return Unsupported(
+            f"{action} requires a Quorate cluster or folder, got {self.name}; "
+            "manage that store with its own tools"
+        )

@@ -1,0 +1,253 @@
+"""The dashboard in Chromium, in front of a real cluster with TLS and authentication."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import re
+import threading
+from collections.abc import Iterator
+from typing import Any
+
+import msgspec
+import pytest
+from playwright.sync_api import Browser, Error, Page, expect
+
+from quorate import Client, LocalCluster
+from quorate._util.local_page import private_redirect
+from quorate.admin.dashboard.server import DashboardServer
+from quorate.sql.status import InDoubtStatus, OutboxStatus, Status, status_key
+from support.recipes.bank import Bank
+from support.servers.postgres import PASSWORD, Postgres, role_url
+from support.waiting import HANG_S, wait_until
+
+pytestmark = pytest.mark.slow
+
+HOSTILE = "<img src=x onerror=document.title='hacked'>"
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalCluster]:
+    with LocalCluster(tmp_path_factory.mktemp("cluster"), nodes=3, port=0, secure=True) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def root(cluster: LocalCluster) -> Iterator[Client]:
+    with cluster.client(timeout=HANG_S) as client:
+        yield client
+
+
+@contextlib.contextmanager
+def dashboard(browser: Browser, where: str, *, timeout: float = HANG_S) -> Iterator[Page]:
+    """The page, opened as `quorate ui` does. It must not fail, nor load anything from elsewhere."""
+    errors: list[Error] = []
+    loaded: list[str] = []
+    with (
+        DashboardServer(where, timeout=timeout) as server,
+        private_redirect(server.url) as redirect,
+        browser.new_page() as page,
+    ):
+        page.set_default_timeout(1000 * HANG_S)
+        page.on("pageerror", lambda error: errors.append(error))
+        page.on("request", lambda request: loaded.append(request.url))
+        page.goto(redirect, wait_until="commit")
+        page.wait_for_url(server.url)
+        yield page
+    assert errors == []
+    assert [url for url in loaded if not url.startswith(server.url)] == [redirect]
+
+
+def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    started = threading.Semaphore(0)
+    stopped = threading.Event()
+
+    @root.singleton("mailer", ttl=HANG_S)
+    def mailer(run: Any) -> None:
+        started.release()
+        while not run.should_stop:
+            run.sleep(1)
+        stopped.set()
+
+    @root.cron("0 0 29 2 *", name="report", attempts=1, ttl=HANG_S)
+    def report(run: Any) -> None:
+        raise ValueError(HOSTILE)
+
+    root.start()
+    assert started.acquire(timeout=HANG_S)
+    with dashboard(browser, cluster.connection_string) as page:
+        row = page.locator("[data-job=mailer]")
+        expect(row.locator(".badge")).to_have_text(["running"])
+        assert not stopped.is_set()
+        row.get_by_role("button", name="Pause").click()
+        assert stopped.wait(HANG_S)
+        expect(row.locator(".badge")).to_have_text(["paused"])
+        row.get_by_role("button", name="Resume").click()
+        assert started.acquire(timeout=HANG_S)
+
+        row = page.locator("[data-job=report]")
+        row.get_by_role("button", name="Trigger").click()
+        row.get_by_role("button", name="report").click()
+        expect(page.locator(".details")).to_contain_text(f"ValueError: {HOSTILE}")
+        expect(page.locator(".details .badge")).to_have_text(["failed"])
+
+
+def test_a_singleton_that_runs_again_is_not_shown_as_failing(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    errors = [ConnectionError()]
+
+    @root.singleton("relay", ttl=HANG_S)
+    def relay(run: Any) -> None:
+        if errors:
+            raise errors.pop()
+        run.sleep(3600)
+
+    root.start()
+    with dashboard(browser, cluster.connection_string) as page:
+        row = page.locator("[data-job=relay]")
+        expect(row).to_contain_text("ConnectionError")
+        expect(row.locator(".badge")).to_have_text(["running"])
+
+
+def test_a_namespace_is_named_and_shown_alone(
+    browser: Browser, cluster: LocalCluster, root: Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    root.put("billing/colour", "green")  # from now on, this client ignores the environment
+    monkeypatch.setenv("QUORATE_NAMESPACE", "billing")
+    with (
+        root.lock("billing/mine", ttl=HANG_S),
+        root.lock("search/theirs", ttl=HANG_S),
+        dashboard(browser, cluster.connection_string) as page,
+    ):
+        expect(page.locator("#user")).to_contain_text("billing")
+        expect(page.locator("#keys td code")).to_have_text(["colour", "green"])
+        expect(page.locator(".lock")).to_have_count(1)
+        expect(page.locator(".lock")).not_to_contain_text("billing")
+
+
+def test_hostile_names_are_shown_as_text(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    root.put(f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}")
+    with root.replicated(HOSTILE, Bank) as bank:
+        bank.call(Bank.deposit, HOSTILE, 5)
+    with root.lock(HOSTILE, ttl=HANG_S), dashboard(browser, cluster.connection_string) as page:
+        page.get_by_role("button", name="hostile/").click()
+        expect(page.locator("#keys td code")).to_have_text(
+            [f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}"]
+        )
+        expect(page.locator(".lock", has_text=HOSTILE).locator(".badge")).to_have_text(["holding"])
+        expect(page.locator("[data-object] small")).to_have_text("Bank")
+        expect(page.locator("#objects .state")).to_contain_text(f"{json.dumps(HOSTILE)}: 5")
+        page.locator("[data-object]").get_by_role("button", name=HOSTILE).click()
+        expect(page.locator("#objects .state")).to_have_count(0)
+        assert page.locator("main img, main script").count() == 0
+        with pytest.raises(Error, match="TrustedHTML"):  # even a mistake could not parse markup
+            page.evaluate("document.body.innerHTML = '<b>'")
+        page.set_viewport_size({"width": 360, "height": 700})
+        assert page.evaluate("document.documentElement.scrollWidth") == 360
+
+
+def test_dead_messages_and_transactions_in_doubt_are_shown_until_they_are_mended(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    def report(status: Status) -> None:
+        root.put(status_key(status), msgspec.json.encode(status))
+
+    report(OutboxStatus("orders", backlog=1200, oldest=1.0, dead=2))
+    report(InDoubtStatus("ledger", count=1, oldest=1.0, ids=("some-id",)))
+    with dashboard(browser, cluster.connection_string) as page:
+        badges = page.locator("#transactions .badge")
+        expect(badges).to_have_text(["in doubt", "2 dead", "late"])
+        expect(page.locator("[data-outbox=orders]")).to_contain_text("1,200 messages")
+        expect(page.locator("[data-database=ledger]")).to_contain_text("some-id")
+        report(OutboxStatus("orders"))
+        report(InDoubtStatus("ledger"))
+        expect(badges).to_have_text(["nothing in doubt", "empty"])
+
+
+def test_a_restricted_user_sees_and_does_only_what_it_may(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    for name in ("shop-report", "audit", "payroll"):
+        root.cron("0 0 29 2 *", name=name, ttl=HANG_S)(lambda run: None)
+    root.start()
+    root.put("shop/colour", "green")
+    root.put("vault/key", "hunter2")
+    root.users.set_role("shop", read=["shop/*", "quorate/jobs/audit/*"], lock=["shop-*"])
+    root.users.set("ada", roles=["shop"])
+    token = root.users.create_token("ada")
+    where = re.sub("//.*@", f"//{token.secret}@", cluster.connection_string)
+    with root.lock("vault", ttl=HANG_S), dashboard(browser, where) as page:
+        keys = page.locator("#keys")
+        expect(page.locator("#user")).to_contain_text("ada")
+        expect(page.locator("#locks")).to_contain_text("There are no locks that ada may see")
+        expect(keys).to_contain_text("Permission denied: user ada")
+        keys.get_by_role("button", name="shop/").click()
+        expect(keys.locator("td code")).to_have_text(["shop/colour", "green"])
+        keys.get_by_label("Prefix").fill("vault/")
+        expect(keys).to_contain_text("prefix 'vault/'")
+        assert keys.locator("td").count() == 0
+
+        expect(page.locator(".disclosure")).to_have_text(["audit", "shop-report"])
+        page.locator("[data-job=shop-report]").get_by_role("button", name="Pause").click()
+        expect(page.locator("#toast")).to_have_text("Paused shop-report.")
+        expect(
+            page.locator("[data-job=audit]").get_by_role("button", name="Pause")
+        ).to_be_disabled()
+        for name in ("audit", "payroll"):
+            answer = page.request.post(f"{page.url}api/pause-job", data={"job": name})
+            assert answer.json()["error"]["code"] == "PERMISSION_DENIED"
+        assert [job.name for job in root.jobs.list() if job.paused] == ["shop-report"]
+
+        root.users.revoke_token(token.id)
+        expect(page.locator("#jobs")).to_contain_text("Not authenticated")
+        assert page.locator("[data-job]").count() == 0
+        expect(page.locator("#health")).to_have_text("Rejected")
+
+
+def test_the_page_follows_an_election_and_says_when_there_is_no_leader(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    with dashboard(browser, cluster.connection_string, timeout=1) as page:
+        health = page.locator("#health")
+        leader = page.locator(".replica", has=page.get_by_text("leader", exact=True))
+        expect(health).to_have_text("Healthy")
+
+        def plots_a_read() -> bool:
+            root.get("colour")
+            legends = " ".join(page.locator(".legend").all_text_contents())
+            return bool(re.search(r"reads[1-9].*reads[\d.,]+ ms", legends))
+
+        wait_until(plots_a_read)
+        expect(page.locator("#keys .content")).to_contain_text(re.compile("Key|no keys"))
+        old = cluster.leader()
+        expect(leader.locator("h2")).to_have_text([old])
+        try:
+            cluster.crash(old)
+            expect(page.locator(f"[data-node={old}] .badge")).to_have_text("no response")
+            expect(health).to_have_text("Degraded")
+            new = cluster.leader()
+            expect(leader.locator("h2")).to_have_text([new])
+            expect(page.locator("#events")).to_contain_text(f"{new} is the leader now")
+
+            cluster.crash(new)
+            expect(page.locator("#alerts")).to_contain_text("The cluster has no leader: 1 of 3")
+            expect(page.locator("#keys")).to_contain_text("Not up to date")
+        finally:
+            cluster.start(wait=False)
+
+
+def test_a_store_in_postgresql_has_a_card_instead_of_replicas(
+    browser: Browser, postgres_server: Postgres
+) -> None:
+    url = role_url(postgres_server.create_role_database())
+    with Client(url) as client, client.lock("invoices"), dashboard(browser, url) as page:
+        expect(page.locator("#health")).to_have_text("Healthy")
+        expect(page.locator("#replicas")).to_contain_text(str(postgres_server.port))
+        expect(page.locator("#locks")).to_contain_text("invoices")
+        expect(page.locator("#latency")).to_be_hidden()
+        assert PASSWORD not in page.content()

@@ -1,0 +1,181 @@
+"""The fence for files and for HTTP requests."""
+
+from __future__ import annotations
+
+import asyncio
+import fcntl
+import os
+import threading
+from pathlib import Path
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate import Fenced, ForeignToken, fence_file, fence_headers
+from quorate.errors import UsageError
+from quorate.recipes.locks.fencing import files
+from quorate.recipes.locks.fencing.files import TokenFile
+from support.client.helpers import Held
+from support.waiting import HANG_S
+
+
+def test_a_former_holder_writes_no_file(tmp_path: Path) -> None:
+    path = tmp_path / "report"
+    for token in (5, 7, 7):
+        with fence_file(path, Held(token)):
+            path.write_text(str(token))
+    older = pytest.raises(Fenced, match=r"\b5\b.*raise-tokens 7")
+    with older, fence_file(path, Held(5)):
+        path.write_text("5")
+    assert path.read_text() == "7"
+    with pytest.raises(Fenced), fence_file(tmp_path / "new", Held(0)):
+        pass
+
+
+def test_another_store_is_rejected_until_the_fence_is_deleted(tmp_path: Path) -> None:
+    path, fence = tmp_path / "report", tmp_path / "report.fence"
+    fence.write_text(f"{5:020}")  # without a lineage, as earlier versions wrote it
+    for lock in (Held(5, lineage=0), Held(6)):
+        with fence_file(path, lock):
+            pass
+    with pytest.raises(ForeignToken, match=str(fence)), fence_file(path, Held(99, lineage=2)):
+        pass
+    with fence_file(path, Held(7, lineage=0)):
+        assert int(fence.read_text()[:20]) == 7
+    fence.unlink()
+    with fence_file(path, Held(99, lineage=2)):
+        pass
+
+
+def test_a_task_that_would_wait_for_its_own_event_loop_is_rejected(tmp_path: Path) -> None:
+    """Otherwise, the event loop would block forever."""
+    path = tmp_path / "report"
+
+    async def write() -> None:
+        with fence_file(path, Held(5)):
+            await asyncio.sleep(0)
+
+    async def both() -> tuple[BaseException | None, BaseException | None]:
+        return await asyncio.gather(write(), write(), return_exceptions=True)
+
+    first, second = asyncio.run(both())
+    assert first is None
+    assert isinstance(second, UsageError)
+    asyncio.run(write())
+
+
+def test_an_event_loop_does_not_wait_long_for_a_thread_that_may_need_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(files, "BLOCKED_MAX_S", 0.02)
+    path = tmp_path / "report"
+
+    async def write() -> None:
+        loop = asyncio.get_running_loop()
+        inside = threading.Event()
+        refused = asyncio.Event()
+
+        def call_back() -> None:
+            with fence_file(path, Held(5)):
+                inside.set()
+                asyncio.run_coroutine_threadsafe(refused.wait(), loop).result()
+
+        writing = asyncio.create_task(asyncio.to_thread(call_back))
+        await asyncio.to_thread(inside.wait)
+        with pytest.raises(UsageError, match=r"asyncio.to_thread"), fence_file(path, Held(5)):
+            pass
+        refused.set()
+        await writing
+
+    asyncio.run(write())
+
+
+def test_a_fork_does_not_keep_a_file_locked_that_its_parent_has_released(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    path = tmp_path / "report"
+    copies = list[int]()
+    opened = os.open
+
+    def opened_twice(*args: Any) -> int:
+        file = opened(*args)
+        copies.append(os.dup(file))  # what a fork would inherit
+        return file
+
+    with monkeypatch.context() as patched:
+        patched.setattr(os, "open", opened_twice)
+        with fence_file(path, Held(5)):
+            pass
+    with open(f"{path}.fence") as file:
+        fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    for copy in copies:
+        os.close(copy)
+
+
+# The fence for files remembers a token before it lets the holder write.
+
+
+def test_the_token_is_on_disk_before_the_block_begins(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Otherwise, a power loss could keep the new holder's data and readmit the old holder."""
+    synced: list[bytes] = []
+    monkeypatch.setattr(os, "fsync", lambda descriptor: synced.append(os.pread(descriptor, 99, 0)))
+    with fence_file(tmp_path / "report", Held(7)):
+        assert list(map(int, synced)) == [7]
+
+
+def test_a_lock_without_a_token_passes_no_fence(tmp_path: Path) -> None:
+    """A new file has seen no token yet, so the comparison alone would admit it."""
+    with pytest.raises(Fenced), fence_file(tmp_path / "report", Held(0)):
+        pass
+    with pytest.raises(Fenced):
+        fence_headers(Held(0))
+
+
+def test_a_writer_waits_for_the_block_of_another_and_then_holds_the_file(tmp_path: Path) -> None:
+    path = tmp_path / "report"
+    is_waiting = threading.Event()
+    seen: list[bool] = []
+    flock = fcntl.flock
+
+    def spy(descriptor: int, operation: int) -> None:
+        if operation == fcntl.LOCK_EX:
+            is_waiting.set()
+        flock(descriptor, operation)
+
+    def write() -> None:
+        with fence_file(path, Held(7)), TokenFile(f"{path}.fence") as third:
+            seen.append(third.try_lock())
+        is_waiting.set()
+
+    second = threading.Thread(target=write)
+    with mock.patch.object(fcntl, "flock", spy), fence_file(path, Held(5)):
+        second.start()
+        assert is_waiting.wait(HANG_S)
+        assert seen == []
+    second.join()
+    assert seen == [False]
+
+
+def test_a_forked_child_that_leaves_the_block_does_not_unlock_the_file(tmp_path: Path) -> None:
+    path = tmp_path / "report.fence"
+    inherited = TokenFile(path)
+    inherited.lock()
+    parents_copy = os.dup(inherited._descriptor)
+    with mock.patch.object(inherited, "_process", mock.Mock(is_current=False)):
+        inherited.__exit__()
+    with TokenFile(path) as other:
+        assert not other.try_lock()
+        os.close(parents_copy)
+        assert other.try_lock()
+
+
+def test_a_thread_that_has_left_the_block_is_no_longer_its_user(tmp_path: Path) -> None:
+    """Otherwise, its next wait for another process would be mistaken for a deadlock."""
+    path = tmp_path / "report"
+    with fence_file(path, Held(5)):
+        pass
+    with mock.patch.object(TokenFile, "try_lock", return_value=False), fence_file(path, Held(5)):
+        assert Path(f"{path}.fence").exists()

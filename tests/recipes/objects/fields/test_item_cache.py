@@ -1,0 +1,565 @@
+"""Items are decoded and encoded only when they change, and no function can affect another."""
+
+import contextlib
+import copy
+import dataclasses
+import functools
+import heapq
+import json
+import math
+from collections import Counter, OrderedDict, defaultdict
+from collections.abc import Callable, Iterator, MutableMapping
+from dataclasses import dataclass, field, make_dataclass
+from itertools import islice
+from typing import Any
+
+import msgspec
+import pydantic
+import pytest
+
+from quorate import IncompatibleVersion, InvalidType, UsageError
+from quorate.recipes.codec.records import RecordConverter, TypedDictionary
+from quorate.recipes.objects.commit.workspace import Workspace
+from quorate.recipes.objects.fields import item_cache, read_view
+from quorate.recipes.objects.fields.item_cache import ItemCache
+from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD
+from support.client.helpers import spy
+from support.recipes.boards import (
+    ALL_CONTAINERS,
+    CONTAINERS,
+    COUNT,
+    RECORDS,
+    AttrsTask,
+    FrozenTask,
+    ModelTask,
+    Process,
+    Task,
+    TupleTask,
+    board_of,
+    count_notes,
+    notes_of,
+    tasks_of,
+    warm,
+)
+from support.recipes.objects import Site, copy_of, on_site
+
+Function = Callable[[Any], Any]
+
+
+@dataclass
+class NewerTask(Task):
+    owner: str = ""
+
+
+@contextlib.contextmanager
+def converting(*, decoded: int, encoded: int) -> Iterator[None]:
+    """Assert how many records a block decodes and encodes."""
+    with (
+        spy(RecordConverter, "load") as load,
+        spy(RecordConverter, "dump") as dump,
+        spy(TypedDictionary, "load") as load_dict,
+        spy(TypedDictionary, "dump") as dump_dict,
+    ):
+        yield
+    assert load.call_count + load_dict.call_count == decoded
+    assert dump.call_count + dump_dict.call_count == encoded
+
+
+def search_and_change(board: Any) -> None:
+    min(map(notes_of, tasks_of(board)), key=len).append(2)
+
+
+def rename_last_key(board: Any) -> None:
+    board.tasks[-1] = board.tasks.pop(COUNT - 1)
+
+
+def caches_of(process: Process) -> dict[str, ItemCache]:
+    return process.runner._caches.by_name
+
+
+def holding(**fields: tuple[Any, Callable[[], Any]]) -> Process:
+    specs = [(name, hint, field(default_factory=make)) for name, (hint, make) in fields.items()]
+    return Process(make_dataclass("Holder", specs))
+
+
+# Costs.
+
+
+@pytest.mark.parametrize("record", RECORDS)
+@pytest.mark.parametrize("container", ALL_CONTAINERS)
+def test_only_the_changed_record_is_encoded_and_decoded(container: Any, record: Any) -> None:
+    process = warm(container, record)
+    with converting(decoded=0, encoded=1):
+        process.call(search_and_change)
+    with converting(decoded=1, encoded=0):
+        assert process.read(count_notes) == process.call(count_notes) == COUNT + 1
+
+
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_records_with_unknown_fields_are_cached_and_keep_them(container: Any) -> None:
+    old = warm(container)
+    new = Process(board_of(container, NewerTask), old.document)
+    new.call(lambda board: [setattr(task, "owner", "ada") for task in tasks_of(board)])
+    old.read(count_notes), new.read(count_notes)
+    with converting(decoded=1, encoded=1):
+        old.call(search_and_change)
+        assert new.read(lambda board: {task.owner for task in tasks_of(board)}) == {"ada"}
+    with pytest.raises(IncompatibleVersion, match=r"Task\.owner"):
+        old.call(lambda board: count_notes(board) and board.tasks.__setitem__(5, Task()))
+    with pytest.raises(InvalidType, match="got int"):
+        old.call(lambda board: setattr(board, "tasks", 5))
+    old.call(lambda board: count_notes(board) and setattr(board, "spare", board.tasks.pop(5)))
+    assert new.read(lambda board: board.spare) == NewerTask(5, [1], "ada")
+
+
+@pytest.mark.parametrize(
+    "iterate",
+    [
+        lambda tasks: tasks.values(),
+        lambda tasks: reversed(tasks.values()),
+        lambda tasks: [task for _, task in tasks.items()],
+        lambda tasks: [tasks[key] for key in tasks],
+        lambda tasks: map(tasks.get, sorted(tasks.keys())),
+        lambda tasks: dict(tasks).values(),
+    ],
+)
+@pytest.mark.parametrize("container", [dict, MutableMapping])
+def test_each_way_to_iterate_uses_the_cache(container: Any, iterate: Function) -> None:
+    def total(board: Any) -> float:
+        return sum(task.points for task in iterate(board.tasks))
+
+    process = Process(board_of(container))
+    process.read(total)
+    with converting(decoded=0, encoded=0):
+        assert process.read(total) == process.call(total) == sum(range(COUNT))
+
+
+@pytest.mark.parametrize(
+    ("container", "move"),
+    [
+        (list, lambda board: board.tasks.append(board.tasks.pop(0))),
+        (list, lambda board: setattr(board, "tasks", board.tasks[::-2])),
+        (dict, lambda board: board.tasks.pop(0)),
+        (dict, lambda board: setattr(board, "tasks", dict(reversed(board.tasks.items())))),
+        (tuple, lambda board: setattr(board, "motto", "new")),
+    ],
+)
+def test_moving_and_deleting_records_converts_none(container: Any, move: Function) -> None:
+    process, expected = warm(container), board_of(container)()
+    move(expected)
+    with converting(decoded=0, encoded=0):
+        process.call(move)
+        assert process.read(lambda board: list(tasks_of(board))) == list(tasks_of(expected))
+
+
+@pytest.mark.parametrize("container", [dict, OrderedDict, defaultdict])
+def test_a_lookup_in_a_dict_checks_one_item_and_compares_no_table(container: Any) -> None:
+    process = warm(container)
+    with spy(item_cache, "changed_items") as check, spy(item_cache, "align") as align:
+        assert process.read(lambda board: len(board.tasks) + board.tasks[7].points) == COUNT + 7
+    assert [item.key for item in check.call_args.args[0]] == [7]
+    assert not align.called
+
+
+@pytest.mark.parametrize("container", [list, tuple, dict])
+def test_a_read_that_ignores_a_large_field_does_not_load_it(container: Any) -> None:
+    process = Process(board_of(container))
+    with converting(decoded=0, encoded=0):
+        assert process.read(lambda board: board.motto) == ""
+
+
+def test_a_mapping_is_cached_only_as_far_as_it_is_searched() -> None:
+    process = Process(board_of(MutableMapping))
+    process.call(lambda board: board.tasks[7].notes.append(2))
+    process.read(lambda board: (list(board.tasks), next(iter(board.tasks.values()))))
+    assert not caches_of(process)
+    with converting(decoded=50, encoded=0):
+        for _ in range(2):
+            process.read(lambda board: len(list(islice(board.tasks.values(), 50))))
+
+
+def test_a_deleted_tuple_leaves_the_cache() -> None:
+    process = warm(list, TupleTask)
+    process.call(lambda board: board.tasks.pop())
+    process.read(count_notes)
+    assert len(set(caches_of(process)["tasks"]._owners.values())) == COUNT - 1
+
+
+def test_an_old_release_decodes_only_the_item_that_it_changes() -> None:
+    old = Process(board_of(MutableMapping), Process(board_of(MutableMapping, NewerTask)).document)
+    with converting(decoded=1, encoded=1):
+        old.call(lambda board: board.tasks[7].notes.clear())
+    assert not caches_of(old)
+
+
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_deleted_records_leave_the_cache(container: Any) -> None:
+    process = warm(container)
+    process.call(lambda board: board.tasks.pop(7))
+    process.read(count_notes)
+    cache = caches_of(process)["tasks"]
+    assert len(cache._owners) == sum(map(len, cache._observations.values())) == 2 * (COUNT - 1)
+    process.call(lambda board: board.tasks.clear())
+    process.read(id)
+    assert not caches_of(process)
+
+
+@on_site
+async def test_following_the_changes_caches_nothing(site: Site) -> None:
+    cls = board_of(MutableMapping)
+    board = await site.open(cls)
+    await board.call(cls.run, id)
+    assert (await anext(board.changes())).state == cls()
+    assert not copy_of(board).runner._caches.by_name
+
+
+class OpenStruct(msgspec.Struct, dict=True, frozen=True):
+    points: int
+    notes: list[int]
+    summary = functools.cached_property(lambda self: [self.points])
+
+
+@pytest.mark.parametrize("record", [Task, AttrsTask, ModelTask, OpenStruct])
+def test_a_cached_property_is_no_change_and_is_not_shared(record: Any) -> None:
+    process = warm(dict, record)
+    with converting(decoded=0, encoded=0):
+        for use in (process.read, process.call, process.read):
+            assert use(lambda board: board.tasks[7].summary.pop()) == 7
+
+
+def test_an_unchanged_small_record_is_not_encoded() -> None:
+    process = holding(task=(Task, Task))
+    with converting(decoded=1, encoded=0):
+        process.call(id)
+
+
+# Reads.
+
+
+def test_a_read_can_neither_rename_a_key_nor_replace_a_factory() -> None:
+    with pytest.raises(UsageError, match=r"Board\.tasks"):
+        warm(dict).read(rename_last_key)
+    process = warm(defaultdict)
+    process.read(lambda board: setattr(board.tasks, "default_factory", None))
+    assert process.read(lambda board: board.tasks).default_factory is Task
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        lambda tasks: setattr(tasks[1], "points", True),
+        lambda tasks: delattr(tasks[1], "notes"),
+        lambda tasks: setattr(tasks[1], "rank", 1),
+        lambda tasks: setattr(tasks[1], "__class__", NewerTask),
+        lambda tasks: tasks[1].notes.clear() or 1 / 0,
+        lambda tasks: tasks.pop(1),
+        lambda tasks: tasks.__setitem__(1, Task()),
+    ],
+)
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_each_change_in_a_read_is_reported_and_undone(container: Any, change: Function) -> None:
+    process = warm(container)
+    before = process.read(repr)
+    with pytest.raises(UsageError, match=r"Board\.tasks"):
+        process.read(lambda board: count_notes(board) and change(board.tasks))
+    assert process.read(repr) == before
+
+
+@pytest.mark.parametrize(
+    "reach",
+    [
+        lambda tasks: tasks.get(1),
+        lambda tasks: tasks.setdefault(1),
+        lambda tasks: tasks.copy()[1],
+        lambda tasks: copy.copy(tasks)[1],
+        lambda tasks: {**tasks}[1],
+        lambda tasks: (tasks | {})[1],
+        lambda tasks: ({} | tasks)[1],
+        lambda tasks: dict(tasks.items())[1],
+        lambda tasks: tasks.keys().mapping[1],
+    ],
+)
+@pytest.mark.parametrize("record", [Task, TupleTask])
+def test_each_way_to_reach_an_item_of_a_dict_is_noticed(record: Any, reach: Function) -> None:
+    with pytest.raises(UsageError, match=r"Board\.tasks"):
+        warm(dict, record).read(lambda board: reach(board.tasks).notes.clear())
+
+
+def test_a_change_that_bypasses_the_view_is_repaired() -> None:
+    process, changes = warm(dict), [lambda tasks: dict.__setitem__(tasks, 1, Task(-1))]
+    process.read(lambda board: dict.get(board.tasks, 1).notes.clear())
+    assert process.read(lambda board: board.tasks[1]) == Task(1, [1])
+    with pytest.raises(UsageError, match=r"Board\.tasks"):
+        process.read(lambda board: dict.clear(board.tasks))
+    process.read(lambda board: changes.pop()(board.tasks))
+    for _ in range(read_view.FULL_CHECK_INTERVAL_MIN + COUNT):
+        process.read(lambda board: len(board.tasks))
+    assert process.read(lambda board: board.tasks[1]) == Task(1, [1])
+
+
+def test_a_read_cannot_change_a_heap_or_a_set() -> None:
+    process = holding(
+        heap=(list[int], lambda: list(range(500))), members=(set[int], lambda: set(range(500)))
+    )
+    for change in (lambda it: heapq.heapreplace(it.heap, 9), lambda it: it.members.pop()):
+        with pytest.raises(UsageError, match="Holder"):
+            process.read(change)
+    assert process.read(lambda it: (it.heap[0], len(it.members))) == (0, 500)
+
+
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_a_read_may_replace_a_part_by_an_equal_one(container: Any) -> None:
+    def tidy(board: Any) -> int:
+        board.tasks[1] = board.tasks[1]
+        board.tasks[1].notes = sorted(board.tasks[1].notes)
+        return count_notes(board)
+
+    assert warm(container).read(tidy) == COUNT
+
+
+@pytest.mark.parametrize("cls", [dict, OrderedDict, Counter])
+def test_a_large_dict_works_with_encoders_and_its_copies_are_ordinary(cls: Any) -> None:
+    counts = cls({str(number): number for number in range(500)})
+    process = holding(counts=(cls, counts.copy))
+    for use in (json.dumps, msgspec.json.encode, repr, pydantic.TypeAdapter(dict).dump_python):
+        assert process.read(lambda it, use=use: use(it.counts)) == use(counts)
+    assert process.read(lambda it: type(dataclasses.asdict(it)["counts"])) is cls
+    result = process.read(lambda it: it.counts)
+    assert (type(result), result) == (cls, counts)
+
+
+def test_a_lookup_and_a_loop_give_the_same_instance() -> None:
+    def rivals(board: Any) -> int:
+        own = board.tasks[COUNT - 1]
+        return sum(task is not own for task in board.tasks.values())
+
+    process = warm(MutableMapping)
+    assert process.read(rivals) == process.call(rivals) == COUNT - 1
+
+
+@pytest.mark.parametrize("use", [Process.read, Process.call])
+@pytest.mark.parametrize("container", [*CONTAINERS, tuple])
+def test_a_leaked_item_that_changes_later_is_neither_shown_nor_stored(
+    container: Any, use: Any
+) -> None:
+    process, leaked = warm(container), []
+    use(process, lambda board: leaked.extend(tasks_of(board)))
+    leaked[7].notes.clear()
+    assert use(process, count_notes) == COUNT
+    assert b"[]" not in process.document.json("tasks")
+
+
+def test_a_read_is_not_blamed_for_a_second_leaked_item() -> None:
+    process, leaked = warm(dict), []
+    process.read(lambda board: leaked.extend(tasks_of(board)))
+    leaked[7].points = leaked[8].points = 0
+    assert process.read(lambda board: board.tasks[board.tasks[7].points + 1].points) == 8
+
+
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_a_result_is_not_a_cached_item(container: Any) -> None:
+    process = warm(container)
+    first, second = (process.read(lambda it: count_notes(it) and it.tasks[7]) for _ in range(2))
+    assert first is not second
+
+
+def test_a_loop_of_a_read_sees_an_item_that_the_read_has_replaced_for_a_while() -> None:
+    def count_without_the_last(board: Any) -> int:
+        last, board.tasks[COUNT - 1] = board.tasks[COUNT - 1], Task()
+        count = count_notes(board)
+        board.tasks[COUNT - 1] = last
+        return count
+
+    assert warm(MutableMapping).read(count_without_the_last) == COUNT - 1
+
+
+# Commands.
+
+
+def replace_the_last_during_a_loop(board: Any) -> None:
+    for key, task in board.tasks.items():
+        if key == COUNT // 2:
+            board.tasks[COUNT - 1] = Task()
+        task.points += 1
+
+
+@pytest.mark.parametrize(
+    ("container", "command"),
+    [
+        (tuple, search_and_change),
+        (dict, rename_last_key),
+        (MutableMapping, lambda board: board.tasks.update({0: board.tasks.pop(0)})),
+        (MutableMapping, replace_the_last_during_a_loop),
+    ],
+)
+def test_a_change_of_cached_items_is_stored(container: Any, command: Function) -> None:
+    process, expected = warm(container), board_of(container)()
+    process.call(command), command(expected)
+    assert process.read(repr) == repr(expected)
+
+
+def test_a_large_record_can_be_changed_in_place() -> None:
+    process = holding(task=(Task, lambda: Task(0, [0] * 1000)))
+    process.call(lambda it: setattr(it.task, "points", 5))
+    assert process.document.item("task", "points") == b"5"
+
+
+def test_two_mappings_can_be_swapped() -> None:
+    def swap(holder: Any) -> None:
+        holder.one, holder.other = holder.other, holder.one
+
+    tasks = MutableMapping[int, Task]
+    process = holding(one=(tasks, lambda: {1: Task(1)}), other=(tasks, dict))
+    process.call(swap)
+    assert process.read(lambda it: (it.one, it.other)) == ({}, {1: Task(1)})
+
+
+def test_the_factory_of_a_nested_defaultdict_must_not_change() -> None:
+    process = holding(votes=(list[defaultdict[str, int]], lambda: [defaultdict(int)]))
+    with pytest.raises(InvalidType, match="factory"):
+        process.call(lambda it: setattr(it.votes[0], "default_factory", None))
+
+
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_a_call_that_has_used_only_the_cache_still_conflicts(container: Any) -> None:
+    process = warm(container)
+    workspace = Workspace(process.document)
+    process.runner.call(workspace, lambda it: setattr(it, "motto", str(count_notes(it))), (), {})
+    process.call(search_and_change)
+    assert not process.commit(workspace)
+
+
+@pytest.mark.parametrize(
+    "share",
+    [
+        lambda board: setattr(board, "spare", board.tasks[1]),
+        lambda board: board.tasks.__setitem__(2, board.tasks[1]),
+        lambda board: setattr(board.tasks[2], "notes", board.tasks[1].notes),
+    ],
+)
+@pytest.mark.parametrize("searches", [count_notes, id])
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_an_unchanged_item_must_not_be_stored_twice(
+    container: Any, searches: Function, share: Function
+) -> None:
+    with pytest.raises(InvalidType, match="elsewhere"):
+        warm(container).call(lambda board: searches(board) and share(board))
+
+
+@pytest.mark.parametrize("make", [lambda: [(0,)] * 500, lambda: dict.fromkeys(range(500), 0)])
+def test_a_large_container_must_not_be_stored_twice_or_change_its_class(make: Any) -> None:
+    process = holding(one=(type(make()), make), other=(type(make()), make))
+    with pytest.raises(InvalidType, match="elsewhere"):
+        process.call(lambda it: setattr(it, "other", it.one))
+    with pytest.raises(InvalidType, match="got Counter"):
+        process.call(lambda it: setattr(it, "one", Counter(it.one)))
+
+
+def test_a_large_dict_rejects_what_a_small_one_does() -> None:
+    with pytest.raises(InvalidType, match="factory"):
+        warm(defaultdict).call(lambda board: setattr(board.tasks, "default_factory", None))
+    process = holding(one=(dict[float, int], lambda: dict.fromkeys(range(500), 0)))
+    with pytest.raises(InvalidType, match="two keys"):
+        process.call(lambda it: it.one.update({math.nan: 1, -math.nan: 2}))
+    process.call(lambda it: it.one.update({0: 1}))
+    process.document.table("one")["1.0"] = b"5"
+    with pytest.raises(IncompatibleVersion, match="two keys"):
+        process.read(repr)
+
+
+def test_a_frozen_record_may_be_stored_twice_and_a_forced_change_is_kept() -> None:
+    point = make_dataclass("Point", [("x", int)], frozen=True)
+    process = holding(points=(list[point], lambda: list(map(point, range(200)))))
+    process.call(lambda it: it.points.append(it.points[1]))
+    process.call(lambda it: object.__setattr__(it.points[0], "x", 9))
+    assert process.document.json("points").startswith(b'[{"x":9},{"x":1}')
+    assert process.read(lambda it: it.points[-1]) == point(1)
+
+
+@pytest.mark.parametrize("name", ["from", "reply-to"])
+def test_a_field_need_not_have_the_name_of_a_variable(name: str) -> None:
+    mail = pydantic.create_model("Mail", **{name: (str, "")})
+    process = holding(mail=(mail, mail))
+    process.call(lambda it: setattr(it.mail, name, "ada"))
+    assert process.document.item("mail", name) == b'"ada"'
+
+
+class _Spare:
+    __slots__ = ("_rank",)
+
+
+@dataclass(slots=True)
+class SpareSlotTask(_Spare):
+    points: int
+    notes: list[int]
+
+
+class OpenTask(ModelTask, extra="allow"):
+    _rank: int = 0
+
+
+@pytest.mark.parametrize(
+    ("record", "name"),
+    [(Task, "rank"), (SpareSlotTask, "_rank"), (OpenTask, "_rank"), (OpenTask, "rank")],
+)
+def test_an_attribute_that_would_be_lost_is_rejected(record: Any, name: str) -> None:
+    with pytest.raises(InvalidType, match=name):
+        warm(list, record).call(lambda board: setattr(board.tasks[1], name, 1))
+
+
+def test_an_extra_value_of_a_model_is_rejected() -> None:
+    class Extensible(pydantic.BaseModel, extra="allow"):
+        pass
+
+    process = holding(task=(Extensible, Extensible))
+    with pytest.raises(InvalidType, match="rank"):
+        process.call(lambda it: it.task.model_extra.update(rank=1))
+
+
+# Data that this release cannot read.
+
+
+@pytest.mark.parametrize("stored", ["x" * 2000, {"x" * 2000: {}}], ids=["value", "key"])
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_a_large_field_of_another_shape_is_an_error(container: Any, stored: Any) -> None:
+    process = warm(container)
+    workspace = Workspace(process.document)
+    workspace.set_field("tasks", msgspec.json.encode(stored))
+    process.commit(workspace)
+    with pytest.raises(IncompatibleVersion, match=r"Board\.tasks"):
+        process.read(count_notes)
+
+
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_an_item_that_does_not_fit_is_an_error_each_time_and_leaks_nothing(container: Any) -> None:
+    process = Process(board_of(container, FrozenTask))
+    workspace = Workspace(process.document)
+    workspace.set_field("tasks", workspace.json("tasks").replace(b":199", b":null"))
+    process.commit(workspace)
+    for use in (process.read, process.call, process.read):
+        with pytest.raises(IncompatibleVersion, match=r"tasks\[199\]"):
+            use(count_notes)
+    assert caches_of(process)["tasks"].size < process.document.size_of("tasks")
+    if container is MutableMapping:
+        assert process.read(lambda it: any(task.points == 150 for task in tasks_of(it)))
+
+
+def test_another_schema_gives_cached_items_another_meaning() -> None:
+    process = Process(board_of(dict, NewerTask), warm(dict).document)
+    assert process.read(lambda board: board.tasks[1].owner) == ""
+    workspace = Workspace(process.document)
+    schema = workspace.json(SCHEMA_FIELD).replace(b'"default":""', b'"default":"ada"')
+    workspace.set_field(SCHEMA_FIELD, schema)
+    process.commit(workspace)
+    assert process.read(lambda board: board.tasks[1].owner) == "ada"
+
+
+@pytest.mark.parametrize(("columns", "cards"), [(1, 1000), (20, 50)])
+def test_a_few_large_items_of_a_mapping_are_cached(columns: int, cards: int) -> None:
+    card = make_dataclass("Card", [("points", int)])
+    items = {column: [card(1) for _ in range(cards)] for column in range(columns)}
+    declared = "columns", MutableMapping[int, list[card]], field(default_factory=items.copy)
+    process = Process(make_dataclass("Board", [declared]))
+    for decoded in 1000, 0:
+        with converting(decoded=decoded, encoded=0):
+            assert process.read(lambda board: sum(map(len, board.columns.values()))) == 1000

@@ -1,0 +1,159 @@
+"""What the blocking client does itself: a local read in the calling thread, and polling."""
+
+import functools
+import threading
+import traceback
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+
+import quorate
+from quorate.recipes.objects.commit import document
+from quorate.testing import temporary_store
+from support.recipes.bank import Bank
+from support.waiting import HANG_S
+
+
+@dataclass
+class TransferBank(Bank):
+    transfers: int = 0
+
+    @quorate.command
+    def transfer(self) -> None:
+        self.deposit("a", -1)
+        self.deposit("b", 1)
+        self.transfers += 1
+
+
+@pytest.fixture(scope="module")
+def client() -> Iterator[quorate.Client]:
+    with temporary_store(), quorate.Client(timeout=HANG_S) as client:
+        yield client
+
+
+@pytest.fixture
+def bank(client: quorate.Client, request: pytest.FixtureRequest) -> Iterator[Any]:
+    with client.replicated(request.node.name, TransferBank) as bank:
+        bank.call(TransferBank.transfer)
+        yield bank
+
+
+def test_a_local_read_runs_in_the_calling_thread_and_raises_its_own_error(bank: Any) -> None:
+    assert bank.read_local(lambda _bank: threading.get_ident()) == threading.get_ident()
+    with pytest.raises(KeyError):
+        bank.read_local(lambda bank: bank.balances["c"])
+
+
+@pytest.mark.parametrize("raises", [False, True])
+def test_a_local_read_that_a_commit_overlaps_runs_again(bank: Any, raises: bool) -> None:
+    totals = []
+
+    def total(state: Bank) -> int:
+        first = state.balance("a")
+        if not totals:
+            with ThreadPoolExecutor(1) as pool:
+                pool.submit(bank.call, TransferBank.transfer).result()
+        totals.append(first + state.balance("b"))
+        if raises and totals[-1]:
+            raise ValueError("the books do not balance")
+        return totals[-1]
+
+    assert bank.read_local(total) == 0
+    assert totals == [1, 0]
+
+
+def test_a_local_read_does_not_begin_during_a_commit(
+    bank: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    update, outcomes = document._updated_table, []
+    copy = bank._async._handle.copies.get()
+
+    def update_and_read(*args: Any) -> document.StoredField:
+        table = update(*args)
+        outcomes.append(copy.read_in_any_thread(lambda it: it.balance("b") - it.transfers, (), {}))
+        return table
+
+    monkeypatch.setattr(document, "_updated_table", update_and_read)
+    bank.call(TransferBank.transfer)
+    assert outcomes == [None]
+
+
+def test_a_local_read_fails_once_the_object_is_deleted_or_closed(client: quorate.Client) -> None:
+    with client.replicated("deleted", Bank) as bank:
+        bank.call(Bank.deposit, "a", 1)
+        client.delete_object("deleted")
+        for read in (bank.read, bank.read_local):
+            with pytest.raises(quorate.ObjectDeleted):
+                read(Bank.balance, "a")
+    with pytest.raises(quorate.Unavailable, match="closed"):
+        bank.read_local(Bank.balance, "a")
+
+
+def test_changes_can_be_polled_and_another_thread_can_end_their_loop(bank: Any) -> None:
+    with ThreadPoolExecutor(1) as pool, bank.changes() as changes:
+        assert next(changes).state.transfers == 1
+        assert changes.poll(0.01) is None
+        bank.call_idempotent("key", TransferBank.transfer)
+        assert changes.poll(HANG_S).fields == {"transfers": 2}
+        rest = pool.submit(list, changes)
+    assert rest.result() == []
+
+
+def test_a_read_that_runs_again_gets_fresh_arguments(bank: Any) -> None:
+    seen = []
+
+    def consume(state: Bank, numbers: Iterator[int], *, names: list[str]) -> None:
+        seen.append((sum(numbers), names.pop()))
+        if len(seen) == 1:
+            bank.call(TransferBank.transfer)
+
+    bank.read_local(consume, iter([1, 2]), names=["a", "b"])
+    assert seen == [(3, "b"), (3, "b")]
+    for read in bank.read, bank.read_local:
+        with pytest.raises(quorate.InvalidType, match="generator"):
+            read(consume, (number for number in [1, 2]), names=["a"])
+
+
+@dataclass
+class Oven:
+    degrees: int = 20
+
+    @property
+    def is_cold(self) -> bool:
+        return self.degrees < 50
+
+    @functools.cached_property
+    def kelvin(self) -> int:
+        return self.degrees + 273
+
+    @quorate.command
+    def heat(self) -> None:
+        self.ignite()
+
+    def ignite(self) -> None:
+        raise LookupError("no gas")
+
+
+def test_a_property_can_be_read(client: quorate.Client) -> None:
+    with client.replicated("oven", Oven) as oven:
+        for read in oven.read, oven.read_local, oven.wait_until:
+            assert (read(Oven.is_cold), read(Oven.kelvin)) == (True, 293)
+
+
+def test_a_traceback_has_the_frames_of_the_user_and_few_others(client: quorate.Client) -> None:
+    with client.replicated("oven", Oven) as oven:
+        for run, function, expected in (
+            (oven.call, Oven.heat, ["heat", "ignite"]),
+            (functools.partial(oven.call_idempotent, "key"), Oven.heat, ["heat", "ignite"]),
+            (oven.read, Oven.ignite, ["ignite"]),
+            (oven.read_local, Oven.ignite, ["ignite"]),
+            (oven.wait_until, Oven.ignite, ["ignite"]),
+        ):
+            with pytest.raises(LookupError) as raised:
+                run(function)
+            _, *frames = traceback.extract_tb(raised.tb)
+            assert [frame.name for frame in frames if frame.filename == __file__] == expected
+            assert len(frames) - len(expected) <= 4

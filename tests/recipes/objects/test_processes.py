@@ -1,0 +1,192 @@
+"""Replicated objects with real threads, processes and stores."""
+
+import os
+import re
+import subprocess
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+
+from quorate import Client, LocalCluster, PermissionDenied, WritesLost
+from quorate.cli import run
+from quorate.client.async_client import core_of
+from quorate.client.blocking.client import async_client_of
+from quorate.recipes.state_machines import snapshotter
+from support.paths import TESTS
+from support.recipes.bank import Bank, Counter
+from support.servers.etcd import Etcd
+from support.servers.postgres import Postgres, dump, restore, role_url
+from support.waiting import HANG_S, wait_until
+
+pytestmark = pytest.mark.slow
+
+MODULE = f"""
+import os, quorate
+from support.recipes.bank import Bank
+
+bank = quorate.Client(timeout={HANG_S}).replicated("module", Bank)
+"""
+FORKING = """
+with bank:
+    bank.call(Bank.deposit, "ada", 1)
+    for _ in range(2):
+        if os.fork() == 0:
+            bank.call(Bank.deposit, "ada", 10)
+            raise SystemExit
+    print(os.wait()[1], os.wait()[1], bank.call(Bank.deposit, "ada", 100))
+"""
+TWO_TESTS = """
+def test_one(quorate_store):
+    assert bank.call(Bank.deposit, "ada", 1) == 1
+
+def test_other(quorate_store):
+    assert bank.read_local(Bank.balance, "ada") == 0
+    assert bank.call(Bank.deposit, "ada", 2) == 2
+"""
+
+
+def python(folder: Path, where: str, *words: str) -> str:
+    variables = {"QUORATE": where, "PYTHONPATH": str(TESTS), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    return subprocess.check_output(
+        [sys.executable, *words], cwd=folder, env=os.environ | variables, text=True, timeout=HANG_S
+    )
+
+
+def test_threads_share_a_copy_from_its_first_use(endpoints: str) -> None:
+    with Client(endpoints, timeout=HANG_S) as client, ThreadPoolExecutor(8) as pool:
+        bank = client.replicated("threads", Bank)
+
+        def deposit(_: int) -> int:
+            balance = bank.call(Bank.deposit, "ada", 1)
+            assert bank.read_local(Bank.balance, "ada") >= balance
+            return balance
+
+        waiter = pool.submit(bank.wait_until, lambda state: state.balance("ada") == 100)
+        assert sorted(pool.map(deposit, range(100))) == list(range(1, 101))
+        assert waiter.result(HANG_S)
+
+
+def test_forked_children_have_their_own_copies(endpoints: str, tmp_path: Path) -> None:
+    assert python(tmp_path, endpoints, "-c", MODULE + FORKING) == "0 0 121\n"
+
+
+def test_the_object_of_a_module_is_new_in_each_test(tmp_path: Path) -> None:
+    (tmp_path / "test_bank.py").write_text(MODULE + TWO_TESTS)
+    words = "-m", "pytest", "-p", "quorate.testing.pytest_plugin"
+    assert "2 passed" in python(tmp_path, "production.invalid:7001", *words)
+
+
+def test_a_user_needs_permission_for_the_name(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with (
+        LocalCluster(tmp_path, 1, 0, secure=True) as cluster,
+        cluster.client(timeout=HANG_S) as root,
+    ):
+        for name in ("audited", "vault"):
+            with root.replicated(name, Bank) as bank:
+                bank.call(Bank.deposit, "ada", 5)
+        root.users.set_role("shop", read=["audited", "shop/*"], write=["shop/*"])
+        root.users.set("ada", roles=["shop"])
+        secret = root.users.create_token("ada").secret
+        where = re.sub("//.*@", f"//{secret}@", cluster.connection_string)
+        with Client(where, timeout=HANG_S) as ada:
+            with ada.replicated("shop/till", Bank) as bank:
+                assert bank.call(Bank.deposit, "ada", 1) == ada.propose("shop/till", 1) == 1
+            assert root.count(prefix="quorate/objects/shop%2Ftill/log/entries/") == 1
+            with ada.replicated("audited", Bank) as bank:
+                with pytest.raises(PermissionDenied):
+                    bank.call(Bank.deposit, "ada", 1)
+                assert bank.read(Bank.balance, "ada") == 5
+            with pytest.raises(PermissionDenied):
+                ada.replicated("vault", Bank).read_local(Bank.balance, "ada")
+            with pytest.raises(PermissionDenied):
+                ada.propose("vault", 1)
+        assert run(["objects", "delete", "audited", "--yes", "--endpoints", where]) != 0
+        assert run(["objects", "--endpoints", where]) == 0
+        assert re.findall(r"(\S+) +Bank", capsys.readouterr().out) == ["audited", "shop/till"]
+        assert run(["objects", "check", f"{Bank.__module__}:Bank", "--endpoints", where]) == 0
+        assert re.findall(r"(\S+): fits", capsys.readouterr().out) == ["audited", "shop/till"]
+
+
+def test_a_lock_is_renewed_while_a_snapshot_is_encoded(
+    endpoints: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The encoding lasts until a lease is renewed. `campaigns.objects.scale` has a large state."""
+    has_begun, is_renewed = threading.Event(), threading.Event()
+
+    class Large(Counter):
+        def snapshot(self) -> bytes:
+            if self.total:
+                has_begun.set()
+                assert is_renewed.wait(HANG_S)
+            return super().snapshot()
+
+    with (
+        Client(endpoints, timeout=HANG_S) as client,
+        client.state_machine("slow", Large()) as counter,
+    ):
+        for name in ("LOG_BYTES_MIN", "BUSY_LOG_BYTES_MIN"):
+            monkeypatch.setattr(snapshotter, name, 1)
+        counter.submit(b"1")
+        assert has_begun.wait(HANG_S)
+        core = core_of(async_client_of(client))
+        with client.lock("slow", ttl=6):
+            granted_at = core.renewed_at
+            wait_until(lambda: core.renewed_at > granted_at)
+        is_renewed.set()
+        assert counter.submit(b"1") == b"2"
+
+
+def test_an_object_moves_from_etcd_to_a_cluster_to_postgresql_to_a_folder(
+    endpoints: str, postgres_server: Postgres, folder: Path, tmp_path: Path
+) -> None:
+    accounts = ["first"]
+
+    def check_and_extend_log(where: str) -> None:
+        with Client(where, timeout=HANG_S) as client:
+            assert client.propose("moved", where) == etcd.url
+            bank = client.replicated("moved", Bank)
+            assert bank.read(lambda state: list(state.balances)) == accounts
+            for _ in range(6):
+                accounts.append(str(len(accounts)))
+                bank.call(Bank.deposit, accounts[-1], 1)
+            assert client.count(prefix="quorate/objects/moved/log/entries/") == len(accounts)
+
+    with Etcd() as etcd:
+        with Client(etcd.url, timeout=HANG_S) as client, client.replicated("moved", Bank) as bank:
+            bank.call(Bank.deposit, accounts[0], 1)
+        check_and_extend_log(etcd.url)
+        for _ in range(2):
+            assert run(["import", etcd.url, "--endpoints", endpoints]) == 0
+    check_and_extend_log(endpoints)
+    url = role_url(postgres_server.create_role_database())
+    for name, source, target in (("first", endpoints, url), ("second", url, str(folder))):
+        assert run(["backup", str(tmp_path / name), "--endpoints", source]) == 0
+        assert run(["restore", str(tmp_path / name), target]) == 0
+        check_and_extend_log(target)
+
+
+def test_after_lost_writes_copies_and_proposers_say_so_once(postgres_server: Postgres) -> None:
+    database = postgres_server.create_role_database()
+    with Client(f"{role_url(database)}?failover_grace=3", timeout=HANG_S) as client:
+        writer, reader, idle = (client.replicated(name, Bank) for name in ("bank", "bank", "idle"))
+        for bank in (writer, idle):
+            bank.call(Bank.deposit, "ada", 1)
+        file = dump(database)
+        assert writer.call(Bank.deposit, "ada", 10) == reader.read(Bank.balance, "ada") == 11
+        assert client.propose("lunch", "soup") == "soup"
+        restore(file, database)
+
+        with pytest.raises(WritesLost):
+            reader.read(Bank.balance, "ada")
+        with pytest.raises(WritesLost):
+            writer.call(Bank.deposit, "ada", 100)
+        with pytest.raises(WritesLost):
+            client.propose("lunch", "salad")
+        assert writer.call(Bank.deposit, "ada", 1) == reader.read(Bank.balance, "ada") == 2
+        assert idle.call(Bank.deposit, "ada", 1) == 2
+        assert client.propose("lunch", "cake") == "cake"

@@ -1,0 +1,145 @@
+"""A lobby with one object for each room: testing for, listing, deleting and opening objects."""
+
+import asyncio
+
+import pytest
+
+import quorate
+from quorate.recipes.state_machines.listing import _names, names_with_keys
+from quorate.recipes.state_machines.log import MachineLog
+from support.client.helpers import spy
+from support.recipes.bank import Bank, Counter
+from support.recipes.object_faults import balance, deposit, raising
+from support.recipes.objects import Site, on_site
+
+
+@on_site
+async def test_objects_and_machines_are_listed_by_the_beginning_of_their_names(site: Site) -> None:
+    client, names = site.client, ["hall", "rooms/1", "rooms/1/a", "rooms/10", "rooms/é"]
+    for name in names[1:]:
+        await deposit(client.replicated(name, Bank))
+    await client.state_machine("hall", Counter()).submit(b"1")
+    await client.replicated("rooms/2", Bank).read(balance)
+    assert await client.list_objects() == names
+    assert await client.list_objects("rooms/1") == names[1:4]
+    exists = [await client.object_exists(name) for name in ("hall", "rooms/1", "rooms/2", "rooms")]
+    assert exists == [True, True, False, False]
+
+
+@on_site
+async def test_a_namespace_lists_and_deletes_only_its_own_objects(site: Site) -> None:
+    tenant = site.new_client(namespace="tenant")
+    await deposit(tenant.replicated("room", Bank))
+    await deposit(site.client.replicated("hall", Bank))
+    assert await tenant.list_objects() == ["room"]
+    assert [await tenant.delete_object(name) for name in ("hall", "room")] == [False, True]
+    assert await site.client.list_objects() == ["hall"]
+
+
+@on_site
+async def test_the_copies_of_a_deleted_object_stop_and_its_name_can_be_reused(site: Site) -> None:
+    client, bank = site.client, await site.open()
+    await deposit(bank, 5)
+    await deposit(client.replicated("bank/2", Bank))
+    assert [await client.delete_object("bank") for _ in range(2)] == [True, False]
+    assert (await site.count(), await client.list_objects()) == (0, ["bank/2"])
+    assert await deposit(client.replicated("bank", Bank)) == 1
+    for use in (deposit(bank), bank.read(balance), bank.read_local(balance)):
+        with pytest.raises(quorate.ObjectDeleted):
+            await use
+    await bank.close()
+    async with bank:
+        assert await deposit(bank) == 2
+
+
+@on_site
+async def test_a_deletion_wakes_a_waiter_and_is_no_problem_of_health(site: Site) -> None:
+    waiter = asyncio.ensure_future((await site.open(client=site.client)).wait_until(balance))
+    await site.client.delete_object("bank")
+    with pytest.raises(quorate.ObjectDeleted):
+        await waiter
+    assert not site.client.health().problems
+
+
+@on_site
+async def test_the_remains_of_an_interrupted_deletion_are_no_object(site: Site) -> None:
+    await deposit(await site.open(), 5)
+    site.intercept_once(MachineLog, "finish_deletion", raising(quorate.Unavailable("no store")))
+    assert await site.client.delete_object("bank")
+    assert await site.count()
+    assert await site.client.list_objects() == []
+    assert await deposit(site.client.replicated("bank", Bank)) == 1
+
+
+@on_site
+async def test_a_failed_load_is_a_problem_of_health_until_a_load_succeeds(site: Site) -> None:
+    await deposit(await site.open())
+    client = site.new_client()
+    part = (await client.range(prefix="quorate/objects/bank/snapshots/0"))[0]
+    await client.put(part.key, b"damaged")
+    for _ in range(2):
+        with pytest.raises(quorate.IncompatibleVersion):
+            await client.replicated("bank", Bank).read(balance)
+    (problem,) = client.health().problems
+    assert problem.reason == "object_stopped"
+    assert "cannot load object 'bank'" in str(problem)
+    await client.put(part.key, part.value)
+    assert await client.replicated("bank", Bank).read(balance) == 1
+    assert not client.health().problems
+
+
+@on_site
+async def test_deleting_an_object_that_failed_to_load_ends_its_problem(site: Site) -> None:
+    await site.open_machine(Counter())
+    with pytest.raises(quorate.UsageError):
+        await site.client.replicated("bank", Bank).read(balance)
+    assert site.client.health().problems
+    await site.client.delete_object("bank")
+    assert not site.client.health().problems
+
+
+@on_site
+async def test_a_stray_key_does_not_hide_the_objects_whose_names_it_begins(site: Site) -> None:
+    await site.open()
+    await site.client.put("quorate/objects/ba", "stray")
+    assert await site.client.list_objects() == ["bank"]
+
+
+@on_site
+async def test_no_empty_range_is_read_after_the_only_object_below_a_prefix(site: Site) -> None:
+    await site.open()
+    with spy(type(site.log.core), "page") as page:
+        assert await _names(site.log.core, site.log.prefix, None) == ["bank"]
+    assert page.call_count == 1
+
+
+@on_site
+async def test_a_listing_reads_one_key_of_each_object(site: Site) -> None:
+    names = ["hall", "room"]
+    for name in names:
+        await deposit(site.client.replicated(name, Bank))
+    with spy(type(site.log.core), "page") as page:
+        assert await names_with_keys(site.log.core, "", None) == names
+    assert page.call_count == len(names) + 1  # the last request finds no further object
+
+
+@on_site
+async def test_stray_keys_do_not_stop_a_listing(site: Site) -> None:
+    client = site.new_client(namespace="n" * 64)
+    await site.open(Bank, client)
+    for stray in " " * 2000, " " * 2000 + "/id", "%ff/id", "plain":
+        await client.put(f"quorate/objects/{stray}", "x")
+    assert await names_with_keys(site.log.core, "", None) == ["n" * 64 + "/bank"]
+    await client.put(f"quorate/objects/{'a' * 3996}/id", "x")
+    assert await client.list_objects() == ["bank"]
+
+
+@on_site
+async def test_only_small_objects_are_listed_several_at_a_time(site: Site) -> None:
+    names = list("abcdefg")
+    for size, requests in (10, 4), (20_000, 8):
+        for name in names:
+            await site.client.put(f"quorate/objects/{name}/id", bytes(size))
+        with spy(type(site.log.core), "page") as page:
+            assert await names_with_keys(site.log.core, "", None, 4) == names
+        assert page.call_count == requests

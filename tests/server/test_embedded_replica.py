@@ -1,0 +1,277 @@
+"""Programs that start their own replicas, on real processes."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import re
+import shutil
+import socket
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from quorate import AsyncClient, Client, Unauthenticated
+from quorate.cli import run as quorate
+from quorate.server.embedded_replica import RESTART_DELAY_MAX_S, RestartDelay
+from quorate.store.api import attachment
+from quorate.store.config.addresses import address
+from quorate.store.config.embedded import node_name
+from quorate.store.config.location import resolve
+from quorate.store.transports.native import folder_launcher
+from support.servers.process import Process, ProcessFault
+from support.system.embedded import EmbeddedHosts, error_with, kill_replicas, replica_processes
+from support.waiting import HANG_S, wait_until
+
+pytestmark = pytest.mark.slow
+CREATED = "new, empty store"
+
+
+@pytest.fixture
+def hosts(tmp_path: Path) -> Iterator[EmbeddedHosts]:
+    with EmbeddedHosts(tmp_path / "state") as hosts:
+        yield hosts
+
+
+def patch_replicas(monkeypatch: pytest.MonkeyPatch, statement: str) -> None:
+    """Let each new replica first run a statement on `embedded_replica` or `attachment`."""
+
+    def command(module: str) -> tuple[list[str], dict[str, str]]:
+        program = (
+            "from quorate.server import embedded_replica\n"
+            "from quorate.store.api import attachment\n"
+            f"{statement}\nimport runpy; runpy.run_module({module!r}, run_name='__main__')"
+        )
+        return [sys.executable, "-c", program], dict(os.environ)
+
+    monkeypatch.setattr(folder_launcher, "module_command", command)
+
+
+def colour(client: Client) -> bytes:
+    return client.get("colour").value
+
+
+@pytest.mark.essential
+def test_the_first_start_needs_all_hosts_and_later_calls_need_two(
+    hosts: EmbeddedHosts, caplog: pytest.LogCaptureFixture
+) -> None:
+    secret = resolve(hosts.init(3)).secret.reveal()
+    first, second = hosts.client(0), hosts.client(1)
+    error = error_with(first, node_name(hosts.endpoints[2]))
+    assert CREATED not in caplog.text
+
+    hosts.client(2)  # makes no call
+    first.put("colour", "green")
+    wait_until(lambda: caplog.text.count(CREATED) == 3)
+    first.close()
+    kill_replicas(hosts.folder(0))
+    assert colour(second) == b"green"
+
+    commands = [" ".join(process.cmdline()) for process in replica_processes(hosts.state)]
+    files = [file.read_text("latin-1") for file in hosts.state.rglob("*") if file.is_file()]
+    assert len(commands) >= 4
+    assert secret[4:36] not in "".join([error, caplog.text, repr(second), *commands, *files])
+
+
+def test_an_asyncio_client_starts_all_replicas_of_its_machine(hosts: EmbeddedHosts) -> None:
+    async def put() -> None:
+        async with AsyncClient(hosts.init(2), timeout=HANG_S) as client:
+            await client.put("colour", "green")
+
+    asyncio.run(put())
+    pids = hosts.pid(0), hosts.pid(1)
+    assert colour(hosts.client(0)) == b"green"
+    assert (hosts.pid(0), hosts.pid(1)) == pids  # they have outlived the first client
+
+
+def test_an_idle_program_keeps_its_replica_running_until_it_closes_its_client(
+    hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    patch_replicas(monkeypatch, "embedded_replica.IDLE_TIMEOUT_S = 3")
+    client = hosts.client(0, hosts.init(1))
+    wait_until(lambda: CREATED in caplog.text)
+    for fault in (ProcessFault.PAUSE.strike, lambda _: kill_replicas(hosts.state)):
+        fault(pid := wait_until(lambda: hosts.pid(0)))
+        wait_until(lambda pid=pid: hosts.pid(0) not in (0, pid))
+        wait_until(lambda: quorate(["status", "--endpoints", hosts.string]) == 0)
+
+    client.close()
+    wait_until(lambda: not replica_processes(hosts.state))
+    assert caplog.text.count(CREATED) == 1
+
+
+def test_a_replica_is_upgraded_once_no_program_has_the_old_release(
+    hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with monkeypatch.context() as old_release:
+        old_release.setattr(attachment, "__version__", "0.0.1")
+        patch_replicas(
+            old_release, "attachment.__version__ = '0.0.1'; embedded_replica.RESTART_STAGGER_S = 0"
+        )
+        old = hosts.client(0, hosts.init(1))
+        old.put("colour", "green")
+    pid = hosts.pid(0)
+
+    with Client(hosts.string, timeout=HANG_S) as new:
+        assert colour(new) == b"green"
+        assert hosts.pid(0) == pid
+        old.close()
+        wait_until(lambda: hosts.pid(0) not in (0, pid))
+        assert colour(new) == b"green"
+
+
+@pytest.mark.essential
+def test_hosts_that_are_deployed_together_restart_one_by_one() -> None:
+    waiting = {position: RestartDelay(0) for position in range(3)}
+    back_at = []
+    for now in range(int(RESTART_DELAY_MAX_S)):
+        all_up = all(moment <= now for moment in back_at)
+        for position in list(waiting):
+            if waiting[position].is_over(now, position, all_connected=all_up):
+                del waiting[position]
+                back_at.append(now + 5)
+        assert sum(moment > now for moment in back_at) <= 1
+    assert not waiting
+    assert RestartDelay(0).is_over(RESTART_DELAY_MAX_S, 0, all_connected=False)
+
+
+@pytest.mark.parametrize("offset", [0, 100], ids=["client port", "peer port"])
+def test_a_busy_port_fails_calls_until_it_is_free(hosts: EmbeddedHosts, offset: int) -> None:
+    host, port = address(hosts.endpoints[0])
+    with socket.create_server((host, port + offset)):
+        client = hosts.client(0, hosts.init(1))
+        error_with(client, f"port {port + offset}")
+    assert client.get("colour") is None
+
+
+def test_a_host_with_a_mistake_gets_an_error_while_the_others_work(hosts: EmbeddedHosts) -> None:
+    other_secret = hosts.init(3)
+    hosts.init(3)
+    first, _, third = map(hosts.client, range(3))
+    first.put("colour", "green")
+
+    third.close()
+    with hosts.client(2, other_secret) as wrong:
+        error_with(wrong, "secret", "QUORATE")
+    kill_replicas(hosts.folder(2))
+
+    shutil.rmtree(hosts.folder(2) / "data")
+    third = hosts.client(2)
+    error_with(third, f"move {hosts.folder(2)}")
+    assert colour(first) == b"green"
+    hosts.folder(2).rename(hosts.state / "damaged")
+    assert colour(third) == b"green"
+
+
+def test_an_edited_list_of_hosts_creates_no_store(
+    hosts: EmbeddedHosts, caplog: pytest.LogCaptureFixture
+) -> None:
+    first = hosts.client(0, hosts.init(2))
+    for listed in (hosts.endpoints[1:2], hosts.endpoints[:3]):
+        with hosts.client(1, re.sub("@.*/", f"@{','.join(listed)}/", hosts.string)) as edited:
+            error_with(edited, "quorate init")
+            error_with(first, node_name(hosts.endpoints[1]))
+        kill_replicas(hosts.folder(1))
+    assert CREATED not in caplog.text
+
+    hosts.client(1).put("colour", "green")
+    assert colour(first) == b"green"
+
+    assert colour(hosts.client(2, hosts.string.replace("@", f"@{hosts.endpoints[2]},"))) == b"green"
+    assert f"member add {hosts.endpoints[2]}" in caplog.text
+
+
+def test_the_string_can_forbid_an_empty_store(hosts: EmbeddedHosts) -> None:
+    hosts.client(0, hosts.init(1)).put("colour", "green")
+    hosts.stop()
+    client = hosts.client(0, f"{hosts.string}?bootstrap=false")
+    assert colour(client) == b"green"
+
+    hosts.folder(0).rename(hosts.state / "moved")
+    wait_until(lambda: hosts.pid(0))  # the replica has noticed, and another has been started
+    error_with(client, "bootstrap=false", str(hosts.folder(0)))
+
+
+def test_a_program_with_another_directory_never_creates_a_second_store(
+    hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    with hosts.client(0, hosts.init(1)) as client:
+        client.put("colour", "green")
+    patch_replicas(monkeypatch, "embedded_replica.STANDBY_S = 0.5")
+    os.environ["QUORATE_DIRECTORY"] = other = str(hosts.state / "other")  # `hosts` restores it
+
+    client = hosts.client(0)
+    assert colour(client) == b"green"
+    assert other in caplog.text
+    kill_replicas(hosts.folder(0))
+    error_with(client, other)
+
+
+def test_a_new_secret_keeps_the_data_and_excludes_the_old_token(hosts: EmbeddedHosts) -> None:
+    leaked = resolve(hosts.init(1)).credentials
+    with hosts.client(0) as client:
+        client.put("colour", "green")
+    hosts.stop()
+
+    assert colour(hosts.client(0, hosts.init(1) + "?bootstrap=false")) == b"green"
+    (ca,) = resolve(hosts.string).credentials.ca
+    thief = Client(f"quorate://{leaked.token}@{hosts.endpoints[0]}?ca={ca}", timeout=HANG_S)
+    with thief, pytest.raises(Unauthenticated):
+        colour(thief)
+
+
+def test_commands_that_inspect_start_no_replica(hosts: EmbeddedHosts, tmp_path: Path) -> None:
+    os.environ["QUORATE"] = hosts.init(1)
+    assert quorate(["status"]) != 0
+    lists = "jobs", "objects", "locks", "limits", "user list", "role list", "token list"
+    for command in (*lists, "doctor", "get colour", "whoami", f"backup {tmp_path}"):
+        assert quorate([*command.split(), "--timeout", "0.1"]) in (1, 3), command
+        assert not hosts.state.exists(), command
+
+
+def test_the_data_of_a_folder_moves_to_a_cluster_on_which_the_commands_work(
+    hosts: EmbeddedHosts,
+    tmp_path: Path,
+    capsys: pytest.CaptureFixture[str],
+    caplog: pytest.LogCaptureFixture,
+) -> None:
+    def run(*arguments: object) -> str:
+        capsys.readouterr()
+        assert quorate(list(map(str, arguments))) == 0
+        return capsys.readouterr().out.strip()
+
+    with Client(tmp_path / "folder", timeout=HANG_S) as client:
+        client.put("colour", "green")
+    run("backup", tmp_path / "first", "--retire", "--endpoints", tmp_path / "folder")
+    hosts.string = run("restore", tmp_path / "first", *hosts.endpoints[1::-1], "--embedded")
+    assert not resolve(hosts.string).bootstrap
+    hosts.client(0)
+    assert colour(hosts.client(1)) == b"green"
+    assert CREATED not in caplog.text
+
+    os.environ.update(QUORATE=hosts.string, QUORATE_NODE="none")
+    assert "1 key" in run("backup", tmp_path / "second")
+    run("user", "set", "alice", "--timeout", HANG_S)
+    alice = run("token", "create", "alice", "--timeout", HANG_S)
+    assert resolve(alice).secret is None
+    assert "alice" in run("whoami", "--endpoints", alice, "--timeout", HANG_S)
+
+
+def test_serve_takes_over_from_a_program_and_hands_back(
+    hosts: EmbeddedHosts, tmp_path: Path
+) -> None:
+    client = hosts.client(0, hosts.init(1))
+    client.put("colour", "green")
+    command = [sys.executable, "-m", "quorate", "serve"]
+    environment = os.environ | {"QUORATE": hosts.string}
+
+    with Process(command, tmp_path / "first.log", env=environment) as permanent:
+        wait_until(lambda: hosts.pid(0) == permanent.pid)
+        assert colour(client) == b"green"
+        with Process(command, tmp_path / "second.log", env=environment) as second:
+            assert second.wait() != 0
+            assert str(permanent.pid) in second.output
+        assert permanent.stop() == 0
+    assert colour(client) == b"green"

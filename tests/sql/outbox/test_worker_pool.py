@@ -1,0 +1,292 @@
+"""The workers of a relay: tasks in virtual time, and a thread that the test drives itself."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import time
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
+from datetime import UTC, datetime
+from types import SimpleNamespace
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate._util import greenlets, threads
+from quorate.recipes.jobs.hooks import Hooks
+from quorate.sql import OutboxMessage
+from quorate.sql.connection import run_blocking
+from quorate.sql.outbox import worker_pool
+from quorate.sql.outbox.worker_pool import (
+    PENDING_MAX_S,
+    PREFETCH_S,
+    TaskWorkerPool,
+    ThreadWorkerPool,
+    WorkerPool,
+)
+from support.sql.outbox.shop import in_virtual_time
+from support.waiting import HANG_S
+
+
+def messages(*ids: str) -> list[OutboxMessage]:
+    """Messages such as `a1` and `a2` have the key `a`. Those such as `1` have none."""
+    return [OutboxMessage(id, id[:-1] or None, {}, datetime.now(UTC), 0, None, "") for id in ids]
+
+
+def results(pool: WorkerPool) -> dict[str, list[str]]:
+    """The ids in each list of the results that is not empty."""
+    taken = pool.take_results()
+    taken.failed = [message for message, _ in taken.failed]
+    return {name: [each.id for each in found] for name, found in vars(taken).items() if found}
+
+
+class Tasks:
+    """A pool of tasks, with a handler whose calls last until the test ends them."""
+
+    def __init__(self, concurrency: int) -> None:
+        self.run: Any = SimpleNamespace(should_stop=False)
+        self.pool = TaskWorkerPool(self._handle, concurrency, self.run, Hooks(), HANG_S)
+        self.running: list[str] = []
+        self._ends: dict[str, asyncio.Future[None]] = defaultdict(asyncio.Future)
+
+    async def submit(self, *ids: str) -> None:
+        self.pool.submit(messages(*ids))
+        await asyncio.sleep(0.001)
+
+    async def end(self, id: str, error: Exception | None = None) -> None:
+        self._ends[id].set_exception(error) if error else self._ends[id].set_result(None)
+        await asyncio.sleep(0.001)
+
+    async def _handle(self, message: OutboxMessage) -> None:
+        self.running.append(message.id)
+        try:
+            await self._ends[message.id]
+        finally:
+            self.running.remove(message.id)
+
+
+@in_virtual_time
+async def test_a_worker_takes_the_oldest_message_whose_key_is_free() -> None:
+    tasks = Tasks(concurrency=3)
+    await tasks.submit("a1", "a2", "1")
+    await tasks.submit("2", "b1")
+    assert tasks.running == ["a1", "1", "2"]
+    await tasks.end("1")
+    await tasks.end("a1")
+    assert tasks.running == ["2", "b1", "a2"]
+    assert [results(tasks.pool), results(tasks.pool)] == [{"delivered": ["1", "a1"]}, {}]
+
+
+@in_virtual_time
+async def test_a_failure_releases_the_later_messages_of_its_key_and_no_others() -> None:
+    tasks = Tasks(concurrency=1)
+    await tasks.submit("a1", "1", "a2", "2", "b1")
+    await tasks.end("a1", OSError())
+    await tasks.end("1", OSError())
+    await tasks.end("2")
+    assert tasks.running == ["b1"]
+    assert results(tasks.pool) == {"delivered": ["2"], "failed": ["a1", "1"], "released": ["a2"]}
+    assert tasks.pool._submitted_s == {}
+
+
+@in_virtual_time
+async def test_a_message_that_has_waited_too_long_is_released_and_never_started() -> None:
+    tasks = Tasks(concurrency=1)
+    await tasks.submit("1", "2")
+    await asyncio.sleep(0.6 * PENDING_MAX_S)
+    await tasks.submit("3")
+    await asyncio.sleep(0.6 * PENDING_MAX_S)
+    assert results(tasks.pool) == {"released": ["2"]}
+    await asyncio.sleep(0.6 * PENDING_MAX_S)
+    await tasks.end("1")
+    assert (tasks.running, results(tasks.pool)) == ([], {"delivered": ["1"], "released": ["3"]})
+
+
+@in_virtual_time
+async def test_a_relay_that_is_stopping_gets_the_pending_messages_back() -> None:
+    tasks = Tasks(concurrency=1)
+    await tasks.submit("1", "2")
+    tasks.run.should_stop = True
+    assert results(tasks.pool) == {"released": ["2"]}
+
+
+@in_virtual_time
+async def test_the_demand_is_the_free_workers_and_as_many_as_the_handler_is_quick_to_deliver() -> (
+    None
+):
+    tasks = Tasks(concurrency=2)
+    await tasks.submit("a1", "a2")
+    assert tasks.pool.demand() == 1
+    await tasks.end("a1")
+    assert tasks.pool.demand() == 2
+    await tasks.submit("b1")
+    assert tasks.pool.demand() == 0
+    await tasks.end("b1")
+    await asyncio.sleep(3 * PREFETCH_S)
+    assert tasks.pool.demand() == 3  # time in which the relay claims nothing does not count
+    await tasks.end("a2")
+    assert tasks.pool.demand() == 2
+    tasks.pool.note_transaction(PREFETCH_S)
+    assert tasks.pool.demand() == 5
+
+
+@in_virtual_time
+async def test_the_relay_is_woken_by_a_worker_that_has_results_and_no_work() -> None:
+    tasks = Tasks(concurrency=1)
+    await tasks.submit("1")
+    asyncio.get_running_loop().call_later(1, tasks._ends["1"].set_result, None)
+    assert [await tasks.pool.wait(0.6), await tasks.pool.wait(0.6)] == [False, True]
+    tasks.pool.take_results()
+    tasks.pool.reset_wakeup()
+    tasks.pool.submit(messages("2"))
+    tasks.run.should_stop = True
+    assert results(tasks.pool) == {"released": ["2"]}
+    assert not await tasks.pool.wait(1)
+
+
+@in_virtual_time
+async def test_close_cancels_the_handlers_and_leaves_no_task() -> None:
+    await Tasks(concurrency=1).pool.close(1)
+    tasks, before = Tasks(concurrency=2), asyncio.all_tasks()
+    await tasks.submit("1", "2")
+    await tasks.end("1")
+    assert len(tasks.pool._tasks) == 3  # two workers and one handler
+    await tasks.pool.close(1)
+    assert (tasks.running, asyncio.all_tasks()) == ([], before)
+
+
+async def with_overdue_call() -> Tasks:
+    """A pool of one worker, whose call for message 1 is overdue and goes on as in a thread."""
+    tasks = Tasks(concurrency=1)
+    await tasks.submit("1")
+    await asyncio.sleep(2)
+    with mock.patch.object(tasks.pool, "_time_limit_s", 1):
+        assert [call.message.id for call in tasks.pool.replace_overdue()] == ["1"]
+    return tasks
+
+
+@in_virtual_time
+async def test_a_replacement_exceeds_the_concurrency_only_until_the_overdue_call_ends() -> None:
+    tasks = await with_overdue_call()
+    await tasks.submit("2")
+    before = asyncio.all_tasks()
+    await tasks.submit("3")
+    assert (tasks.running, asyncio.all_tasks()) == (["1", "2"], before)
+    await tasks.end("1")
+    assert tasks.running == ["2"]
+
+
+@in_virtual_time
+async def test_an_overdue_call_that_a_stopping_relay_abandons_has_only_one_result() -> None:
+    tasks = await with_overdue_call()
+    tasks.run.should_stop = True
+    assert [results(tasks.pool), results(tasks.pool)] == [{"failed": ["1"]}, {}]
+    await tasks.end("1")
+    assert results(tasks.pool) == {}
+    assert not any(task.done() for task in tasks.pool._tasks)  # the worker has not crashed
+
+
+class Thread:
+    """A pool of one thread, whose work the test does by calling `work`."""
+
+    def __init__(self, handler: Callable[[OutboxMessage], object] = lambda _: None) -> None:
+        self.events: list[str] = []
+        self.hooks = Hooks()
+        self.hooks.thread_wrappers.append(self._wrapper)
+        self._handler = handler
+        run: Any = SimpleNamespace(should_stop=False)
+        self.pool = ThreadWorkerPool(self._handle, 1, run, self.hooks, HANG_S)
+
+    def work(self, *ids: str, at_timeout: Sequence[str] = ()) -> None:
+        """Deliver messages. Each timed wait times out, and the pool is closed during any other.
+
+        The messages `at_timeout` are submitted just after the first wait has timed out.
+        """
+        late = messages(*at_timeout)
+
+        def wait(event: threads.Event, timeout_s: float | None) -> bool:
+            if timeout_s is None:
+                assert self.pool._idle == [event]
+                run_blocking(self.pool.close(0))
+                assert event.is_set()
+                return True
+            self.pool.submit(late)
+            late.clear()
+            return False
+
+        with (
+            mock.patch.object(threads, "start_thread") as start_thread,
+            mock.patch.object(threads.Event, "wait", wait),
+            mock.patch.object(worker_pool, "PENDING_MAX_S", HANG_S),
+        ):
+            self.pool.submit(messages(*ids))
+            start_thread.call_args.args[0]()
+
+    def _handle(self, message: OutboxMessage) -> object:
+        self.events.append(message.id)
+        return self._handler(message)
+
+    @contextlib.contextmanager
+    def _wrapper(self) -> Iterator[None]:
+        self.events.append("(")
+        yield
+        self.events.append(")")
+
+
+@pytest.mark.parametrize(("wrapped_s", "expected"), [(HANG_S, "(12)(3)"), (-1, "(1)(2)(3)")])
+def test_a_thread_leaves_its_wrappers_after_a_failure_after_a_time_and_when_idle(
+    wrapped_s: float, expected: str
+) -> None:
+    thread = Thread(lambda message: 1 / (message.id != "2"))
+    with mock.patch.object(worker_pool, "WRAPPED_S", wrapped_s):
+        thread.work("1", "2", "3")
+    assert "".join(thread.events) == expected
+    assert results(thread.pool) == {"delivered": ["1", "3"], "failed": ["2"]}
+
+
+def test_a_thread_whose_wait_has_timed_out_takes_a_message_for_which_it_was_woken() -> None:
+    thread = Thread()
+    with mock.patch.object(worker_pool, "WRAPPED_S", HANG_S):
+        thread.work("1", at_timeout=["2"])
+    assert "".join(thread.events) == "(12)"
+
+
+def test_the_error_of_a_thread_wrapper_is_raised_in_the_relay() -> None:
+    thread = Thread()
+    thread.hooks.thread_wrappers.append(mock.Mock(side_effect=ConnectionResetError))
+    thread.work("1")
+    with pytest.raises(ConnectionResetError):
+        thread.pool.take_results()
+
+
+@pytest.mark.parametrize("error", [SystemExit(), OSError()], ids=repr)
+@pytest.mark.parametrize("has_gevent", [False, True])
+def test_only_under_gevent_does_an_exit_in_a_handler_reach_the_main_greenlet(
+    error: BaseException, has_gevent: bool
+) -> None:
+    thread = Thread(mock.Mock(side_effect=error))
+    with (
+        mock.patch.object(greenlets, "is_patched", return_value=has_gevent),
+        mock.patch.object(greenlets, "pass_to_main") as pass_to_main,
+    ):
+        thread.work("1")
+    assert pass_to_main.called is (has_gevent and isinstance(error, SystemExit))
+    assert results(thread.pool) == {"failed": ["1"]}
+
+
+def test_close_waits_for_a_running_handler_until_its_timeout() -> None:
+    def close_after(timeout_s: float) -> float:
+        """Return the seconds that `close` has slept."""
+        with (
+            mock.patch.object(time, "sleep") as sleep,
+            mock.patch.object(time, "monotonic", side_effect=lambda: 0.01 * sleep.call_count),
+        ):
+            run_blocking(thread.pool.close(timeout_s))
+        return sum(call.args[0] for call in sleep.mock_calls)
+
+    slept_s = []
+    thread = Thread(lambda _: slept_s.append(close_after(1)))
+    thread.work("1")
+    assert [*slept_s, close_after(1)] == [pytest.approx(1), 0]

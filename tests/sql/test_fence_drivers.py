@@ -1,0 +1,152 @@
+"""The fence with every supported way to connect to a database."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from typing import Any
+
+import pytest
+
+from quorate import Fenced, ForeignToken, create_fence, fence
+from quorate.errors import UsageError
+from quorate.sql.connection import adapt, resolve
+from support.client.helpers import Held
+from support.servers.drivers import ASYNCHRONOUS, DRIVERS
+from support.servers.server import Database
+from support.waiting import HANG_S
+
+WORKERS = 4
+
+
+async def prepare(connection: Any) -> None:
+    await resolve(create_fence(connection))
+    await adapt(connection).execute("CREATE TABLE ledger (token INT)")
+
+
+async def post(lock: Held, connection: Any) -> None:
+    await resolve(fence(connection, lock))
+    await adapt(connection).execute("INSERT INTO ledger VALUES (?)", lock.token)
+
+
+async def posted(connection: Any) -> list[int]:
+    return sorted(token for (token,) in await adapt(connection).fetch("SELECT token FROM ledger"))
+
+
+@pytest.mark.parametrize("name", DRIVERS)
+def test_a_former_holder_is_rejected_and_writes_nothing(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    for token in (5, 7, 7):
+        run(partial(post, Held(token)))
+    with pytest.raises(Fenced, match=r"\b5\b.*raise-tokens 7"):
+        run(partial(post, Held(5)))
+    with pytest.raises(UsageError, match=r"fence\(\)"):
+        run(partial(post, Held(7)), begin=False)
+    assert run(posted) == [5, 7, 7]
+
+
+@pytest.mark.parametrize("name", DRIVERS)
+def test_another_store_is_rejected_until_the_fence_is_moved(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    async def commit_despite_error(lock: Held, connection: Any) -> str:
+        with pytest.raises(ForeignToken) as caught:
+            await post(lock, connection)
+        return str(re.findall("`(UPDATE .*)`", str(caught.value))[0])
+
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    run(partial(post, Held(4)))  # a row without a lineage, as earlier versions wrote it
+    run(partial(post, Held(5, lineage=2)))
+    run(partial(commit_despite_error, Held(99, lineage=1)))
+    move = run(partial(commit_despite_error, Held(99, lineage=3)))
+    run(partial(post, Held(6, lineage=2)))
+    run(partial(post, Held(2, "another lock", lineage=0)))
+    run(lambda connection: adapt(connection).execute(move))
+    run(partial(post, Held(7, lineage=3)))
+    run(partial(post, Held(2, "another lock", lineage=0)))
+    run(partial(commit_despite_error, Held(8, lineage=2)))
+    assert run(posted) == [2, 2, 4, 5, 6, 7]
+
+
+@pytest.mark.parametrize("name", ASYNCHRONOUS)
+def test_a_task_that_forgets_await_commits_nothing(
+    name: str, request: pytest.FixtureRequest, caplog: pytest.LogCaptureFixture
+) -> None:
+    async def forgetful(connection: Any) -> None:
+        fence(connection, Held(5))
+        await adapt(connection).execute("INSERT INTO ledger VALUES (5)")
+
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    with pytest.raises(asyncio.CancelledError):
+        run(forgetful)
+    assert "`await`" in caplog.text
+    assert run(posted) == []
+
+
+@pytest.mark.parametrize("name", ["psycopg", "pymysql", "pymysql-mysql"])
+def test_different_locks_never_wait_for_each_other(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    """All transactions are past their fence at the same time, with new rows and with old ones."""
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    together = threading.Barrier(WORKERS, timeout=HANG_S)
+
+    async def work(lock: Held, connection: Any) -> None:
+        together.wait()
+        await post(lock, connection)
+        together.wait()
+
+    with ThreadPoolExecutor(WORKERS) as pool:
+        for turn in range(10):  # half of the locks were also used in the turn before
+            locks = [Held(5, f"order/{2 * turn + worker:02}", 1) for worker in range(WORKERS)]
+            list(pool.map(run, [partial(work, lock) for lock in locks]))
+    assert len(run(posted)) == 10 * WORKERS
+
+
+@pytest.mark.parametrize("name", ["sqlite3", "psycopg", "pymysql", "pymysql-mysql"])
+def test_workers_that_start_together_need_no_retry(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    """They all create the table, and then all make the first use of the same lock."""
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    together = threading.Barrier(WORKERS, timeout=HANG_S)
+
+    async def create(connection: Any) -> None:
+        together.wait()
+        create_fence(connection)
+
+    async def work(lock: Held, connection: Any) -> None:
+        together.wait()
+        await post(lock, connection)
+
+    with ThreadPoolExecutor(WORKERS) as pool:
+        list(pool.map(run, [create] * WORKERS))
+        run(prepare)
+        for turn in range(5):
+            list(pool.map(run, [partial(work, Held(5, f"order/{turn}", 1))] * WORKERS))
+    assert len(run(posted)) == 5 * WORKERS
+
+
+@pytest.mark.parametrize("kind", ["mariadb", "mysql"])
+def test_an_old_snapshot_does_not_hide_a_later_holder(
+    kind: str, request: pytest.FixtureRequest
+) -> None:
+    database: Database = request.getfixturevalue(kind)
+    with database.connect() as former, database.connect() as later:
+        create_fence(former)
+        fence(former, Held(5))
+        former.commit()
+        former.cursor().execute("SELECT * FROM quorate_fence")
+        fence(later, Held(7))
+        later.commit()
+        with pytest.raises(Fenced):
+            fence(former, Held(5))

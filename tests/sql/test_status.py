@@ -1,0 +1,89 @@
+"""The status records, and the metrics that are made of them."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from pathlib import Path
+
+import msgspec
+import pytest
+
+from quorate import AsyncClient
+from quorate.client.async_client import core_of
+from quorate.sql.status import (
+    RECHECK_S,
+    InDoubtStatus,
+    OutboxStatus,
+    StatusPublisher,
+    decode_statuses,
+    read_statuses,
+    status_key,
+)
+from quorate.testing import World, simulate, start_service
+from support.server.monitored import monitored_replica
+
+
+def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() -> None:
+    async def scenario(world: World) -> None:
+        async with AsyncClient(start_service(world, ["n1"])) as client:
+            store = core_of(client)
+            survivor, calm = StatusPublisher(store), InDoubtStatus("ledger")
+            await survivor.publish(calm)
+            revision = (await client.info()).revision
+            await asyncio.sleep(RECHECK_S + 1)
+            await survivor.publish(calm)
+            assert (await client.info()).revision == revision
+
+            await StatusPublisher(store).publish(InDoubtStatus("ledger", 1, time.time()))
+            await asyncio.sleep(RECHECK_S + 1)
+            await survivor.publish(calm)
+            assert await read_statuses(store) == [calm]
+
+    simulate(scenario, seeds=1)
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        b"\xff",
+        b'{"type": "later", "name": "a"}',
+        b'{"type": "outbox", "name": "\xff"}',
+        b'{"type": "outbox", "name": "a", "dead": 1' + b"0" * 400 + b"}",
+        b'{"type": "outbox", "name": "a", "more": ' + b"[" * 100_000,
+    ],
+    ids=["not-json", "other-kind", "not-utf8", "huge", "deep"],
+)
+def test_a_value_that_is_no_record_is_ignored(value: bytes) -> None:
+    status = OutboxStatus("orders")
+    assert decode_statuses(
+        [(status_key(status), value), (status_key(status), msgspec.json.encode(status))]
+    ) == [status]
+
+
+def test_the_metrics_add_the_records_up_and_reveal_no_names(tmp_path: Path) -> None:
+    now = time.time()
+    statuses = [
+        OutboxStatus("hidden", 5, now - 1000, 1),
+        OutboxStatus("other", 2, now - 3000, 3),
+        InDoubtStatus("hidden", 6, now - 2000, ("hidden",)),
+        InDoubtStatus("other"),
+    ]
+
+    async def scrape() -> dict[str, float]:
+        async with (
+            monitored_replica(tmp_path) as replica,
+            AsyncClient(replica.connection_string, timeout=60) as client,
+        ):
+            for status in statuses:
+                await StatusPublisher(core_of(client)).publish(status)
+            return await replica.metrics()
+
+    metrics = asyncio.run(scrape())
+    elapsed_s = time.time() - now + 1
+    assert metrics["quorate_outbox_backlog_messages"] == 7
+    assert metrics["quorate_outbox_dead_messages"] == 4
+    assert metrics["quorate_transactions_in_doubt_branches"] == 6
+    assert 0 < metrics["quorate_outbox_backlog_oldest_seconds"] - 3000 < elapsed_s
+    assert 0 < metrics["quorate_transactions_in_doubt_oldest_seconds"] - 2000 < elapsed_s
+    assert not [series for series in metrics if "hidden" in series]

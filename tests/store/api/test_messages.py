@@ -1,0 +1,50 @@
+"""Frames are found wherever the stream is split, and refused by their length if too long."""
+
+from __future__ import annotations
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from quorate import InvalidArgument
+from quorate.errors import BadMessage
+from quorate.store.api import messages
+
+
+@given(st.lists(st.binary(max_size=20), max_size=6), st.data())
+def test_frames_come_out_as_they_went_in(bodies: list[bytes], data: st.DataObject) -> None:
+    stream = b"".join(len(body).to_bytes(messages.LENGTH_BYTES, "big") + body for body in bodies)
+    frames, found = messages.FrameReader(), []
+    at = 0
+    while at < len(stream):
+        size = data.draw(st.integers(1, len(stream) - at))
+        found += frames.feed(stream[at : at + size])
+        at += size
+    assert found == bodies
+
+
+def test_a_frame_beyond_the_limit_is_rejected_before_or_after_its_body_arrives() -> None:
+    with pytest.raises(BadMessage, match=r"4194304 .* 4294967295"):
+        messages.FrameReader().feed(b"\xff\xff\xff\xff")
+    with pytest.raises(BadMessage, match="at most 2 bytes, got 3"):
+        messages.FrameReader(2).feed(b"\0\0\0\3abc")
+
+
+@pytest.mark.parametrize(
+    ("command", "problem"),
+    [
+        (messages.Put(b"", b""), "key .* 4096 .* 0"),
+        (messages.Delete(b"k" * 4097), "key .* 4096 .* 4097"),
+        (messages.Put(b"k", b"v" * 1_572_865), "value .* 1572864 .* 1572865"),
+    ],
+)
+def test_an_invalid_command_is_rejected_with_the_reason(
+    command: messages.Command, problem: str
+) -> None:
+    with pytest.raises(InvalidArgument, match=f"^{problem}$"):
+        messages.validate(command)
+
+
+def test_valid_commands_pass() -> None:
+    messages.validate(messages.Put(b"k", b"v"))
+    messages.validate(messages.OpenSession())

@@ -1,0 +1,108 @@
+"""Ranges, pages, the history of changes, and digests."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from quorate.store.api.messages import (
+    PAGE_BYTES,
+    PAGE_MAX,
+    Delete,
+    Put,
+    Range,
+)
+from quorate.store.state import history
+from support.store.state.machines import keys, opened, page, paged, reloaded, run, store_of, write
+
+
+def test_a_range_is_in_key_order_and_excludes_its_end() -> None:
+    store = opened()
+    write(store, 2, *(Put(key, key) for key in (b"b", b"d", b"a", b"c")))
+    assert keys(page(store)) == [b"a", b"b", b"c", b"d"]
+    assert keys(page(store, b"b", b"d")) == [b"b", b"c"]
+    assert keys(page(store, b"b", limit=2)) == [b"b", b"c"]
+    assert page(store, b"d", b"b") == []
+
+
+@pytest.mark.parametrize(("value", "most"), [(b"", PAGE_MAX), (bytes(PAGE_BYTES // 4), 4)])
+def test_a_long_range_comes_in_pages(value: bytes, most: int) -> None:
+    store = opened()
+    every = [b"%05d" % number for number in range(most + 1)]
+    write(store, 2, *(Put(key, value) for key in every))
+    first, more = paged(store, b"", b"", 0)
+    assert (keys(first), more) == (every[:most], True)
+    rest, more = paged(store, every[most], b"", 0)
+    assert (keys(rest), more) == (every[most:], False)
+    assert paged(store, b"", every[most], 0) == (first, False)
+
+
+def test_changes_are_reported_in_order_from_any_remembered_revision(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(history, "HISTORY_MAX", 3)
+    store = opened()
+    write(store, 2, Put(b"a", b"1"), Put(b"b", b"2"), Delete(b"a"))
+    assert store.keyspace.history.after(0) == [
+        (b"a", (b"1", 1, 1, 1, 0), 1, None),
+        (b"b", (b"2", 2, 2, 1, 0), 2, None),
+        (b"a", None, 3, (b"1", 1, 1, 1, 0)),
+    ]
+    assert store.keyspace.history.after(2) == [(b"a", None, 3, (b"1", 1, 1, 1, 0))]
+    write(store, 5, Put(b"c", b""))
+    assert store.keyspace.history.compacted == 1
+    assert store.keyspace.history.after(3) == [(b"c", (b"", 4, 4, 1, 0), 4, None)]
+    restored = reloaded(store)
+    assert restored.keyspace.history.after(1) == store.keyspace.history.after(1)
+
+
+def test_changes_are_forgotten_when_they_take_too_much_memory(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(history, "HISTORY_BYTES_MAX", 15_000)
+    store = opened()
+    write(store, 2, *[Put(b"a", bytes(10_000))] * 2)
+    assert store.keyspace.history.compacted == 0  # it holds one value, and the keyspace the other
+    write(store, 4, Delete(b"a"))
+    assert store.keyspace.history.compacted == 2
+    assert store.keyspace.history.after(2) == [(b"a", None, 3, (bytes(10_000), 1, 2, 2, 0))]
+
+
+def test_stores_that_differ_in_a_value_or_a_key_have_different_digests() -> None:
+    digests = set()
+    for command in (Put(b"a", b"1"), Put(b"a", b"2"), Put(b"b", b"1"), Put(b"a1", b"")):
+        store = opened()
+        write(store, 2, command)
+        digests.add(store.keyspace.digest)
+    assert len(digests) == 4
+
+
+def test_the_digest_tells_a_deletion_from_an_empty_value_and_remembers_the_past() -> None:
+    digests = set()
+    for first, second in ((b"1", Delete(b"a")), (b"2", Delete(b"a")), (b"1", Put(b"a", b""))):
+        store = opened()
+        write(store, 2, Put(b"a", first), second)
+        digests.add(store.keyspace.digest)
+    assert len(digests) == 3
+
+
+def test_resuming_a_watch_costs_no_more_than_the_new_changes() -> None:
+    """Thousands may be resumed at once after an election, which must not block the leader."""
+    machine = store_of(1000)
+    unread: Any = [None] * 400
+    machine.keyspace.history._changes[:400] = unread
+    (change,) = machine.keyspace.history.after(machine.revision - 1)
+    assert change[0] == b"999"
+
+
+def test_a_key_is_found_by_its_distance_from_another() -> None:
+    keyspace = store_of(3).keyspace
+    assert [keyspace.key_before(b"2", distance) for distance in (1, 2, 3)] == [b"1", b"0", None]
+
+
+def test_a_range_of_the_past_has_its_revision_and_excludes_its_end() -> None:
+    store = store_of(3)
+    run(store, Delete(b"1"), Delete(b"2"))
+    result = store.read_range(Range(b"0", b"2", revision=3), PAGE_BYTES)
+    assert (keys(list(result.items)), result.revision) == ([b"0", b"1"], 3)

@@ -1,0 +1,83 @@
+"""Starting the process that serves a folder, from any program."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from unittest import mock
+
+import pytest
+
+from quorate import Unavailable, UsageError
+from quorate._util import net
+from quorate.client.async_client import AsyncClient
+from quorate.store.transports.kinds import find_target
+from quorate.store.transports.native import folder_launcher
+from quorate.store.transports.native.leader import LeaderSearch
+
+
+@pytest.mark.parametrize("kind", [Path, str])
+def test_the_import_paths_of_a_program_do_not_prevent_it_from_using_a_folder(
+    kind: type[Path | str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Imports silently ignore a Path, and a module may have the name of one of Python's."""
+    (tmp_path / "resource.py").write_text("")
+    monkeypatch.setattr(sys, "path", [kind(tmp_path), *sys.path])
+
+    async def put() -> int:
+        async with AsyncClient(tmp_path / "folder") as client:
+            return await client.put("key", "value")
+
+    assert asyncio.run(put()) == 1
+
+
+def test_a_program_whose_threads_are_all_busy_reaches_the_service(tmp_path: Path) -> None:
+    """Otherwise, it would lose its locks when the leader fails, just because it is busy."""
+    done = threading.Event()
+
+    async def work() -> None:
+        asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(1))
+        working = asyncio.create_task(asyncio.to_thread(done.wait, 10))
+        try:
+            assert await net._addresses(("localhost", 7001))
+            async with AsyncClient(tmp_path / "folder") as client:
+                assert await client.put("key", "value") == 1
+            assert not working.done()
+        finally:
+            done.set()
+
+    asyncio.run(work())
+
+
+def test_a_timeout_during_a_slow_start_names_the_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(folder_launcher, "ensure_server", lambda *_: asyncio.Event().wait())
+    with pytest.raises(Unavailable, match="slow-folder"):
+        asyncio.run(AsyncClient(tmp_path / "slow-folder", timeout=0.05).get("key"))
+
+
+def test_the_folder_is_also_named_while_its_server_is_not_ready(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def reach_a_server_that_does_not_lead(search: LeaderSearch, _receiver: object) -> None:
+        search.problem = None
+
+    monkeypatch.setattr(LeaderSearch, "connect", reach_a_server_that_does_not_lead)
+    search = find_target(tmp_path / "slow-folder").connector()
+    assert asyncio.run(search.connect(mock.Mock())) is None
+    assert "slow-folder" in search.problem
+
+
+def test_a_frozen_program_is_told_at_once_that_it_cannot_use_a_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sys, "frozen", True, raising=False)
+    with pytest.raises(UsageError, match="quorate up"):
+        asyncio.run(AsyncClient(tmp_path / "folder", timeout=3600).put("key", "value"))
+    assert not (tmp_path / "folder").exists()
+    with pytest.raises(Unavailable):  # it does try addresses
+        asyncio.run(AsyncClient("127.0.0.1:1", timeout=0.01).get("key"))

@@ -1,0 +1,197 @@
+"""Finding the leader, among replicas that are down, crowded or of another version."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import errno
+from unittest import mock
+
+import pytest
+
+from quorate import IncompatibleVersion
+from quorate.client.async_client import AsyncClient, core_of
+from quorate.store.api.errors import Unavailable
+from quorate.store.api.messages import VERSION, Hello, encode
+from quorate.store.transports.native.admin import status
+from quorate.store.transports.native.cluster_pin import ClusterPin
+from quorate.store.transports.native.connection import connect
+from quorate.store.transports.native.dispatcher import timeout_message
+from quorate.store.transports.native.leader import LeaderSearch
+from quorate.testing import World, simulate
+from quorate.testing.loop import Loop
+from support.system.simulated import ENDPOINTS, NAMES, start_replicas
+
+
+@simulate(seeds=1)
+async def test_a_client_that_is_disconnected_at_once_does_not_reconnect_constantly(
+    world: World,
+) -> None:
+    """A replica disconnects clients when it has too many. Reconnecting would keep it busy."""
+    greeted = 0
+
+    async def greet(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        nonlocal greeted
+        greeted += 1
+        writer.write(encode(Hello(leads=True)))
+        await writer.drain()
+        writer.close()
+
+    async def serve() -> None:
+        await (await asyncio.start_server(greet, "n1", 7001)).serve_forever()
+
+    world.host("n1").run(serve)
+    async with AsyncClient("n1") as client:
+        with pytest.raises((Unavailable, TimeoutError)):
+            await asyncio.wait_for(anext(client.watch("key")), 5)
+    assert 5 < greeted < 50
+
+
+def test_a_program_that_blocks_its_event_loop_each_turn_can_still_connect() -> None:
+    skipped_s = 0.0
+
+    async def greet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        writer.write(encode(Hello(leads=True)))
+        await reader.read()
+        writer.close()
+        gone.set()
+
+    async def block() -> None:
+        nonlocal skipped_s
+        while True:
+            skipped_s += 0.5
+            await asyncio.sleep(0)
+
+    async def body() -> None:
+        loop = asyncio.get_running_loop()
+        clock = loop.time
+        loop.time = lambda: clock() + skipped_s  # type: ignore[method-assign]
+        async with await asyncio.start_server(greet, "127.0.0.1", 0) as server:
+            port = server.sockets[0].getsockname()[1]
+            blocking = asyncio.create_task(block())
+            link = await LeaderSearch([("127.0.0.1", port)], ClusterPin()).connect(mock.Mock())
+            blocking.cancel()
+            assert link is not None
+            link.close()
+            await gone.wait()
+
+    gone = asyncio.Event()
+    asyncio.run(body())
+
+
+def test_an_invalid_address_is_reported_and_others_are_tried() -> None:
+    async def look() -> None:
+        addresses = [("db..example", 7001), ("127.0.0.1", 1)]
+        search = LeaderSearch(addresses, ClusterPin())
+        with mock.patch(
+            "quorate.store.transports.native.leader.connect", side_effect=connect
+        ) as tried:
+            assert await search.connect(mock.Mock()) is None
+            assert str(search.problem).startswith("db..example: ")
+            assert await search.connect(mock.Mock()) is None
+        assert [call.args[1] for call in tried.call_args_list] == addresses
+
+    asyncio.run(look())
+
+
+@simulate(seeds=1)
+async def test_a_client_that_can_open_no_connection_says_why(world: World) -> None:
+    start_replicas(world)
+    full = OSError(errno.EMFILE, "Too many open files")
+    async with AsyncClient(ENDPOINTS, timeout=1) as client:
+        with mock.patch.object(Loop, "create_connection", side_effect=full):
+            for call in (
+                client.put("key", "value"),
+                client.locks(),
+                client.mirror("config/", dict),
+                client.lock("invoices", wait=0.5).acquire(),
+            ):
+                with pytest.raises(Unavailable, match="Too many open files"):
+                    await call
+
+
+async def _greets(name: str, hello: Hello) -> None:
+    """A replica that sends this greeting to every client, and nothing else."""
+
+    async def greet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        writer.write(encode(hello))
+        await reader.read()
+        writer.close()
+
+    await (await asyncio.start_server(greet, name, 7001)).serve_forever()
+
+
+@pytest.mark.parametrize(("version", "age"), [(VERSION - 1, "an older"), (VERSION + 1, "a newer")])
+@simulate(seeds=1)
+async def test_a_version_mismatch_with_the_leader_is_reported_at_once(
+    world: World, version: int, age: str
+) -> None:
+    world.host("n1").run(_greets, "n1", Hello(version, leads=True))
+    loop = asyncio.get_running_loop()
+    async with AsyncClient("n1", timeout=60) as client:
+        for call in (
+            status("n1"),
+            client.put("key", "value"),
+            client.get("key"),
+            client.locks(),
+            client.lock("invoices").acquire(),
+        ):
+            began = loop.time()
+            with pytest.raises(IncompatibleVersion, match=f"n1:7001 has {age}"):
+                await call
+            assert loop.time() - began < 2
+
+
+@simulate(seeds=1)
+async def test_a_replica_logs_that_a_client_has_another_version(world: World) -> None:
+    start_replicas(world)
+    while True:
+        with contextlib.suppress(OSError):
+            reader, writer = await asyncio.open_connection("n1", 7001)
+            break
+        await asyncio.sleep(0.1)
+    writer.write(encode(Hello(VERSION + 1)))
+    await reader.read()  # the replica ends the connection
+    writer.close()
+    said = "\n".join(event.what for event in world.events)
+    assert "newer version" in said
+
+
+@simulate(seeds=1)
+async def test_replicas_may_be_upgraded_before_their_leader(world: World) -> None:
+    """Followers of another version still name the leader."""
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        await client.put("key", "value")
+    leader = (await status(ENDPOINTS[0])).leader
+
+    world.host("n4").run(_greets, "n4", Hello(VERSION + 1, leader=f"{leader}:7001"))
+    async with AsyncClient("n4") as client:
+        assert await client.get("key") is not None
+
+
+@simulate(seeds=1)
+async def test_a_replica_of_another_version_does_not_end_calls_while_there_is_no_leader(
+    world: World,
+) -> None:
+    """The upgraded replica names a leader that has gone, but another may soon be elected."""
+
+    world.host("n4").run(_greets, "n4", Hello(VERSION + 1, leader="n5:7001"))
+    world.host("n5")
+    async with AsyncClient(["n4", *ENDPOINTS], timeout=60) as client:
+        read = asyncio.ensure_future(client.get("key"))
+        await asyncio.sleep(5)
+        start_replicas(world)
+        assert await read is None
+
+
+@simulate(seeds=1)
+async def test_a_timeout_names_the_addresses_until_one_of_them_responds(world: World) -> None:
+    for name in NAMES:
+        world.host(name)  # the hosts exist, but nothing listens
+    async with AsyncClient(ENDPOINTS) as client:
+        with pytest.raises(Unavailable, match=".*".join(ENDPOINTS)):
+            await client.get("a")
+        start_replicas(world)
+        await client.get("a")
+        assert core_of(client).timeout_message == timeout_message()

@@ -1,0 +1,118 @@
+"""Calls wait for a server that their client is starting."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import dataclasses
+import time
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from typing import Any
+from unittest import mock
+
+import pytest
+
+import quorate
+from quorate import AsyncClient, Unavailable
+from quorate.store.transports.native import dispatcher, folder_launcher
+from quorate.store.transports.native.leader import LeaderSearch
+from quorate.store.transports.native.server_start import AFTER_START_S, START_MAX_S
+from quorate.testing import World, simulate
+from support.system.simulated import ENDPOINTS, start_replicas
+
+
+@dataclasses.dataclass
+class Counter:
+    count: int = 0
+
+    @quorate.command
+    def increment(self) -> None:
+        self.count += 1
+
+
+async def call_object(client: AsyncClient) -> None:
+    await client.replicated("counter", Counter).call(Counter.increment)
+
+
+async def enter(block: Any) -> None:
+    async with block:
+        pass
+
+
+CALLS: dict[str, Callable[[AsyncClient], Awaitable[object]]] = {
+    "write": lambda client: client.put("key", "value"),
+    "read": lambda client: client.get("key"),
+    "watch": lambda client: anext(client.watch("key")),
+    "lock": lambda client: enter(client.lock("invoices", wait=0)),
+    "listing": lambda client: client.locks(),
+    "mirror": lambda client: client.mirror("config/", dict),
+    "group": lambda client: enter(client.join_group("workers", "first")),
+    "object": call_object,
+}
+
+
+def slow_start(duration_s: float, *, fails: bool = False) -> Any:
+    """Make each client start a server before it connects."""
+    connect = LeaderSearch.connect
+    started = set()
+
+    async def start_and_connect(search: LeaderSearch, receiver: Any) -> Any:
+        if search not in started:
+            with contextlib.suppress(OSError), search.server_start.running():
+                await asyncio.sleep(duration_s)
+                if fails:
+                    raise OSError
+                started.add(search)
+            return None
+        return await connect(search, receiver)
+
+    return mock.patch.object(LeaderSearch, "connect", start_and_connect)
+
+
+@pytest.mark.parametrize("call", CALLS)
+@simulate(seeds=1)
+async def test_each_kind_of_first_call_waits_for_the_start(world: World, call: str) -> None:
+    start_replicas(world)
+    with slow_start(40):
+        async with AsyncClient(ENDPOINTS, namespace="shop") as client:
+            await CALLS[call](client)
+    assert world.now > 40
+
+
+@pytest.mark.parametrize("call", ["write", "read", "watch", "listing"])
+@pytest.mark.parametrize(
+    ("timeout_s", "start_s", "fails", "expected_s"),
+    [
+        pytest.param(2, 20, False, 2, id="a short timeout"),
+        pytest.param(5, 20, False, 20 + AFTER_START_S, id="no leader after the start"),
+        pytest.param(5, 1, True, 1 + AFTER_START_S, id="each start fails"),
+        pytest.param(5, 999, False, START_MAX_S + AFTER_START_S, id="the start hangs"),
+    ],
+)
+@simulate(seeds=1)
+async def test_the_wait_is_limited(
+    world: World, call: str, timeout_s: float, start_s: float, fails: bool, expected_s: float
+) -> None:
+    world.host("n1")
+    with slow_start(start_s, fails=fails):
+        async with AsyncClient("n1", timeout=timeout_s) as client:
+            with pytest.raises(Unavailable):
+                await CALLS[call](client)
+            assert world.now == pytest.approx(expected_s, abs=1.5)
+
+
+def test_a_blocking_client_waits_for_the_server_of_its_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    start_server = folder_launcher.start_server
+
+    def start_slowly(folder: str) -> None:
+        time.sleep(1)
+        start_server(folder)
+
+    monkeypatch.setattr(folder_launcher, "ATTEMPTS", 0)
+    monkeypatch.setattr(folder_launcher, "start_server", start_slowly)
+    monkeypatch.setattr(dispatcher, "waits_for_start", lambda _: True)
+    with quorate.Client(tmp_path / "folder") as client:
+        assert client.put("key", "value", timeout=0.5) == 1

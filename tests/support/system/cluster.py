@@ -1,0 +1,53 @@
+"""Replicas of PBFT in the test's own process."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import AsyncIterator, Mapping
+from functools import partial
+from pathlib import Path
+
+from quorate.admin.local_cluster_configs import prepare
+from quorate.cli.service.serve import as_byzantine
+from quorate.kernel import NodeId
+from quorate.server.replica import Server
+from quorate.store.config.files import CLUSTER_FILE, Members, load_config, load_members
+from support.servers.ports import free_port
+
+
+class Replicas:
+    """PBFT replicas in this process. Some may be traitors, given by the name of a strategy."""
+
+    def __init__(self, members: Members, servers: dict[NodeId, Server]) -> None:
+        self.members, self.servers = members, servers
+
+    def sent(self) -> int:
+        """How many messages the replicas have sent, to each other and to clients."""
+        return sum(server.node.transport.sent.total() for server in self.servers.values())
+
+
+@contextlib.asynccontextmanager
+async def replicas(
+    directory: Path,
+    traitors: Mapping[NodeId, str] | None = None,
+    nodes: int = 4,
+    signed: bool = False,
+    recorded: bool = False,
+) -> AsyncIterator[Replicas]:
+    """Run replicas until the context ends."""
+    servers = {}
+    for path in prepare(directory, nodes, free_port(nodes), "pbft", signed):
+        config = load_config(path)
+        wrap_actor = None
+        if config.node in (traitors or {}):
+            names = tuple(sorted(config.replicas))
+            wrap_actor = partial(as_byzantine, name=(traitors or {})[config.node], replicas=names)
+        record = path.with_suffix(".trace") if recorded else None
+        servers[config.node] = Server(config, lambda _: None, record, wrap_actor)
+    for server in servers.values():
+        await server.start()
+    try:
+        yield Replicas(load_members(directory / CLUSTER_FILE), servers)
+    finally:
+        for server in servers.values():
+            await server.stop()

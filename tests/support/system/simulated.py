@@ -1,0 +1,168 @@
+"""The shipped replicas on simulated hosts, their limits, and the faults that strike them."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import random
+from collections.abc import Callable, Coroutine, Iterator
+from functools import partial
+from typing import Any
+from unittest import mock
+
+from quorate.store.api import messages
+from quorate.store.api.errors import Unavailable
+from quorate.store.replication import log_compaction
+from quorate.store.replication.paxos import divergence_check
+from quorate.store.state import history, keyspace
+from quorate.store.transports.native.admin import status
+from quorate.testing import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
+from support.system.workload.setting import Violated
+
+NAMES = ("n1", "n2", "n3")
+ENDPOINTS = [f"{name}:7001" for name in NAMES]
+ETCD_PORT = 7301
+TIMEOUT_S = 1.0
+WAIT_MAX_S = 10.0  # for a client, while a majority is up and connected
+
+
+def start_replicas(world: World, *, etcd: bool = False) -> None:
+    assert start_service(world, NAMES, etcd=etcd) == ENDPOINTS
+
+
+@contextlib.contextmanager
+def limits(world: World) -> Iterator[None]:
+    """Make pages small, and make some seeds truncate their logs and forget their history early."""
+    log_bytes = world.draw.choice((4 << 20, 20_000, 2_000))
+    changes = world.draw.choice((10_000, 50))
+    with (
+        mock.patch.object(log_compaction, "LOG_BYTES_MIN", log_bytes),
+        mock.patch.object(divergence_check, "COMPARE_EVERY", 16),
+        mock.patch.object(history, "HISTORY_MAX", changes),
+        mock.patch.object(messages, "PAGE_MAX", 4),
+        mock.patch.object(keyspace, "PAGE_MAX", 4),
+    ):
+        yield
+
+
+class Operator:
+    """Keeps faults away after a replica has lost its disk, until it votes again: a second lost disk
+    could lose what a majority has promised. With one fault `at_once`, all other faults wait too.
+
+    When a replica with a damaged snapshot asks to be replaced, the operator does what `quorate
+    member replace` does.
+    """
+
+    def __init__(self, world: World, at_once: int) -> None:
+        self._world, self._at_once = world, at_once
+        self._lost: dict[str, float] = {}  # when each replica came back
+        self._read = 0  # how many events it has read
+
+    def spares(self, fault: Fault) -> bool:
+        """Whether a fault must not strike now."""
+        if self._lost and (self._at_once == 1 or fault.kind in DATA_LOSS_FAULTS):
+            return True
+        if fault.kind in DATA_LOSS_FAULTS:
+            self._lost[fault.host] = fault.at_s + fault.for_s
+        return False
+
+    async def work(self) -> None:
+        """Look after the replicas forever."""
+        while True:
+            await asyncio.sleep(0.1)
+            events, self._read = self._world.events[self._read :], len(self._world.events)
+            for event in events:
+                if event.what.startswith("exits") and "member replace" in event.what:
+                    self._replace(event.host)
+            for name, back_s in list(self._lost.items()):
+                if self._world.now > back_s:
+                    with contextlib.suppress(Unavailable):
+                        if (await status(f"{name}:7001", TIMEOUT_S)).role != "joining":
+                            del self._lost[name]
+
+    def _replace(self, name: str) -> None:
+        if name not in self._lost:
+            raise Violated("replicas", f"{name} reports a lost disk, but lost none")
+        host = self._world.host(name)
+        host.crash()
+        host.disk.empty()
+        host.restart()
+
+
+async def cut_off(world: World, until_s: float) -> None:
+    """Cut off one replica after another from the other replicas, but not from clients."""
+    while world.now < until_s:
+        one = random.choice(NAMES)
+        world.partition([one], set(NAMES) - {one})
+        await asyncio.sleep(min(random.choice((1, 3, 12)), until_s - world.now))
+        world.heal()
+        await asyncio.sleep(random.uniform(0, 1))
+
+
+async def unreachable(world: World, until_s: float) -> None:
+    """Cut off clients from one replica after another, which the other replicas still reach."""
+    while world.now < until_s:
+        one = random.choice(NAMES)
+        for client in ("writer1", "writer2", "teller1", "holder1", "holder2", "watcher1"):
+            ends = random.sample((client, one), 2)
+            world.link(*ends).partition(one_way=random.random() < 0.5)
+        await asyncio.sleep(min(random.choice((1, 3, 12)), until_s - world.now))
+        world.heal()
+        await asyncio.sleep(random.uniform(0, 1))
+
+
+async def outages(world: World, until_s: float) -> None:
+    """Cut the power of all replicas, whose disks are slow, at the same time, again and again."""
+    hosts = [world.host(name) for name in NAMES]
+    for host in hosts:
+        host.disk.slow(0.002, 0.05)
+    while world.now < until_s:
+        await asyncio.sleep(random.uniform(1, 3))
+        for host in hosts:
+            host.lose_power()
+        for host in hosts:
+            host.restart()
+    for host in hosts:
+        host.disk.slow()
+
+
+async def emptied(world: World, until_s: float, older: bool = False) -> None:
+    """One replica loses its disk, or gets an `older` one back, while another is cut off. Then those
+    two can reach only each other."""
+    late, blank, whole = random.sample(NAMES, 3)
+    if older:
+        world.host(blank).disk.back_up()
+    world.host(late).isolate()
+    await asyncio.sleep(random.uniform(1, 4))
+    world.host(blank).crash()
+    if older:
+        world.host(blank).disk.restore()
+    else:
+        world.host(blank).disk.empty()
+    world.host(late).heal()
+    world.host(whole).isolate()
+    world.host(blank).restart()
+    await asyncio.sleep(until_s - world.now)
+    world.host(whole).heal()
+
+
+SPECIAL = {
+    "cut off": cut_off,
+    "unreachable": unreachable,
+    "outages": outages,
+    "emptied": emptied,
+    "older": partial(emptied, older=True),
+}
+"""Faults that strike several replicas together, used instead of the kinds in quorate.testing."""
+
+
+def beside_replicas(
+    work: Callable[[World], Coroutine[Any, Any, object]], seeds: int, *, etcd: bool = False
+) -> None:
+    """Run `work` on a host of its own, beside three replicas."""
+
+    async def scenario(world: World) -> None:
+        start_replicas(world, etcd=etcd)
+        await world.host("client").run(work, world)
+
+    simulate(scenario, seeds=seeds)

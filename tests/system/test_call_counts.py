@@ -1,0 +1,84 @@
+"""The cost of a write, a read and a lock, in function calls of the client and all replicas.
+
+Unlike processor time, this number is the same on every machine. If a change makes an operation
+dearer on purpose, or much cheaper, pin the new number.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import zlib
+from collections.abc import Awaitable, Callable
+
+import pytest
+
+from quorate import AsyncClient
+from quorate.recipes.locks import lock_ownership
+from quorate.testing import World, run_seed, start_service
+from support.system.profiling import CallCounter
+
+ROUNDS = 20
+PINNED = {
+    ("write", 1): 1_218,
+    ("write", 64): 114,
+    ("read", 1): 637,
+    ("read", 64): 37,
+    ("lock", 1): 2_854,
+    ("lock", 64): 598,
+}
+"""The calls for each operation under Python 3.11, by operation and number of callers."""
+ABOVE = 1.05
+BELOW = 0.8  # later versions of Python make fewer calls, because they inline comprehensions
+
+
+@pytest.fixture(autouse=True)
+def repeatable_lock_claims(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make the cost of recording a lock's owner the same in every process.
+
+    That cost depends on how many names share a bucket. The buckets follow from the hashes of
+    strings, which Python randomizes, and they still contain the names of earlier tests.
+    """
+    monkeypatch.setitem(vars(lock_ownership), "hash", lambda name: zlib.crc32(name.encode()))
+    monkeypatch.setattr(lock_ownership._of_tasks, "claims", lock_ownership._Claims())
+
+
+async def write(client: AsyncClient, key: str) -> None:
+    await client.put(key, bytes(64))
+
+
+async def read(client: AsyncClient, key: str) -> None:
+    await client.get(key)
+
+
+async def lock(client: AsyncClient, key: str) -> None:
+    async with client.lock(key):
+        pass
+
+
+OPERATIONS: dict[str, Callable[[AsyncClient, str], Awaitable[None]]] = {
+    "write": write,
+    "read": read,
+    "lock": lock,
+}
+
+
+def calls_for_each(operation: str, callers: int) -> float:
+    async def caller(client: AsyncClient, key: str) -> None:
+        for _ in range(ROUNDS):
+            await OPERATIONS[operation](client, key)
+
+    async def scenario(world: World) -> int:
+        async with AsyncClient(start_service(world), timeout=30) as client:
+            keys = [f"key/{number}" for number in range(callers)]
+            await asyncio.gather(*(write(client, key) for key in keys))
+            with CallCounter() as counter:
+                await asyncio.gather(*(caller(client, key) for key in keys))
+        return counter.count_in_service
+
+    return run_seed(scenario, 0).result / (callers * ROUNDS)
+
+
+@pytest.mark.parametrize(("operation", "callers"), PINNED)
+def test_an_operation_takes_the_pinned_number_of_calls(operation: str, callers: int) -> None:
+    pinned = PINNED[operation, callers]
+    assert pinned * BELOW <= calls_for_each(operation, callers) <= pinned * ABOVE
