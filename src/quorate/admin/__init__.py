@@ -1,4 +1,6 @@
-"""The procedures behind the commands for operators.
+"""The tools for operators: setup, backups, the doctor and the dashboard.
+
+Read `cluster_init` first.
 
 - Creating a cluster: `cluster_init` writes its files. `local_cluster_configs`
   does the same for a cluster on this machine, which `supervisor` and `local_cluster` run.
@@ -10,7 +12,7 @@
   `restore` creates a new store. `force_new_cluster` reads the disks of a cluster that has lost its
   quorum. `etcd_import` copies keys from etcd, and `retirement` stops a store whose data is moving.
 - Saving and restoring one replicated object: `object_export` and `object_import`.
-- Checking a store: `status` and `doctor`.
+- Checking a store: `status` and `doctor`. `dashboard` shows a store on a web page.
 - `store_admin` chooses among the procedures for saving and checking, by the kind of store.
 
 Invariants:

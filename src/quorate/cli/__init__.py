@@ -16,6 +16,8 @@ The exit codes are:
 - 255: the command crashed.
 
 Scripts treat 0 and 1 as results, so a failure of the command itself must never exit with either.
+
+Read `commands` first.
 """
 
 from __future__ import annotations

@@ -1,5 +1,7 @@
 """The public clients, `AsyncClient` and `Client`.
 
+Read `async_client` first.
+
 - `async_*` is the asyncio API. It checks arguments, builds commands with `operations`, and leaves
   everything else to `recipes`.
 - `housekeeping` schedules the reclamation of space, and finishes open copies when a client closes.

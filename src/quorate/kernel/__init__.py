@@ -1,4 +1,7 @@
-"""The kernel: actors, their events and effects, and the properties that they must satisfy."""
+"""The kernel: actors, their events and effects, and the properties that they must satisfy.
+
+Read `actor` first.
+"""
 
 from quorate.kernel.actor import Actor, Context, Timed, hints_of, plan_of
 from quorate.kernel.effects import (

@@ -24,6 +24,8 @@ Invariants:
 - **A node stops at the first disk error or protocol bug** (`Node.fail`). The protocols tolerate a
   crashed node, but not one that continues in an unknown state.
 - **Messages can be lost, but not forged or modified** (`handshake`, `signing`).
+
+To study the source, read `node` first.
 """
 
 from quorate._util.net import Address

@@ -1,5 +1,7 @@
 """A replica as a process: its listeners, request handler and life cycle.
 
+Read `replica` first, and then `handler`.
+
 - `main` runs a replica of a cluster, and `folder_daemon` runs the one that serves a folder. Both
   use `replica`, which assembles the parts.
 - `embedded_replica` runs a replica for its `attached_programs`, as a child of `folder_daemon`.
@@ -14,6 +16,7 @@
   has been restored without it.
 - `monitoring` serves the probes and the `metrics` over HTTP. `object_scan` finds the replicated
   objects that the metrics report. `log_format` formats the log.
+- `conditions` defines the problems that need an operator. The metrics and the doctor both use it.
 
 Invariants:
 

@@ -8,7 +8,7 @@
 `quorate.fence`, which protects a database from a former holder of a lock, belongs with the locks
 and is in `quorate` itself.
 
-The modules of this package are internal:
+The modules of this package are internal. To study them, read `two_phase` first.
 
 - `two_phase` commits a transaction in several databases, or in none.
 - `outbox` sends a message if and only if a transaction commits, and deduplicates it on arrival.

@@ -58,6 +58,8 @@ that the program creates.
 Python changes the order of a set of strings each time it starts. If your program iterates over such
 a set, run the tests with PYTHONHASHSEED=0; otherwise a seed that failed may pass the next time. The
 order of a set of your own objects differs in every run: use a dict, which keeps its order.
+
+To study the source, read `single_run` first.
 """
 
 from quorate._util.exports import lazy

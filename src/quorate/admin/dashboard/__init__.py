@@ -1,5 +1,7 @@
 """The dashboard: a web page that is served by an ordinary client of the service.
 
+Read `app` first.
+
 `server` runs the HTTP server, and `app` has its routes and access checks. `cluster_poller` reads
 the replicas' status, which needs no leader; `views` reads the store. The page itself is in
 `static/`.

@@ -1,5 +1,7 @@
 """The checks of `quorate doctor`.
 
+Read `findings` first.
+
 `collect` queries the replicas. `cluster` and `pbft` derive `findings` from their reports, without
 any I/O. `postgres` queries and checks a database. `jobs`, `objects` and `outboxes` check the jobs,
 the replicated objects and the outboxes.

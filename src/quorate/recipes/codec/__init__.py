@@ -1,5 +1,7 @@
 """Encodes a program's values as JSON, so that each value is either preserved exactly or rejected.
 
+Read `codecs` first.
+
 msgspec reads and writes the JSON. Its typed conversion is not enough here: it accepts a tuple for
 a list and a subclass for its base, drops attributes that are not fields, loses the `maxlen` of a
 deque and the name of a time zone, and runs the class's validators on stored data. So an annotation
@@ -12,6 +14,7 @@ is compiled to a tree of converters, which check a value and convert it to and f
 - `schema`, `description`: the schema that is stored with data, and that of this release.
 - `compatibility`, `json_forms`: whether and how a release reads the data of other releases.
 - `plain_data`, `migrated_data`: what data means without its classes, and after a migration.
+- `schema_changes`: the public function that compares a class with a saved schema.
 
 Import this package only where it is needed, because most programs never use it.
 """

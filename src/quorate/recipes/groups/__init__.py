@@ -1,5 +1,7 @@
 """Process groups with virtual synchrony: one stream of views and messages for all members.
 
+Read `events` first, and then `incarnation`.
+
 The store puts all writes into one order, and a watch delivers that order to every member. That is
 uniform atomic broadcast, so a change of view needs no flush. A member has up to two keys of its
 own, which are attached to its lease. Messages travel through the store's history:
@@ -14,6 +16,7 @@ has missed nothing, when the store has compacted the history since its last even
 
 | module | duty |
 | --- | --- |
+| `membership` | the members of a group: one leased key for each |
 | `events` | what a program reads |
 | `incarnation` | one membership, from joining to exclusion: its keys, its watch and its views |
 | `inbox` | the bounded buffer of unread events |

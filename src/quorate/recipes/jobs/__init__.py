@@ -1,5 +1,7 @@
 """Singletons and scheduled jobs: functions that run in only one of many processes.
 
+Read `state` first, and then `worker`.
+
 There is no central scheduler. Every process that defines a job is a worker for it. One worker
 takes the job's lock, and records what it does in the job's state, one key in the store.
 

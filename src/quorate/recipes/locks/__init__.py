@@ -6,6 +6,7 @@
 | `lock_ownership` | which thread or task owns which acquisition |
 | `lock_state` | reads and follows the holder and its published value |
 | `lock_base`, `async_lock` | the lock objects that programs use |
+| `fencing` | lets a resource reject a former holder of a lock |
 
 Invariants:
 

@@ -1,5 +1,7 @@
 """etcd's v3 API, served by a replica as a second adapter in front of the request handler.
 
+Read `interfaces` first, and then `api`.
+
 `interfaces` separates two halves. The transport half knows nothing about keys: `listener` accepts
 connections, `connection` buffers and schedules them, `http2` speaks gRPC, `json_gateway` and
 `json_messages` speak JSON, and `call_dispatch` runs each call.

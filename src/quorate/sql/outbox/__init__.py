@@ -1,5 +1,7 @@
 """The transactional outbox, and the inbox on the receiving side.
 
+Read `outbox` first, and then `relay`.
+
 A program cannot atomically commit a transaction and also send a message: it may crash between the
 two. So it inserts the message into a table as part of the transaction, and a relay delivers it.
 

@@ -1,12 +1,13 @@
 """The contract between clients and replicas.
 
+Read `messages` first.
+
 - `messages`: the wire protocol, its limits, and the validation of commands.
 - `items`, `results` and `users`: the records that responses contain.
 - `errors`: the error classes and their codes. `values`: the conversion of callers' arguments.
 - `store_ids`: store ids, and the fencing tokens derived from them.
 - `auth_tokens`: the tokens with which clients authenticate.
 - `name_patterns` and `permitted_keys`: the names in a permission, and the keys that they cover.
-- `codec`: the encoding of a program's values as JSON.
 - `folder_layout`: the files through which a folder's clients find its server.
 - `attachment`: the messages between an embedded replica and the programs on its machine.
 - `pbft`: the additional messages and credentials of a PBFT cluster.

@@ -1,5 +1,7 @@
 """etcd's wire protocol, which both the client for etcd and a replica's etcd front end use.
 
+Read `schema` first.
+
 `schema` defines the messages and the methods, `grpc` defines their framing and status codes, and
 `errors` defines etcd's errors. The modules need the extra ``quorate[etcd]``, so call
 `require_extra` before importing them.

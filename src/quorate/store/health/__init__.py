@@ -1,5 +1,7 @@
 """Reports background work that is not happening, with the cause and the remedy.
 
+Read `registry` first.
+
 A call that fails raises an exception to its caller. Background work has no caller: workers,
 mirrors, lease renewal, group membership, the outbox relay and the coordinator's recovery retry
 until they succeed. They report into the client's `HealthRegistry` instead, which has three readers:

@@ -1,5 +1,7 @@
 """Connects the store to a consensus protocol, which orders the commands of all replicas.
 
+Read `replicator` first.
+
 `replicator` defines the interfaces, and the packages `paxos` and `pbft` implement them. The other
 modules do not depend on the protocol:
 

@@ -1,4 +1,6 @@
-"""The replicated key-value store: the state that each replica computes from the log.
+"""The state of the key-value store, which each replica computes from the log.
+
+Read `state_machine` first.
 
 `state_machine` applies log entries (`log_entry`) to these parts:
 

@@ -1,5 +1,7 @@
 """Connects a client to each kind of store: a folder, a cluster, PostgreSQL or etcd.
 
+Read `target` first, and then `transport`.
+
 `kinds.find_target` turns what the user wrote into a `target.StoreTarget`. Clients, commands and the
 dashboard call its methods, and never test which kind it is. A target creates the
 `transport.ClientTransport` that carries requests. `watch` buffers the changes of each watch, and

@@ -1,4 +1,7 @@
-"""Replacements for system calls. Each acts on the simulated host that makes the call."""
+"""Replacements for system calls. Each acts on the simulated host that makes the call.
+
+Read `patches` first.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Strategies that make a node Byzantine or selfish. You can give one to any node, by name."""
+"""Strategies that make a node Byzantine or selfish. You can give one to any node, by name.
+
+To study the source, read `strategy` first.
+"""
 
 from __future__ import annotations
 

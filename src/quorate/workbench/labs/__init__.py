@@ -1,6 +1,8 @@
 """Graded labs. Each lab has a task, a skeleton solution, and stages that test a solution.
 
 Quorate ships nine labs. To add a lab, define a `Lab` in a separate file.
+
+To study the source, read `lab` first.
 """
 
 from __future__ import annotations

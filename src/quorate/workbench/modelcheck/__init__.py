@@ -1,6 +1,8 @@
 """The model checker: explores every schedule of a world, and finds a shortest violation.
 
 For specifications in the style of TLA+, see `quorate.workbench.modelcheck.specs`.
+
+To study the source, read `checker` first.
 """
 
 from quorate.workbench.modelcheck.checker import check

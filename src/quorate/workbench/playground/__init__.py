@@ -4,4 +4,6 @@ The page contains no code for any particular protocol. It sends a run, which is 
 of moves, to `api.Playground.call`, and draws the response. `quorate play` serves that call over
 HTTP; the documentation site runs it in the browser, under Pyodide. So only `server` and `command`
 may use threads, sockets or click.
+
+Read `session` first.
 """

@@ -1,4 +1,7 @@
-"""The simulator: runs any world in virtual time, with faults drawn from a seed."""
+"""The simulator: runs any world in virtual time, with faults drawn from a seed.
+
+To study the source, read `engine` first.
+"""
 
 from quorate.workbench.sim.fault_options import Timing, WhenFull
 from quorate.workbench.sim.faults import Faults

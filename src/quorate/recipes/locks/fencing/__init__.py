@@ -1,5 +1,7 @@
 """Fencing: how a database, file or HTTP server rejects a former holder of a lock.
 
+Read `tokens` first.
+
 Process A holds a lock, and is paused for 30 s just before a write. Its lease expires, and B
 acquires the lock and writes. A then resumes, and overwrites B's data. No lock service can prevent
 this, because A was paused after its last check of the lock. Only the resource can.

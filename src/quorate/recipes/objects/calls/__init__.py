@@ -1,1 +1,14 @@
-"""Runs the user's code on an object: its commands, read functions and migrations."""
+"""Runs the user's code on an object: its commands, read functions and migrations.
+
+Read `runner` first, and then `instance`.
+
+| module | duty |
+| --- | --- |
+| `instance` | a temporary instance of the class, and the changes made to it |
+| `thread_reads` | local reads in the program's own threads |
+| `runner` | runs the user's commands and read functions |
+| `tracebacks` | shortens the tracebacks of the user's exceptions |
+| `migrations` | runs the user's migrations |
+| `idempotency` | remembers results by their idempotency keys |
+| `schema_resolver` | compares the stored schema with this release of the class |
+"""

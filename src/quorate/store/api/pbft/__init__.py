@@ -1,5 +1,7 @@
 """The part of the API that only the clients and replicas of a PBFT cluster use.
 
+Read `credentials` first.
+
 - `credentials` builds the protocol's group and keys from the configuration, and names clients.
 - `signed_config` signs and verifies the cluster's public configuration, and the greeting and login
   of each client connection. `signatures` has the Ed25519 operations beneath it.

@@ -1,5 +1,7 @@
 """Replication with Multi-Paxos, which tolerates crashes of a minority of the replicas.
 
+Read `replicator` first.
+
 The protocol itself is in `quorate.protocols.paxos.reconfigurable_paxos`. `replicator` connects it
 to:
 

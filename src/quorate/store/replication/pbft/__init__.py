@@ -1,5 +1,7 @@
 """Replication of the store with PBFT, which tolerates f faulty replicas and any faulty clients.
 
+Read `replicator` first.
+
 `protocols.byzantine.pbft` orders opaque operations. This package is its *host*, which gives them a
 meaning:
 

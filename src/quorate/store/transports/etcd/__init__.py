@@ -1,5 +1,7 @@
 """The client's transport for an etcd cluster. These modules require the extra ``quorate[etcd]``.
 
+Read `transport` first.
+
 `transport` receives Quorate's commands, and `translation` turns them into etcd's requests. `kv`,
 `leases`, `ttl_keys`, `queues` and `watches` make the calls; all watches share a `watch_stream`.
 `channel` chooses a member and retries, over the HTTP/2 `member_connection`; `errors` classifies

@@ -1,5 +1,7 @@
 """The client side of Quorate's native protocol.
 
+Read `dispatcher` first, and then `session`.
+
 A request passes through these modules:
 
 - `dispatcher` implements `ClientTransport`: it batches requests, retries them and times them out.

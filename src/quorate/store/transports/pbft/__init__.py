@@ -1,5 +1,7 @@
 """The client of a PBFT cluster, in which up to f of 3f + 1 replicas may behave arbitrarily.
 
+Read `quorum_connection` first.
+
 `quorum_connection` presents all replicas as a single link, so sessions and retries work as they
 do with a Paxos leader. `watches` and `watch_quorum` compare the replicas' watch events.
 `config_fetch` obtains the configuration that the operator has signed, and `client_auth` keeps it

@@ -1,5 +1,7 @@
 """Runs the store on a log that is kept in PostgreSQL.
 
+Read `schema` first, and then `follower`.
+
 The database only orders the entries and provides the clock. Each process applies the entries to its
 own state machine. Sessions, leases, watches and all recipes therefore use the same code as they do
 in a cluster.

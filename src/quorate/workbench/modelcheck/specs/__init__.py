@@ -1,4 +1,7 @@
-"""The model checker for specifications, which are written with `quorate.workbench.spec`."""
+"""The model checker for specifications, which are written with `quorate.workbench.spec`.
+
+To study the source, read `checker` first.
+"""
 
 from quorate.workbench.modelcheck.specs.checker import check_spec
 from quorate.workbench.modelcheck.specs.result import SpecResult, SpecVerdict

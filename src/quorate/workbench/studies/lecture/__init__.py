@@ -6,6 +6,8 @@ faults at chosen moments. A claim holds if every run has the outcome that the le
 outcome may be a violation.
 
 Command: `quorate lecture`.
+
+Read `claim` first.
 """
 
 from __future__ import annotations
