@@ -19,6 +19,7 @@ from typing import Any
 from docsite.markup import block, escape, fill, link_to_source, notice, table
 from docsite.variables import variables_of
 from lint_docstrings import PUBLIC_MODULES, is_ours, public_members
+from quorate._util.exports import source_owner
 from quorate.protocols import paragraphs
 
 FOLDER = "reference/api"
@@ -99,7 +100,7 @@ def _export(module: ModuleType, name: str) -> Iterator[str]:
     yield _markdown(thing)
     if inspect.isclass(thing) and issubclass(thing, BaseException):
         yield f"Subclass of {' and '.join(f'`{base.__name__}`' for base in thing.__bases__)}.\n"
-    yield _source(inspect.unwrap(thing), _path(module))
+    yield _source(source_owner(inspect.unwrap(thing)), _path(module))
     seen = set()
     for attribute, member in public_members(thing):
         if attribute not in seen:  # An override comes before the method of the base class.

@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
+from quorate._util.exports import exported_by
 
+
+@exported_by("quorate")
 class QuorateError(Exception):
     """The base class of all of Quorate's own exceptions."""
 
 
+@exported_by("quorate")
 class UsageError(QuorateError):
     """The calling program made a mistake. The message says what is wrong and how to fix it."""
 
 
+@exported_by("quorate")
 class InvalidValue(UsageError, ValueError):
     """An argument has the right type but an invalid value, such as a `ttl` of 0."""
 
 
+@exported_by("quorate")
 class InvalidType(UsageError, TypeError):
     """An argument has the wrong type, or a required argument is missing."""
 
@@ -23,10 +29,12 @@ class BadMessage(QuorateError):
     """A peer or client sent a malformed message. The receiver drops it and keeps running."""
 
 
+@exported_by("quorate.workbench")
 class ProtocolBug(QuorateError):
     """An invariant of a protocol was violated. The actor stops permanently."""
 
 
+@exported_by("quorate")
 class StorageError(QuorateError):
     """The disk failed, or its contents are corrupt. The node stops."""
 

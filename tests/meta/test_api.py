@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import ast
+import importlib
+import pickle
 import subprocess
 import sys
+import traceback
 from types import ModuleType
 
 import pytest
@@ -12,6 +15,7 @@ import pytest
 import quorate
 import quorate.sql
 import quorate.testing
+from lint_docstrings import PUBLIC_MODULES
 from support.meta.source import PACKAGE, tree
 
 
@@ -52,6 +56,33 @@ def modules_after(code: str) -> set[str]:
     ran = subprocess.run([sys.executable, "-c", code + show], capture_output=True, text=True)
     assert ran.returncode == 0, ran.stderr
     return set(ran.stdout.splitlines()[-1].split())
+
+
+def test_each_public_error_names_a_public_module() -> None:
+    modules = map(importlib.import_module, PUBLIC_MODULES)
+    exported = [getattr(module, name) for module in modules for name in module.__all__]
+    errors = [cls for cls in exported if isinstance(cls, type) and issubclass(cls, BaseException)]
+    assert quorate.sql.Aborted in errors
+    assert [cls for cls in errors if cls.__module__ not in PUBLIC_MODULES] == []
+    assert pickle.loads(pickle.dumps(errors)) == errors
+
+
+def test_tracebacks_and_pickles_have_only_public_names() -> None:
+    error = quorate.Unavailable("no leader", code=quorate.Code.UNAVAILABLE)
+    assert traceback.format_exception_only(error) == ["quorate.Unavailable: no leader\n"]
+    assert b"quorate.store" not in pickle.dumps(error)
+    assert vars(pickle.loads(pickle.dumps(error))) == vars(error)
+
+
+def test_an_error_is_public_before_the_program_uses_its_name() -> None:
+    program = """
+import typing, quorate
+from quorate.store.api.errors import Code, Unavailable
+assert Unavailable.__module__ == "quorate"
+assert vars(quorate)["Unavailable"] is Unavailable
+assert typing.get_type_hints(Unavailable)["code"] is Code
+"""
+    assert "quorate.client" not in modules_after(program)
 
 
 def test_importing_quorate_loads_nothing_else_of_it() -> None:

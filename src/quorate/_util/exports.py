@@ -1,4 +1,4 @@
-"""Public names of a package that are imported on first use."""
+"""The public names of a package: their import on first use, and their form in tracebacks."""
 
 from __future__ import annotations
 
@@ -8,6 +8,11 @@ import sys
 TYPE_CHECKING = False  # importing typing would take longer than all of `import quorate`
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
+    from typing import TypeVar
+
+    Class = TypeVar("Class", bound=type)
+
+_defining_modules: dict[object, str] = {}
 
 
 def lazy(
@@ -24,3 +29,30 @@ def lazy(
         return namespace[name]
 
     return load, lambda: sorted({*namespace, *modules})
+
+
+def exported_by(package: str) -> Callable[[Class], Class]:
+    """Return a decorator that makes tracebacks and pickles name a class by its public package.
+
+    Use it only for errors and their codes. Python looks for the source of a class, and for the
+    names in its annotations, in the module that `__module__` names. So `inspect.getsource` cannot
+    find a decorated class, and msgspec could not resolve the fields of a decorated struct.
+    """
+
+    def rename(cls: Class) -> Class:
+        _defining_modules[cls] = cls.__module__
+        cls.__module__ = package
+
+        # The stored error of a tentative call is looked up in the namespace of its module, without
+        # running the package's `__getattr__`. The class must be there before its first use.
+        if package in sys.modules:
+            setattr(sys.modules[package], cls.__name__, cls)
+        return cls
+
+    return rename
+
+
+def source_owner(definition: object) -> object:
+    """Return the module that defines a class with `exported_by`, and any other definition as is."""
+    name = _defining_modules.get(definition)
+    return definition if name is None else sys.modules[name]

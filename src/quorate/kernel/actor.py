@@ -192,7 +192,7 @@ class Context(msgspec.Struct, eq=False, gc=False):
             >>> from quorate.workbench import Context
             >>> Context("n1").require(2 + 2 == 5, "sums are correct")
             Traceback (most recent call last):
-            quorate.errors.ProtocolBug: invariant violated: sums are correct
+            quorate.workbench.ProtocolBug: invariant violated: sums are correct
         """
         if not condition:
             raise ProtocolBug(f"invariant violated: {invariant}")

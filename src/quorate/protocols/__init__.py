@@ -333,7 +333,7 @@ def class_at(place: str, imports: Sequence[str] = ()) -> type:
         issubclass(found, msgspec.Struct | enum.Enum) or is_frozen_record(found)
     ):
         # Our other structs, such as the tasks of the simulator, have methods that import files.
-        is_ours = found.__module__.startswith("quorate.") and ":" not in found.__module__
+        is_ours = found.__module__.partition(".")[0] == "quorate" and ":" not in found.__module__
         if not is_ours or found.__module__.startswith(_RECORDED_PACKAGES):
             return found
     raise UsageError(f"a recording must name only actors and their values, got {place}")

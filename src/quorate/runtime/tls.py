@@ -29,7 +29,7 @@ class Tls:
         >>> from quorate.runtime import Tls
         >>> Tls(cert="n1.pem", key="n1.key", ca="missing.pem")  # doctest: +ELLIPSIS
         Traceback (most recent call last):
-        quorate.errors.UsageError: cannot use ...
+        quorate.UsageError: cannot use ...
     """
 
     def __init__(self, *, cert: str | Path, key: str | Path | None = None, ca: str | Path) -> None:

@@ -10,6 +10,7 @@ import sys
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, TypeVar, overload
 
+from quorate._util.exports import exported_by
 from quorate._util.introspection import signature_of
 from quorate.errors import UsageError
 from quorate.testing.event_queue import SimulationError
@@ -24,6 +25,7 @@ EVENTS_SHOWN = 30
 SEED_VARIABLE = "QUORATE_SEED"
 
 
+@exported_by("quorate.testing")
 class Failed(AssertionError):
     """A scenario failed with some seed."""
 

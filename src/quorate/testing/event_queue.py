@@ -9,15 +9,18 @@ import zlib
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from quorate._util.exports import exported_by
 from quorate.errors import QuorateError
 
 __tracebackhide__ = True  # pytest shows the user's code only
 
 
+@exported_by("quorate.testing")
 class SimulationError(QuorateError):
     """A program on a simulated host failed."""
 
 
+@exported_by("quorate.testing")
 class BypassWarning(UserWarning):
     """A run passed, but a program did something that the simulation does not control."""
 

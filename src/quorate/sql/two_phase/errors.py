@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from quorate._util.exports import exported_by
 from quorate.errors import QuorateError
 
 
+@exported_by("quorate.sql")
 class Aborted(QuorateError):
     """No database has committed this transaction, and none ever will. It is safe to retry.
 
@@ -14,6 +16,7 @@ class Aborted(QuorateError):
     """
 
 
+@exported_by("quorate.sql")
 class DatabaseUnsuitable(Aborted):
     """A database, participant, connection or statement cannot be used in two-phase commit.
 
@@ -21,6 +24,7 @@ class DatabaseUnsuitable(Aborted):
     """
 
 
+@exported_by("quorate.sql")
 class ParticipantError(QuorateError):
     """A method of a `Participant` has raised an exception, which is the `__cause__` of this one.
 
@@ -28,6 +32,7 @@ class ParticipantError(QuorateError):
     """
 
 
+@exported_by("quorate.sql")
 class InDoubt(QuorateError):
     """The outcome is not known yet. Either all databases will commit, or none will.
 
@@ -52,6 +57,7 @@ class InDoubt(QuorateError):
         return f"transaction {self.id} is in doubt: {self.args[1]}"
 
 
+@exported_by("quorate.sql")
 class HeuristicMixed(QuorateError):
     """The transaction is committed, but one database has lost its branch. Do not retry it.
 

@@ -33,6 +33,7 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
 from quorate._util.escaping import escaped
+from quorate._util.exports import exported_by
 from quorate.errors import InvalidValue, QuorateError, UsageError
 
 if TYPE_CHECKING:
@@ -41,6 +42,7 @@ if TYPE_CHECKING:
     Resolver = Callable[[float | None], Awaitable[WriteResult | None]]
 
 
+@exported_by("quorate")
 class Code(enum.IntEnum):
     """Why a request failed. The numbers are part of the wire protocol and never change.
 
@@ -122,6 +124,7 @@ class Code(enum.IntEnum):
     OBJECT_DELETED = 43
 
 
+@exported_by("quorate")
 class ServiceError(QuorateError):
     """The service did not do what was asked, or did not confirm it in time.
 
@@ -157,10 +160,12 @@ class ServiceError(QuorateError):
             self.retryable = retryable
 
 
+@exported_by("quorate")
 class RequestFailed(ServiceError):
     """The call has not taken effect and never will. The subclass says why."""
 
 
+@exported_by("quorate")
 class Unavailable(RequestFailed):
     """The store was not reached in time. Retrying may help, unless the client itself is closed."""
 
@@ -168,6 +173,7 @@ class Unavailable(RequestFailed):
     retryable = True
 
 
+@exported_by("quorate")
 class WritesLost(Unavailable):
     """The store has lost writes. The call had no effect.
 
@@ -179,6 +185,7 @@ class WritesLost(Unavailable):
     code = Code.WRITES_LOST
 
 
+@exported_by("quorate")
 class Overloaded(RequestFailed):
     """The store was too busy to accept the call before its timeout. Retry with backoff."""
 
@@ -186,30 +193,35 @@ class Overloaded(RequestFailed):
     retryable = True
 
 
+@exported_by("quorate")
 class StoreFull(RequestFailed):
     """The store or its disk is full. Retrying helps only after space has been freed."""
 
     code = Code.STORE_FULL
 
 
+@exported_by("quorate")
 class QuotaExceeded(StoreFull):
     """This user has reached its quota. It can still delete keys, release locks and renew leases."""
 
     code = Code.QUOTA_EXCEEDED
 
 
+@exported_by("quorate")
 class Unsupported(RequestFailed, UsageError):
     """This kind of cluster does not support the call: PBFT, for example, cannot change members."""
 
     code = Code.UNSUPPORTED
 
 
+@exported_by("quorate")
 class InvalidArgument(RequestFailed, InvalidValue):
     """The request can never succeed: for example, because a key or a value is too long."""
 
     code = Code.INVALID_ARGUMENT
 
 
+@exported_by("quorate")
 class IncompatibleVersion(RequestFailed):
     """Stored data or another process does not fit this version of Quorate, or of your class.
 
@@ -230,36 +242,42 @@ class IncompatibleVersion(RequestFailed):
         self.advice = advice
 
 
+@exported_by("quorate")
 class Compacted(RequestFailed):
     """The revision is older than the store's history, so it can no longer be read or watched."""
 
     code = Code.COMPACTED
 
 
+@exported_by("quorate")
 class LeaseExpired(RequestFailed):
     """The lease has expired or was revoked, and its keys have been deleted."""
 
     code = Code.LEASE_EXPIRED
 
 
+@exported_by("quorate")
 class WrongStore(RequestFailed):
     """The store has an unexpected id: it was replaced, or restored from a backup."""
 
     code = Code.WRONG_STORE
 
 
+@exported_by("quorate")
 class StoreRetired(RequestFailed):
     """`quorate backup --retire` has closed the store for good. Use the store that replaced it."""
 
     code = Code.STORE_RETIRED
 
 
+@exported_by("quorate")
 class Unauthenticated(RequestFailed):
     """The client has no valid credential: it is missing, wrong, expired or revoked."""
 
     code = Code.UNAUTHENTICATED
 
 
+@exported_by("quorate")
 class PermissionDenied(RequestFailed):
     """The user lacks a required permission, or the lease belongs to another user."""
 
@@ -270,12 +288,14 @@ ACCESS_ERRORS = Unauthenticated, PermissionDenied
 """The errors that persist until an administrator acts. Retrying would only hide them."""
 
 
+@exported_by("quorate")
 class TlsError(RequestFailed):
     """No secure connection could be made: a certificate is not valid, or one side lacks TLS."""
 
     code = Code.TLS_FAILED
 
 
+@exported_by("quorate")
 class Diverged(RequestFailed):
     """This copy of a replicated state machine may differ from the others, and has stopped serving.
 
@@ -287,6 +307,7 @@ class Diverged(RequestFailed):
     code = Code.DIVERGED
 
 
+@exported_by("quorate")
 class ObjectDeleted(RequestFailed):
     """The replicated object or state machine was deleted while this copy was open.
 
@@ -297,6 +318,7 @@ class ObjectDeleted(RequestFailed):
     code = Code.OBJECT_DELETED
 
 
+@exported_by("quorate")
 class ResultTruncated(ServiceError):
     """The write was applied, but items are missing from its result. Do not retry the write.
 
@@ -333,6 +355,7 @@ def unresolvable(advice: str) -> Resolver:
 _SENT_ELSEWHERE = unresolvable("resolve() must be called in the process that sent the write")
 
 
+@exported_by("quorate")
 class OutcomeUnknown(ServiceError):
     """The write was sent, but no response arrived in time. It may have been applied.
 
@@ -362,18 +385,21 @@ async def outcome_of(error: OutcomeUnknown, timeout_s: float | None) -> WriteRes
     return await error._resolve(timeout_s)
 
 
+@exported_by("quorate")
 class LockLost(ServiceError):
     """The lock's lease expired before it was renewed, so another client may hold the lock now."""
 
     code = Code.LOCK_LOST
 
 
+@exported_by("quorate")
 class Fenced(ServiceError):
     """The resource has seen a newer fencing token, so this holder must stop writing."""
 
     code = Code.FENCED
 
 
+@exported_by("quorate")
 class ForeignToken(Fenced):
     """The lock was granted by one store, but the resource's fence belongs to a different store.
 
