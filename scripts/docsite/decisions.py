@@ -1,4 +1,4 @@
-"""The index of the design decisions: the current records by topic, and the superseded ones."""
+"""The index of the design decisions, by topic."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from docsite import DOCS
-from docsite.markup import fill, table
+from docsite.markup import fill
 
 INDEX = "adr/index.md"
 DEFAULT_TOPIC = "Other decisions"
@@ -16,22 +16,17 @@ DEFAULT_TOPIC = "Other decisions"
 
 class _Record(NamedTuple):
     link: str
-    status: str
     topic: str
 
 
 def pages() -> dict[str, str]:
     """Render the index, by its path in docs/."""
     links_by_topic: dict[str, list[str]] = {}
-    superseded = []
     for record in map(_read, sorted(DOCS.glob("adr/[0-9]*.md"))):
-        if record.status.startswith("Superseded"):
-            superseded.append((record.link, record.status))
-        else:
-            links_by_topic.setdefault(record.topic, []).append(record.link)
+        links_by_topic.setdefault(record.topic, []).append(record.link)
     topics = sorted(links_by_topic, key=lambda topic: (topic == DEFAULT_TOPIC, topic.lower()))
     current = "\n\n".join(_section(topic, links_by_topic[topic]) for topic in topics)
-    return {INDEX: fill(INDEX, current=current, superseded=table(["Record", "Status"], superseded))}
+    return {INDEX: fill(INDEX, current=current)}
 
 
 def _section(topic: str, links: list[str]) -> str:
@@ -44,7 +39,6 @@ def _read(path: Path) -> _Record:
     number, _, title = heading.partition(". ")
     return _Record(
         link=f"[ADR {number}: {title}]({path.name})",
-        status=_paragraph(text, "Status") or "Accepted",
         topic=_paragraph(text, "Topic") or DEFAULT_TOPIC,
     )
 

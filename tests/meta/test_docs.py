@@ -110,13 +110,10 @@ def test_every_test_that_the_threat_model_names_exists() -> None:
     assert named - defined == set()
 
 
-def test_the_index_of_decisions_lists_each_as_current_or_superseded() -> None:
+def test_the_index_of_decisions_lists_each_record_once() -> None:
     (index,) = decisions.pages().values()
     current = re.findall(r"^- \[.*?\]\((\S+)\)", index, re.MULTILINE)
-    successors = dict(re.findall(r"\((\S+)\) \| Superseded by \[.*?\]\((\S+)\)", index))
-    assert sorted([*current, *successors]) == sorted(path.name for path in DOCS.glob("adr/0*.md"))
-    assert "0020-one-folder-for-each-kind-of-code.md" in successors
-    assert set(successors.values()) <= set(current)
+    assert sorted(current) == sorted(path.name for path in DOCS.glob("adr/0*.md"))
 
 
 def test_every_quorate_command_that_a_page_shows_exists() -> None:
