@@ -39,18 +39,16 @@ def results(name: str, part: str, **wanted: object) -> list[dict[str, Any]]:
     return [row for row in rows if wanted.items() <= row.items()]
 
 
-def same_job(title: str, name: str, processes: int, mix: str) -> Row:
+def same_job(title: str, name: str, processes: int, mix: str, **wanted: int) -> Row:
     """Compare a replicated object with the other systems of benchmarks/same_job.py."""
     # A system without a local copy competes with its up-to-date reads.
-    fallback = results(name, "rows", processes=processes, mix=mix.replace("local", "up-to-date"))
-    exact = results(name, "rows", processes=processes, mix=mix)
+    wanted["processes"] = processes
+    fallback = results(name, "rows", mix=mix.replace("local", "up-to-date"), **wanted)
+    exact = results(name, "rows", mix=mix, **wanted)
     rates = {(row["system"], row["store"]): row["per_s"] for row in fallback + exact}
     return Row(
         f"Operations per second. {title}",
-        [
-            f"folder: {rates['Quorate', 'a folder']:,.0f}",
-            f"PostgreSQL: {rates['Quorate', 'PostgreSQL']:,.0f}",
-        ],
+        [f"{store.removeprefix('a ')}: {rate:,.0f}" for (_, store), rate in rates.items() if store],
         [
             f"SQL statement: {rates['one UPDATE', '']:,.0f}",
             f"SQL transaction: {rates['a transaction', '']:,.0f}",
@@ -130,6 +128,20 @@ def table() -> str:
             "objects-searches",
             processes=1,
             mix="95 % local reads",
+        ),
+        same_job(
+            "One process changes random records, with a round trip of 1 ms to the server.",
+            "objects-network",
+            processes=1,
+            mix="change any record",
+            round_trip_ms=1,
+        ),
+        same_job(
+            "One process runs a mixed load with local reads, with a round trip of 1 ms.",
+            "objects-network",
+            processes=1,
+            mix="95 % local reads",
+            round_trip_ms=1,
         ),
         beside_etcd(),
         beside_locks(),

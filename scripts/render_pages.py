@@ -24,6 +24,7 @@ def generated_files() -> dict[str, str]:
         **api.pages(),
         **reference.pages(),
         **measurements.pages(),
+        **measurements.charts(),
         **lecture.pages(),
     }
 

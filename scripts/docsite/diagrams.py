@@ -76,14 +76,14 @@ def timeline(run: SpaceTime, instants_max: int = 9) -> str:
     shapes = []
     for name, lane_y in zip(run.nodes, y, strict=True):
         shapes.append(_line(left - 40, lane_y, right, lane_y, opacity=0.35))
-        shapes.append(_text(2, lane_y + 4, name, anchor="start"))
+        shapes.append(svg_text(2, lane_y + 4, name, anchor="start"))
     for at_us, column_x in x.items():
         shapes.append(_line(column_x, top - 14, column_x, y[-1] + 14, opacity=0.1))
-        shapes.append(_text(column_x, y[-1] + 32, f"{at_us // 1000} ms"))
+        shapes.append(svg_text(column_x, y[-1] + 32, f"{at_us // 1000} ms"))
         for row, name in enumerate(kinds[at_us]):
-            shapes.append(_text(column_x + column / 2, 14 + 16 * row, name, colours[name]))
+            shapes.append(svg_text(column_x + column / 2, 14 + 16 * row, name, colours[name]))
         for row, name in enumerate(outputs[at_us]):
-            shapes.append(_text(column_x, y[-1] + 50 + 16 * row, name, GREEN))
+            shapes.append(svg_text(column_x, y[-1] + 50 + 16 * row, name, GREEN))
     for at_us, message in flights:
         ends = (x[at_us], y[message.source], x[at_us + DELAY_US], y[message.target])
         shapes.append(_arrow(*ends, colours[message.name], brief(message.msg)))
@@ -91,11 +91,11 @@ def timeline(run: SpaceTime, instants_max: int = 9) -> str:
         centre = f'cx="{x[step.at_us]:.0f}" cy="{y[step.node]}"'
         shapes.append(f'<circle {centre} r="4" fill="{GREEN}"/>')
     if shown[0] != instants[0]:
-        shapes.append(_text(left - 40, y[-1] + 32, "…"))
+        shapes.append(svg_text(left - 40, y[-1] + 32, "…"))
     if shown[-1] != instants[-1]:
-        shapes.append(_text(right - 8, y[-1] + 32, "…"))
+        shapes.append(svg_text(right - 8, y[-1] + 32, "…"))
     height = y[-1] + 42 + 16 * max(map(len, outputs.values()))
-    return _svg(right + 4, height, "Messages between the nodes, over time", shapes)
+    return svg_picture(right + 4, height, "Messages between the nodes, over time", shapes)
 
 
 def _most_varied(run: SpaceTime, instants: list[int], count: int) -> list[int]:
@@ -148,7 +148,7 @@ def sequence(run: SpaceTime, rows_max: int = 40, column: int = 150, *, lost: boo
     shapes = []
     for name, lane_x in zip(run.nodes, x, strict=True):
         shapes.append(_line(lane_x, 24, lane_x, height, opacity=0.35))
-        shapes.append(_text(lane_x, 15, name, bold=True))
+        shapes.append(svg_text(lane_x, 15, name, bold=True))
     for number, (index, row) in enumerate(numbered):
         y = 52 + 24 * number
         if index in marks:
@@ -161,28 +161,30 @@ def sequence(run: SpaceTime, rows_max: int = 40, column: int = 150, *, lost: boo
             and (not number or numbered[number - 1][0] != index)
         ):
             step = f"{index + 1}{marks.get(index, '')}"
-            shapes.append(_text(4, y - 2, step, anchor="start", bold=index in marks))
+            shapes.append(svg_text(4, y - 2, step, anchor="start", bold=index in marks))
         if isinstance(row, _Mark):
             text = _shorten(row.text, width)
             half = len(text) * LETTER / 2
             middle = min(max(x[row.lane], half), width - half)
-            shapes.append(_text(middle, y, text, row.colour, bold=row.colour != "currentColor"))
+            shapes.append(svg_text(middle, y, text, row.colour, bold=row.colour != "currentColor"))
             continue
         start, end = x[row.source], x[row.target]
         label, compact = run.labels(row)
         fits = len(label) * LETTER <= abs(end - start)
         shapes.append(
-            _text((start + end) / 2, y - 5, label if fits else _shorten(compact, abs(end - start)))
+            svg_text(
+                (start + end) / 2, y - 5, label if fits else _shorten(compact, abs(end - start))
+            )
         )
         if row.received is None:
             end += 16 if end < start else -16
             shapes.append(_line(start, y, end, y, colours[row.name], dashed=True))
             fate = run.fate(row)
             colour = RED if fate is Fate.LOST else colours[row.name]
-            shapes.append(_text(end, y + 4, FATE_MARKS[fate], colour))
+            shapes.append(svg_text(end, y + 4, FATE_MARKS[fate], colour))
         else:
             shapes.append(_arrow(start, y, end, y, colours[row.name], label))
-    return _svg(width, height, "The events of a run, from top to bottom", shapes)
+    return svg_picture(width, height, "The events of a run, from top to bottom", shapes)
 
 
 def _without_middle(
@@ -227,7 +229,8 @@ def _shorten(text: str, width: float) -> str:
     return text if len(text) <= letters else text[: letters - 1] + "…"
 
 
-def _svg(width: float, height: float, label: str, shapes: list[str]) -> str:
+def svg_picture(width: float, height: float, label: str, shapes: list[str]) -> str:
+    """Join shapes into a picture, which `label` describes for screen readers."""
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" role="img" aria-label="{label}" '
         f'width="{width:.0f}" height="{height:.0f}" viewBox="0 0 {width:.0f} {height:.0f}" '
@@ -235,7 +238,7 @@ def _svg(width: float, height: float, label: str, shapes: list[str]) -> str:
     )
 
 
-def _text(
+def svg_text(
     x: float,
     y: float,
     text: str,
@@ -244,6 +247,7 @@ def _text(
     anchor: str = "middle",
     bold: bool = False,
 ) -> str:
+    """Draw one line of text, whose baseline is at `y`."""
     return (
         f'<text x="{x:.0f}" y="{y:.0f}" fill="{colour}" text-anchor="{anchor}" '
         f'font-weight="{700 if bold else 400}" style="{HALO}">{escape(text)}</text>'

@@ -51,7 +51,7 @@ def pages() -> dict[str, str]:
     )
     parts = {
         "speed": _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
-        "objects": _objects() | _sections(groups=_groups()),
+        "objects": _objects() | _sections(groups=_groups(), embedded=_embedded_speed()),
         "locks": _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over()),
         "service-under-faults": _faults()
         | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders())
@@ -62,6 +62,12 @@ def pages() -> dict[str, str]:
     }
     paths = {f"measurements/{name}.md": values for name, values in parts.items()}
     return {path: fill(path, **values) for path, values in paths.items()}
+
+
+def charts() -> dict[str, str]:
+    """Draw the charts of the pages, by their paths in docs/."""
+    results = load_result("objects-lookups"), load_result("objects-network")
+    return {"measurements/objects-network.svg": object_jobs.network_chart(*results)}
 
 
 def _sections(**sections: Parts) -> Parts:
@@ -460,6 +466,20 @@ def _short_connections() -> Parts:
         headings.append(f"peak at commit {other['commit']}")
         rows = [[*row, other["ports"][row[0]]["peak_mib"]] for row in rows]
     return {**found, "table": table(headings, rows)}
+
+
+def _embedded_speed() -> Parts:
+    found = load_result("embedded")
+    figures = {
+        "memory of one host (MiB)": "{memory_mib:.0f}",
+        "time to the first call (s)": "{first_call_s:.1f}",
+        "pause after a kill (s)": "{pause_s:.2f}",
+        "calls per second, 1 caller on each host": "{rate_1:,.0f}",
+        "calls per second, 64 callers on each host": "{rate_64:,.0f}",
+    }
+    systems = found["systems"]
+    rows = [(name, *map(text.format_map, systems.values())) for name, text in figures.items()]
+    return {**found, "table": table(["", *systems], rows)}
 
 
 def _embedded_faults() -> Parts:
@@ -924,6 +944,9 @@ def _objects() -> Parts:
     return _object_speed(speed) | {
         "lookups": object_jobs.comparison(load_result("objects-lookups")),
         "searches": object_jobs.comparison(load_result("objects-searches")),
+        "network": object_jobs.over_network(load_result("objects-network")),
+        "tally": object_jobs.tally,
+        "fixed": object_jobs.fixed_load(load_result("objects-fixed-load")),
         "methods": object_jobs.method_costs(load_result("objects-methods")),
         "seeds": seeds,
         "live": live,
