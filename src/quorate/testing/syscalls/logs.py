@@ -23,7 +23,10 @@ class LogCapture:
 
     @contextlib.contextmanager
     def importing(self) -> Iterator[None]:
-        """Keep the settings that an import makes, and leave what it logs out of the events."""
+        """Wrap the import of a module, so that `restore` keeps the module's changes to loggers.
+
+        Messages that are logged during the import do not become events of the simulation.
+        """
         before = _logger_settings()
         handlers = logging.root.handlers
         logging.root.handlers = [logging.NullHandler()]

@@ -220,7 +220,11 @@ def prompt(roles: Roles) -> World:
 
 
 def slow(roles: Roles) -> World:
-    """Every suspicion must end, but may recur. The stage `Stalls` tests that a detector learns."""
+    """Build a world that requires each suspicion of a running node to be revoked eventually.
+
+    The same node may be suspected again later. Whether a detector learns from its mistakes is
+    tested by the stage `Stalls`.
+    """
 
     def is_revoked(state: GlobalState) -> bool:
         """No running node is suspected for good, however long its messages take."""

@@ -193,9 +193,11 @@ def _signed_by(traitor: NodeId, proof: Proof) -> Proof:
 
 
 def _attacked(base: World, observed: Iterable[Envelope], traitor: NodeId, colluding: bool) -> World:
-    """Let the traitor send each observed message to all correct nodes of its receiver's role.
+    """Return a copy of `base` in which the traitor may send any of the observed messages.
 
-    Clients that are in league with it repeat their own messages, and c1 also votes like a replica.
+    A message that was meant for a replica may go to any correct replica, and one for a client to
+    any correct client. With `colluding`, the clients are faulty too: they may repeat their own
+    messages, and c1 may also vote as if it were a replica.
     """
     faulty = (traitor, *OPERATIONS) if colluding else (traitor,)
     lies: dict[NodeId, dict[tuple[NodeId, Message], None]] = {name: {} for name in faulty}

@@ -81,7 +81,10 @@ class RowLayout:
         return numbers
 
     def step(self, difference: Numbers, column: int) -> npt.NDArray[np.uint64]:
-        """Return the number to add to a row's word, so that a column changes by `difference`."""
+        """Shift `difference` to the bits that a column occupies in a packed row.
+
+        Adding the result to the 64-bit word with that column changes the column by `difference`.
+        """
         return difference.view(np.uint64) << np.uint64(self.shift[column])
 
     def rows(self, words: Words) -> list[tuple[int, ...]]:

@@ -21,11 +21,14 @@ class Loss(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 class StepMove(_Move, frozen=True, kw_only=True):
-    """A move that runs a handler. These fields reproduce steps of the checker and the simulator.
+    """A move that runs a handler of a node.
+
+    The attributes are needed only to replay a step of the model checker or the simulator.
 
     Attributes:
-        at_ms: The time on the node's clock, if it is not that of the session.
-        heard: False if a later crash keeps the step's sends and outputs from leaving the node.
+        at_ms: The time on the node's clock, or None for the time of the playground's session.
+        heard: Whether the step's messages and outputs leave the node. They do not if the node
+            crashes first.
         crash: What is lost if the node crashes within the step.
     """
 

@@ -97,7 +97,7 @@ class _PaxosLog:
         }
 
     def cell(self, slot: int) -> LogCell:
-        """Describe a slot."""
+        """Return the status and the text with which the playground shows a slot of the log."""
         if slot <= self._replica.snapshot.slot:
             return LogCell(SlotStatus.COMPACTED, self._text(self._decided.get(slot)))
         vote = self._replica.votes.get(slot)

@@ -308,7 +308,10 @@ class Walk:
         self._execution.skip_codec_checks()
 
     def wait(self) -> None:
-        """Count a move in which the scheduler found nothing to do, so that the walk ends."""
+        """Record that the scheduler found nothing to do.
+
+        The walk ends after IDLE_MAX moves in a row that have made no progress.
+        """
         self._idle += 1
 
     # Sequences of moves, which stop when the walk ends.

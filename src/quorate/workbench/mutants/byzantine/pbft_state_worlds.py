@@ -37,14 +37,14 @@ class Arrived(Message, frozen=True):
 
 
 class Applied(Output, frozen=True):
-    """The host is given batch `seq` while it has this state."""
+    """The replica's host was asked to execute batch `seq`, and had the state `store` then."""
 
     seq: int
     store: bytes
 
 
 class ReadServed(Output, frozen=True):
-    """The host is given a read after batch `seq` while it has this state."""
+    """The replica's host was asked for a read after batch `seq`, and had the state `store` then."""
 
     seq: int
     store: bytes
