@@ -156,7 +156,7 @@ from quorate.server import folder_daemon, main
 async def run():
     config = folder_daemon.folder_config(pathlib.Path.cwd())
     ready = asyncio.Event()
-    serving = asyncio.create_task(main.serve(config, ready=ready.set))
+    serving = asyncio.create_task(main.serve(config, ready=lambda _: ready.set()))
     await asyncio.wait([serving, asyncio.create_task(ready.wait())], return_when="FIRST_COMPLETED")
     print(ready.is_set(), sorted(sys.modules.keys() & set(main.HTTP_PACKAGES)))
 

@@ -212,7 +212,7 @@ class EmbeddedReplica:
         while problem := await self._check_ports() or await self._check_store_exists():
             self._set_problem(problem)
             await asyncio.sleep(CHECK_S)
-        await serve(self._config, on_started=self._on_started)
+        await serve(self._config, ready=self._on_started)
 
     def _on_started(self, server: Server) -> None:
         assert isinstance(server.replicator, PaxosReplicator)

@@ -42,7 +42,7 @@ def run_replica(
     configure_logging(replace(config.log, format=log_format or config.log.format), config.node)
     endpoint = config.replicas[config.node].client
 
-    def ready() -> None:
+    def ready(_server: Server) -> None:
         # Any client can trigger a full garbage collection, by sending a request with many lists.
         # Visiting the objects of all imported modules would pause the event loop for 50 ms.
         gc.freeze()
@@ -59,27 +59,25 @@ def run_replica(
 async def serve(
     config: Config,
     record: Path | None = None,
-    ready: Callable[[], None] | None = None,
+    ready: Callable[[Server], None] | None = None,
     wrap_actor: Callable[[Actor], Actor] | None = None,
     with_parent: bool = False,
     *,
     check_invariants: bool = False,
     file: Path | None = None,
     check_generation: bool = False,
-    on_started: Callable[[Server], None] | None = None,
 ) -> None:
     """Run one replica until SIGTERM or SIGINT, and raise its error if it fails.
 
     Args:
         config: The replica and its cluster.
         record: A new file in which to record every step, for `quorate replay`.
-        ready: Called once the replica accepts clients.
+        ready: Called with the server once the replica accepts clients.
         wrap_actor: Replaces the replica's actor, for example by a Byzantine one.
         with_parent: Whether to also stop when stdin is closed, as happens when the parent exits.
         check_invariants: Whether to check the whole store as entries are applied; see `Server`.
         file: The file that `config` came from. Changes to the credentials in it are applied.
         check_generation: Whether to stop if the cluster is restored without this replica.
-        on_started: Like `ready`, but called with the server.
     """
     loop = asyncio.get_running_loop()
     ended: asyncio.Future[None] = loop.create_future()
@@ -109,9 +107,7 @@ async def serve(
     try:
         async with http:
             if ready is not None:
-                ready()
-            if on_started is not None:
-                on_started(server)
+                ready(server)
             await ended
     finally:
         ended.cancel()
