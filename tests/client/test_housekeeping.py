@@ -110,6 +110,24 @@ async def test_closing_a_client_trims_the_logs_of_its_open_copies(site: Site) ->
     assert await site.count("log/entries/") == 0
 
 
+@on_site
+async def test_a_task_may_enter_a_client_while_the_last_block_is_ending(site: Site) -> None:
+    client = quorate.AsyncClient()
+    cart = client.replicated("cart", Cart)
+
+    async def next_request() -> None:
+        async with client:
+            for _ in range(20):
+                await cart.call(Cart.add)
+
+    async with client:
+        for _ in range(20):
+            await cart.call(Cart.add)
+        request = asyncio.create_task(next_request())
+    await request
+    assert core_of(client).closed
+
+
 async def client_of(root: quorate.AsyncClient, where: str, user: str) -> quorate.AsyncClient:
     await root.users.set_role(user, namespace="shop")
     await root.users.set(user, roles=[user])

@@ -102,14 +102,18 @@ def note_low_space(core: ClientCore) -> None:
 
 
 async def finish(core: ClientCore) -> None:
-    """Close a client's open copies, which trims their logs, and reclaim some space if it is low."""
+    """Trim the logs of a client's open copies, and reclaim some space if it is low."""
     if core.closed or not core.has_written_objects or core.loop is not asyncio.get_running_loop():
         return
     schedule = _schedules.get(core.when_closed())
 
+    # The copies are not closed here, but stop with the connection. Another task may enter
+    # `async with client` in the meantime, which keeps the connection open. If the copies were
+    # closed anyway, that task's calls would fail.
+    #
     # All acknowledged calls are in the log, so nothing is lost if this work fails or is cut short.
     with contextlib.suppress(TimeoutError):
         async with asyncio.timeout(min(core.timeout, CLOSE_S_MAX)):
-            await asyncio.gather(*(close() for close in core.open_copies), return_exceptions=True)
+            await asyncio.gather(*(work() for work in core.open_copies), return_exceptions=True)
             if schedule is not None and core.is_connected:
                 await schedule.finish()

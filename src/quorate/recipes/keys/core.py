@@ -75,7 +75,8 @@ class ClientCore:
         is_space_low: Whether space is low, as far as writes and calls of `space` have shown.
         on_low_space: Is called with this core when a write finds the store low on space, or full.
         has_written_objects: Whether a copy of an object has become a writer on this connection.
-        open_copies: The functions that close the copies that write on this connection, as keys.
+        open_copies: For each copy that writes on this connection, the function that finishes its
+            work before the connection is closed. The functions are the keys.
     """
 
     _transport: ClientTransport | None = None  # for `__del__`, even if `__init__` raises

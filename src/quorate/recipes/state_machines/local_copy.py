@@ -127,7 +127,7 @@ class LocalCopy:
         if not self.is_writer:
             self.is_writer = True
             self.log.core.has_written_objects = True
-            self.log.core.open_copies[self.close] = None
+            self.log.core.open_copies[self._finish] = None
             self._start_writer_tasks()
             if self.log.core.is_connected:
                 await self._snapshotter.store_if_due()
@@ -257,7 +257,7 @@ class LocalCopy:
 
     def _stop(self, _closed: object = None) -> None:
         self._is_stopped = True
-        self.log.core.open_copies.pop(self.close, None)
+        self.log.core.open_copies.pop(self._finish, None)
         self._transport_closed.remove_done_callback(self._stop)
         closed = Unavailable(f"{self.log} or its client was closed", retryable=False)
         error = self.follower.waiters.error or closed
