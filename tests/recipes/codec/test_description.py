@@ -6,6 +6,7 @@ import json
 import os
 from collections import Counter, deque
 from collections.abc import MutableMapping, Sequence
+from dataclasses import dataclass
 from datetime import date, time
 from decimal import Decimal
 from pathlib import Path
@@ -138,6 +139,22 @@ def test_two_classes_may_have_one_name() -> None:
 
 Plan = enum.Enum("Plan", "FREE")
 Audit = record("Audit", created=(date, date.today))
+PlainModel = pydantic.create_model("PlainModel", id=(str, ""))
+
+
+class ValidatedId(PlainModel):
+    @pydantic.model_validator(mode="after")
+    def assign_id(self) -> Any:
+        self.id = self.id or uuid4().hex
+        return self
+
+
+@dataclass(init=False)
+class ConstructedId:
+    id: str
+
+    def __init__(self) -> None:
+        self.id = uuid4().hex
 
 
 @pytest.mark.parametrize(
@@ -153,6 +170,9 @@ Audit = record("Audit", created=(date, date.today))
         (UUID, uuid4, False),
         (date, date.today, False),
         (Audit, Audit, False),
+        (PlainModel, PlainModel, True),
+        (ValidatedId, ValidatedId, False),
+        (ConstructedId, ConstructedId, False),
         (list[date], lambda: [date.today()], False),
         (str, lambda: date.today().isoformat(), False),
         (time, lambda: time(12), True),

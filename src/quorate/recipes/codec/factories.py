@@ -36,9 +36,22 @@ def _is_constant(part: Any) -> bool:
         return type(part) in _LEAVES or isinstance(part, enum.Enum)
     if is_record(part):
         factories = [field.factory for field in declarations(part) if field.factory is not None]
-        has_hook = any(getattr(part, hook, None) for hook in _INIT_HOOKS)
-        return not has_hook and all(map(_is_constant, factories))
+        return not _has_init_hook(part) and all(map(_is_constant, factories))
     return part in _LEAVES or part in _CONTAINERS or issubclass(part, enum.Enum)
+
+
+def _has_init_hook(cls: Any) -> bool:
+    """Check whether the user's code can set the fields of a new record, for example to an ID."""
+    decorators = getattr(cls, "__pydantic_decorators__", None)
+    if decorators is not None and decorators.model_validators:
+        return True
+    if any(getattr(cls, hook, None) for hook in _INIT_HOOKS):
+        return True
+
+    # A constructor that dataclasses or attrs have generated has a file name such as "<string>".
+    init = cls.__init__
+    has_source = inspect.isfunction(init) and not init.__code__.co_filename.startswith("<")
+    return has_source and not init.__module__.startswith("pydantic.")
 
 
 def _names_only_constants(function: Any) -> bool:
