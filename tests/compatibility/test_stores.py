@@ -162,7 +162,9 @@ def test_a_backup_is_restored(version: str, name: str, tmp_path: Path) -> None:
         expected = expected | {"limits": recorded(version, "folder.json")["limits"]}
     assert found["locks"] == found["group"] == []
     del found["history"][len(expected["history"]) :]
-    assert_same(expected, found, but=("locks", "fencing tokens", "group", "leases"))
+    assert_same(
+        expected, found, but=("locks", "published values", "fencing tokens", "group", "leases")
+    )
 
 
 @pytest.mark.parametrize(

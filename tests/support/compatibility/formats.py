@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import json
 import typing
 from collections.abc import Callable
 from typing import Any, NamedTuple
@@ -21,6 +22,7 @@ from quorate.recipes.jobs.status import RunRecord
 from quorate.recipes.locks.fencing.tokens import storage_name
 from quorate.recipes.locks.lock_queue import Holder
 from quorate.recipes.objects.commit.transactions import fingerprint
+from quorate.recipes.objects.schema.stored_schema import StoredSchema
 from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.runtime.message_codec import MessageCodec
 from quorate.runtime.send_queue import ARRAY_OF_1
@@ -31,16 +33,17 @@ from quorate.sql.outbox.timing import Repetition
 from quorate.sql.status import InDoubtStatus, OutboxStatus, status_key
 from quorate.sql.two_phase import decision_log
 from quorate.sql.two_phase.ids import TransactionId, key_id
-from quorate.store.api import messages, users
+from quorate.store.api import attachment, messages, users
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.store.api.items import Item
 from quorate.store.api.pbft import credentials, signed_config
 from quorate.store.api.pbft.signatures import public_key
 from quorate.store.api.pbft.watch_messages import FeedLost, Push
-from quorate.store.api.results import RangeResult, StoreInfo
+from quorate.store.api.results import RangeResult, Space, StoreInfo
 from quorate.store.api.store_ids import fencing_token
 from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.embedded import node_name
 from quorate.store.config.files import Clocks, Members, Replica
 from quorate.store.state.log_entry import Entry
 from quorate.store.state.state_machine import Header, SnapshotChunk
@@ -140,10 +143,21 @@ def _record(kind: type, codec: Any) -> tuple[str, Format]:
     return kind.__name__, Format((kind,), codec.encode, decode, codec.decode)
 
 
+def _attachment_line(kind: Any) -> tuple[str, Format]:
+    decode = functools.partial(attachment.decode_line, cls=kind)
+    return kind.__name__, Format((kind,), attachment.encode_line, decode, msgspec.json.decode)
+
+
+def _decode_unchecked_schema(data: bytes) -> StoredSchema:
+    """Decode a sample, whose references to classes lead nowhere."""
+    return msgspec.json.decode(data, type=tuple[StoredSchema])[0]
+
+
 _PBFT_CLIENT = pbft.Client("client", credentials.replica_group(PBFT), 0)
 _RESULTS = (
     Item,
     RangeResult,
+    Space,
     StoreInfo,
     users.Identity,
     users.Directory,
@@ -170,6 +184,9 @@ FORMATS = {
     "pbft": _peer_frames(PBFT, *messages_of((_PBFT_CLIENT,)), Push, FeedLost),
     **dict(_record(kind, msgspec.msgpack) for kind in (*_RESULTS, *_STORED)),
     **dict(_record(kind, msgspec.json) for kind in _OF_RECIPES),
+    **dict(map(_attachment_line, (attachment.Attach, attachment.LocalStatus))),
+    # Unlike the records above, a schema rejects unknown fields.
+    "schema": Format((StoredSchema,), StoredSchema.encode, _decode_unchecked_schema, json.loads),
 }
 
 
@@ -181,7 +198,8 @@ def frames() -> list[dict[str, Any]]:
             samples = (Sampler(is_full=is_full).value(kind) for is_full in (True, False))
             for data, sample in {format.encode(each): each for each in samples}.items():
                 decoded = format.decode(data)  # unlike the sample, this has signatures
-                assert decoded == sample
+                # The parts of a schema are compared by identity.
+                assert decoded == sample or meaning(decoded) == meaning(sample)
                 row = {"format": name, "type": kind.__name__, "meaning": meaning(decoded)}
                 rows.append(row | {"bytes": data.hex()})
     return rows
@@ -232,6 +250,8 @@ def derived_values() -> dict[str, Any]:
         "key of a status": status_key(OutboxStatus("an outbox")),
         "keys of an etcd client": [etcd_client.key, etcd_client.plain_key],
         "fingerprints of items": [fingerprint(item) for item in (None, b"1", b"1" * 16)],
+        "marks of entries": [messages.RESERVE_ENTRY_MARK, messages.COMPACTION_ENTRY_MARK],
+        "names of embedded replicas": [node_name(at) for at in ("n1", "n1:7002", "[::1]:7001")],
         "key of a retired store": messages.RETIRED_KEY,
         "channels of a key in PostgreSQL": sorted(notifications.channels_of_keys([b"a/b/c"])),
         "interval of purges in PostgreSQL": store_copy.PURGE_SLOTS,

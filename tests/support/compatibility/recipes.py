@@ -65,6 +65,7 @@ TEA = Article(
 """Has a value of each kind that the codec knows."""
 
 
+@quorate.schema_changes(renamed_fields={"orders": "sales"}, removed_fields=["rent"])
 @dataclass
 class Shop:
     articles: MutableMapping[str, Article] = field(default_factory=lambda: {"tea": TEA})
@@ -103,8 +104,8 @@ def record_object(client: quorate.Client, directory: Path) -> dict[str, Any]:
     """Leave a proposal, a snapshot and a log in each layer, and a pending tentative call."""
     client.propose("special offer", TEA)
     with client.replicated("shop", Shop, directory=directory) as shop:
-        shop.call(Shop.stock, Article("rice"))
-        shop.call_tentative(Shop.sell, "rice")
+        shop.call(Shop.stock, Article("$5 rice"))  # its key is escaped
+        shop.call_tentative(Shop.sell, "$5 rice")
     with client.state_machine("visits", Visits()) as visits:
         visits.submit(b"5")
     with client.state_machine("visits", Visits()) as visits, snapshot_before_next_command():

@@ -82,6 +82,7 @@ async def describe(client: AsyncClient) -> dict[str, Any]:
         "limits": [info.quota_bytes, info.history_changes, info.history_bytes],
         "leases": info.leases,
         "locks": [(entry.lock, entry.holder, entry.holds) for entry in locks],
+        "published values": [(await client.lock(f"{it} lock").state()).value for it in ROUNDS],
         "fencing tokens": [entry.token for entry in locks],
         "group": await client.members("workers"),
         "jobs": [(job.name, job.kind, job.schedule, job.tz, job.paused) for job in jobs],
