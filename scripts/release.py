@@ -27,7 +27,7 @@ PICTURES = (".gif", ".jpg", ".png", ".svg")
 BY_NAME = {
     r"Quorate is not on PyPI yet, so install it from your clone": "Install Quorate from PyPI",
     r"Quorate is not on PyPI yet, so run": "Run",
-    r"(pip install [^`]+`) in (?:the clone|a clone of\s+(?:the|Quorate's)\s+repository)": r"\1",
+    r"(pip install [^`]+`) in (?:the clone|a clone of (?:the|Quorate's) repository)": r"\1",
     r"(pip install '?)\.(?=[\s`\[])": r"\1quorate",
 }
 """Patterns for the instructions to install a clone, and their replacements."""
@@ -89,7 +89,8 @@ class Release:
 def install_by_name(page: str) -> str:
     """Change a page so that it installs the package from PyPI, and not from a clone."""
     for pattern, replacement in BY_NAME.items():
-        page = re.sub(pattern, replacement, page)
+        # A line may be wrapped at any space.
+        page = re.sub(pattern.replace(" ", r"\s+"), replacement, page)
     return page
 
 

@@ -39,7 +39,7 @@ from support.servers.postgres import Postgres, role_url
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 PYTHONS = re.findall(r"Python :: (3\.\d+)", " ".join(PROJECT["classifiers"]))
 OLDEST, *BETWEEN, NEWEST = PYTHONS
-FROM_A_CLONE = re.compile(r"""not (?:yet )?on PyPI|pip install ['"]?\.|pip install.*\bclone""")
+FROM_A_CLONE = re.compile(r"""not\s(?:yet\s)?on\sPyPI|pip install ['"]?\.|pip install.*\bclone""")
 RELEASE = Release(f"v{__version__}", "Owner/name")
 UV = (sys.executable, "-m", "uv", "--quiet")
 HANG_S = 900
@@ -168,6 +168,14 @@ def check_instructions(wheel: Path) -> None:
 def test_no_page_installs_a_clone_after_a_release() -> None:
     remains = {page: FROM_A_CLONE.findall(install_by_name(page.read_text())) for page in pages()}
     assert {page: found for page, found in remains.items() if found} == {}
+
+
+def test_no_page_installs_the_package_by_name_before_it_is_published() -> None:
+    """By name, pip could only fail, or install somebody else's package."""
+    by_name = re.compile(r"[Ii]nstall\s+['`]?quorate(?!\S*==)")
+    found = [page for page in pages() if by_name.search(page.read_text())]
+    is_published = not FROM_A_CLONE.search((ROOT / "README.md").read_text())
+    assert bool(found) == is_published, found
 
 
 def check_old_pytest(python: Path, directory: Path) -> None:

@@ -214,7 +214,9 @@ class AsyncReplicated(AssignmentGuard, Generic[T]):
     async def read_local(
         self, function: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
     ) -> R:
-        """Read this process's copy, without I/O once it is loaded. This works during an outage.
+        """Read this process's copy, without I/O once it is loaded.
+
+        A loaded copy can be read during an outage. A forked process must first load its own copy.
 
         The read sees every `call` that has completed on this copy, but may miss calls by other
         processes. While those keep the object busy, the copy may lag by its `refresh_interval`. The
