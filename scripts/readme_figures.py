@@ -1,156 +1,103 @@
-"""Copies figures from benchmarks/results into the README, as a part of `make pages`."""
+"""Writes the passages of the README that quote benchmarks/results, as a part of `make pages`."""
 
 from __future__ import annotations
 
-import json
 import re
-from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any
 
-ROOT = Path(__file__).parents[1]
+import jinja2
+
+from docsite import ROOT, object_jobs
+from docsite.measurements import load_result
+from docsite.object_jobs import ON_POSTGRES, Result
+
 README = ROOT / "README.md"
-HEADER = "| Benchmark | Quorate | Other tools | Python |\n| --- | --- | --- | --- |\n"
-TABLE = re.compile(re.escape(HEADER) + r"(\|.*\n)*")
+PASSAGE = re.compile(
+    r"(<!-- `make pages` writes this from (\S+)\. -->)(.*?)(?=<!-- End of the generated)", re.DOTALL
+)
+"""A generated passage: its opening comment, the path of its template, and its text."""
 
 
-class Row(NamedTuple):
-    """A benchmark, the figures of Quorate and of the other tools, and the version of Python."""
+def with_recorded_figures(readme: str) -> str:
+    """Render each generated passage of the README again."""
+    figures = _faults() | _speed()
 
-    title: str
-    ours: list[str]
-    others: list[str]
-    python: str
+    def render(passage: re.Match[str]) -> str:
+        comment, path, old = passage.groups()
+        source = (ROOT / path).read_text("utf-8")
+        new = jinja2.Template(source, undefined=jinja2.StrictUndefined).render(figures)
+        # The Markdown formatter decides where the lines end.
+        return passage[0] if new.split() == old.split() else f"{comment}\n\n{new}\n\n"
 
-
-def recording(name: str) -> Any:
-    """Load the recorded results of a benchmark."""
-    return json.loads((ROOT / f"benchmarks/results/{name}.json").read_text("utf-8"))
-
-
-def python_of(name: str) -> str:
-    """Return the version of Python on which a benchmark was recorded, such as "3.11"."""
-    (version,) = re.findall(r"Python (\d+\.\d+)", recording(name)["machine"])
-    return str(version)
-
-
-def results(name: str, part: str, **wanted: object) -> list[dict[str, Any]]:
-    """Return the recorded rows of a benchmark that have the wanted values."""
-    rows = recording(name)[part]
-    return [row for row in rows if wanted.items() <= row.items()]
-
-
-def same_job(title: str, name: str, processes: int, mix: str, **wanted: int) -> Row:
-    """Compare a replicated object with the other systems of benchmarks/same_job.py."""
-    # A system without a local copy competes with its up-to-date reads.
-    wanted["processes"] = processes
-    fallback = results(name, "rows", mix=mix.replace("local", "up-to-date"), **wanted)
-    exact = results(name, "rows", mix=mix, **wanted)
-    rates = {(row["system"], row["store"]): row["per_s"] for row in fallback + exact}
-    return Row(
-        f"Operations per second. {title}",
-        [f"{store.removeprefix('a ')}: {rate:,.0f}" for (_, store), rate in rates.items() if store],
-        [
-            f"SQL statement: {rates['one UPDATE', '']:,.0f}",
-            f"SQL transaction: {rates['a transaction', '']:,.0f}",
-            f"Django: {rates['Django', '']:,.0f}",
-            f"ZODB: {rates['ZODB', '']:,.0f}",
-        ],
-        python_of(name),
-    )
-
-
-def beside_etcd() -> Row:
-    """Compare writes with one connection for each client, which favours Quorate least."""
-    rows = results("service", "rows", operation="put", clients=64, connections=64)
-    rates = {row["system"]: row["per_second"] for row in rows}
-    return Row(
-        "Durable writes of keys per second, from 64 clients.",
-        [f"Paxos cluster: {rates['quorate']:,.0f}"],
-        [f"etcd: {rates['etcd']:,.0f}"],
-        python_of("service"),
-    )
-
-
-def beside_locks() -> Row:
-    """Compare the time to acquire and release a lock that nobody holds."""
-    times = {row["system"]: row.get("free_ms") for row in results("lock-costs", "rows")}
-    return Row(
-        "Time to acquire and release a free lock. Lower is better.",
-        [
-            f"folder: {times['quorate_folder']:.2f} ms",
-            f"PostgreSQL: {times['quorate_postgres']:.2f} ms",
-        ],
-        [f"Redis: {times['redis_py']:.2f} ms", f"advisory lock: {times['postgresql']:.2f} ms"],
-        python_of("lock-costs"),
-    )
-
-
-def cell(figures: list[str]) -> str:
-    """Put each figure on one line with its label."""
-    return "<br>".join(figures).replace(" ", "\N{NO-BREAK SPACE}")
-
-
-def table() -> str:
-    """Format the README's table of figures."""
-    rows = (
-        same_job(
-            "One process changes random records.",
-            "objects-lookups",
-            processes=1,
-            mix="change any record",
-        ),
-        same_job(
-            "Twelve processes change the same record.",
-            "objects-lookups",
-            processes=12,
-            mix="change the same record",
-        ),
-        same_job(
-            "One process runs a mixed load with up-to-date reads.",
-            "objects-lookups",
-            processes=1,
-            mix="95 % up-to-date reads",
-        ),
-        same_job(
-            "One process runs a mixed load with local reads.",
-            "objects-lookups",
-            processes=1,
-            mix="95 % local reads",
-        ),
-        same_job(
-            "Twelve processes run a mixed load with local reads.",
-            "objects-lookups",
-            processes=12,
-            mix="95 % local reads",
-        ),
-        same_job(
-            "One process runs a mixed load whose local reads search all records, without an index.",
-            "objects-searches",
-            processes=1,
-            mix="95 % local reads",
-        ),
-        same_job(
-            "One process changes random records, with a round trip of 1 ms to the server.",
-            "objects-network",
-            processes=1,
-            mix="change any record",
-            round_trip_ms=1,
-        ),
-        same_job(
-            "One process runs a mixed load with local reads, with a round trip of 1 ms.",
-            "objects-network",
-            processes=1,
-            mix="95 % local reads",
-            round_trip_ms=1,
-        ),
-        beside_etcd(),
-        beside_locks(),
-    )
-    return HEADER + "".join(
-        f"| {row.title} | {cell(row.ours)} | {cell(row.others)} | {row.python} |\n" for row in rows
-    )
+    return PASSAGE.sub(render, readme)
 
 
 def update() -> None:
-    """Replace the table in the README."""
-    README.write_text(TABLE.sub(table(), README.read_text("utf-8")), "utf-8")
+    """Bring the README's figures up to date."""
+    README.write_text(with_recorded_figures(README.read_text("utf-8")), "utf-8")
+
+
+def _faults() -> dict[str, Any]:
+    paxos, pbft = _rows("simulated"), _rows("liars")
+    return {
+        "paxos": _violations(paxos),
+        "pbft": _violations(pbft),
+        "objects": _violations([load_result("objects-seeds")]),
+        "fault_kinds": sum(not kind.startswith("history ") for kind in paxos[0]["struck"]),
+        "liar_kinds": len(pbft[0]["lied"]),
+        # These three campaigns fail, instead of recording a result, if a check does not hold.
+        "power_cuts": sum(row["cuts"] for row in _rows("power-loss")),
+        "tickets": f"{load_result('embedded-faults')['sold']:,}",
+        "guards": len(_rows("guards") + _rows("liars", "guards")),
+    }
+
+
+def _violations(campaigns: list[Result]) -> str:
+    failures = sum(len(campaign["failures"]) for campaign in campaigns)
+    return f"{failures} violations in {sum(campaign['seeds'] for campaign in campaigns):,} runs"
+
+
+def _speed() -> dict[str, Any]:
+    return {
+        "ratio": _ratio,
+        "near": object_jobs.comparison(load_result("objects-lookups")),
+        "far": object_jobs.over_network(load_result("objects-network"))["by_round_trip"]["5"],
+        "redis": _lead_of_redis(),
+        "etcd": {clients: _ratio_to_etcd(clients) for clients in (1, 64)},
+        "memory": _memory_ratio(),
+    }
+
+
+def _ratio(compared: Result, load: str, peer: str, *, inverse: bool = False) -> str:
+    """Divide the rate of Quorate on PostgreSQL by that of a peer, or the other way round."""
+    rates = compared["best_rates"][load]
+    ratio = rates[ON_POSTGRES] / rates[peer]
+    return f"{1 / ratio if inverse else ratio:.1f}"
+
+
+def _lead_of_redis() -> str:
+    """Give the range of factors by which Redis is faster than a counter in a replicated object."""
+    factors = []
+    for ours in _rows("objects", "servers", system="MutableMapping", callers=1):
+        load = {name: ours[name] for name in ("processes", "callers", "items")}
+        (redis,) = _rows("objects", "servers", system="Redis with fsync", **load)
+        factors.append(redis["calls_per_s"] / ours["calls_per_s"])
+    return f"{min(factors):.0f} to {max(factors):.0f}"
+
+
+def _ratio_to_etcd(clients: int) -> str:
+    """Compare writes with one connection for each client, which favours Quorate least."""
+    rows = _rows("service", operation="put", clients=clients, connections=clients)
+    rates = {row["system"]: row["per_second"] for row in rows}
+    return f"{rates['quorate'] / rates['etcd']:.1f}"
+
+
+def _memory_ratio() -> int:
+    rows = _rows("objects-methods", records=50_000, is_frozen=False)
+    memory = {row["field"]: row["memory_mb"]["after the searches"] for row in rows}
+    return round(memory["dict"] / memory["plain"])
+
+
+def _rows(name: str, part: str = "rows", **wanted: object) -> list[Result]:
+    """Return the recorded rows of a benchmark that have the wanted values."""
+    return [row for row in load_result(name)[part] if wanted.items() <= row.items()]

@@ -2,7 +2,7 @@
 
 They are made from the templates in scripts/docsite/templates, from docstrings, and from the
 recorded results in benchmarks/results. This takes a few seconds, because it measures nothing.
-The README's table of figures is updated too.
+The README's figures are updated too.
 """
 
 from __future__ import annotations

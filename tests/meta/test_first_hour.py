@@ -30,7 +30,8 @@ from support.meta.source import BLOCK, ROOT, tracked
 from support.servers.ports import free_port
 from support.servers.postgres import PASSWORD, Postgres, role_url
 from support.servers.process import Process
-from support.waiting import wait_until
+from support.system.embedded import kill_replicas
+from support.waiting import HANG_S, wait_until
 from support.workbench.playground.player import Player
 
 pytestmark = pytest.mark.slow
@@ -38,14 +39,14 @@ pytestmark = pytest.mark.slow
 # The tests install this working tree, and not a version that has already been published.
 README = re.sub(r"(pip install '?)quorate\b", r"\1.", (ROOT / "README.md").read_text())
 # If the README gains a command that no test runs, this fails, already in `make test-all`.
-TICKETS, PROGRAM, DJANGO_SETTINGS = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
+TICKETS, PROGRAM = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
 (
-    (_MAKE_RUN, _MAKE_TEST),  # test_bank_demo.py runs the program of `make run`
     (CREATE_ENVIRONMENT, ACTIVATE, INSTALL),
-    (SELL,),
+    (INSTALL_SERVER, INIT_EMBEDDED, EXPORT_EMBEDDED, SELL),
+    (_MAKE_RUN, _MAKE_TEST),  # test_bank_demo.py runs the program of `make run`
     (INSTALL_LAB, CHECK),
 ) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
-DOCTOR, UI, *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS, PLAY = re.findall(
+DOCTOR, UI, PLAY, *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS = re.findall(
     r"`(quorate [^`]+)`", README
 )
 SYSTEMS = {
@@ -65,6 +66,9 @@ MIGRATE, DJANGO_WORKER, TRIGGER, SHOW = (
         "quorate jobs show nightly",
     )
 )
+DJANGO_SETTINGS = """INSTALLED_APPS = [*INSTALLED_APPS, "quorate.contrib.django"]
+QUORATE = {"DATABASE": "default"}
+"""
 DJANGO_JOBS = """
 from django.core.management import call_command
 from quorate.contrib.django import client
@@ -82,7 +86,6 @@ POSTGRES_URL = RESTORE_TO_POSTGRES.split()[-1]
 CLUSTER_GUIDE = (ROOT / "docs/guides/run-a-cluster.md").read_text()
 (REHEARSAL,) = [it for it in CLUSTER_GUIDE.split("\n\n") if it.startswith("To rehearse")]
 LOCAL_HOSTS, UP, EXPORT_CLUSTER = re.findall(r"`([^`]+)`", REHEARSAL)
-INSTALL_SERVER = "pip install '.[server]'"
 
 ENVIRONMENT = {
     **{name: value for name, value in os.environ.items() if not name.startswith("QUORATE")},
@@ -190,6 +193,35 @@ def sell_tickets(terminal: Terminal) -> None:
         second.kill()
     numbers = re.findall(r"ticket (\d+)", first.output + second.output)
     assert len(set(numbers)) == len(numbers) >= 4
+
+
+def test_two_of_three_machines_keep_selling(tmp_path: Path) -> None:
+    (folder := tmp_path / "project").mkdir()
+    # On a busy machine, the three programs may start more than the default timeout apart.
+    (folder / "tickets.py").write_text(TICKETS.replace("Client()", f"Client(timeout={HANG_S})"))
+    terminal = Terminal(folder, f'PATH="{Path(sys.executable).parent}:$PATH"')
+    hosts = with_free_ports(LOCAL_HOSTS)
+    printed = terminal.run(INIT_EMBEDDED.replace("host1 host2 host3", hosts))
+    (connection,) = re.findall(r"quorate\+embedded://\S+", printed)
+    terminal = terminal.after(EXPORT_EMBEDDED.replace("quorate+embedded://…", connection))
+
+    with contextlib.ExitStack() as stack:
+        sellers = []
+        for number, host in enumerate(hosts.split()):
+            disk = tmp_path / f"disk{number}"
+            stack.callback(kill_replicas, disk)
+            machine = terminal.after(f"export QUORATE_NODE={host} QUORATE_DIRECTORY={disk}")
+            sellers.append(stack.enter_context(machine.start(SELL)))
+        wait_until(lambda: all("sold" in seller.output for seller in sellers))
+
+        sellers[0].kill()
+        kill_replicas(tmp_path / "disk0")
+        sold = {seller: seller.output.count("sold") for seller in sellers[1:]}
+        wait_until(lambda: all(each.output.count("sold") > sold[each] + 1 for each in sold))
+        for seller in sold:
+            seller.kill()
+    numbers = re.findall(r"ticket (\d+)", "".join(seller.output for seller in sellers))
+    assert len(set(numbers)) == len(numbers)
 
 
 def test_the_worker_of_the_readme(tmp_path: Path) -> None:
@@ -366,7 +398,8 @@ def test_a_click_in_the_playground_delivers_a_message(terminal: Terminal, browse
     with terminal.start(PLAY) as play, browser.new_page() as page:
         page.goto(page_address(play))
         player = Player(page)
-        answer = page.locator("#messages li", has_text="a1 → p1 Promise")
+        player.at_node("n1", "Fire election")
+        answer = page.locator("#messages li", has_text="n2 → n1 Promise")
         expect(answer).to_have_count(0)
-        player.deliver("p1 → a1 Prepare")
+        player.deliver("n1 → n2 Prepare")
         expect(answer).to_have_count(1)

@@ -32,7 +32,7 @@ SLOW_FILE = re.compile(r"^pytestmark = (\[\s*)?pytest\.mark\.slow[,\n]", re.M)
 WHAT_REMAINS = """\
 These were the quick tests. `make test-all` adds the slow tests, and those that
 need PostgreSQL, MariaDB, etcd, Chromium, type checkers or other tools.
-The README says how much time and disk space that takes."""
+docs/project/testing.md says how much time and disk space that takes."""
 
 
 class Tier(enum.StrEnum):
