@@ -1,4 +1,4 @@
-"""The reference of the Python API: a page for each public module, made from its docstrings.
+"""The reference of the Python API: a page for each feature and module, made from docstrings.
 
 The committed pages are plain Markdown with links to the source. The site replaces them by pages of
 mkdocstrings, which adds types and cross-references. Both have anchors such as `#quorate.Client`.
@@ -8,10 +8,14 @@ from __future__ import annotations
 
 import importlib
 import inspect
+import json
 import re
 import sys
 import textwrap
+import tomllib
 from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 from types import ModuleType
 from typing import Any
@@ -23,6 +27,7 @@ from quorate._util.exports import source_owner
 from quorate.protocols import paragraphs
 
 FOLDER = "reference/api"
+FEATURES = Path(__file__).with_name("api_features.toml")
 SECTION = re.compile(
     r"^(Args|Attributes|Returns|Yields|Raises|Examples?):\n((?:(?:    .*)?(?:\n|\Z))+)",
     re.MULTILINE,
@@ -31,34 +36,100 @@ SECTION = re.compile(
 LITERALS = (type(None), bool, int, float, str, bytes)
 
 
+@dataclass(frozen=True)
+class _Page:
+    """A page of the reference. Its entries are full names, such as `quorate.Client.lock`."""
+
+    name: str
+    title: str
+    introduction: str
+    module: ModuleType
+    entries: list[str]
+
+    @property
+    def path(self) -> str:
+        return f"{FOLDER}/{self.name}.md"
+
+    def label(self, entry: str) -> str:
+        """Return the name of an entry without its module."""
+        return entry.removeprefix(f"{self.module.__name__}.")
+
+
 def pages() -> dict[str, str]:
-    """Render the index and the pages of the modules, by their paths in docs/."""
+    """Render the index and the pages of the features and modules, by their paths in docs/."""
+    features = "\n".join(f"- [{page.title}]({page.name}.md)" for page in _feature_pages())
     rows = [
-        (f"[`{module.__name__}`]({module.__name__}.md)", escape(paragraphs(module)[0]))
-        for module in _modules()
+        (f"[`{page.title}`]({page.name}.md)", escape(paragraphs(page.module)[0]))
+        for page in _module_pages()
     ]
-    index = fill(f"{FOLDER}/index.md", modules=table(("Module", "Contents"), rows))
-    return {f"{FOLDER}/index.md": index} | {_path(module): _page(module) for module in _modules()}
+    index = f"{FOLDER}/index.md"
+    text = fill(index, features=features, modules=table(("Module", "Contents"), rows))
+    return {index: text} | {page.path: _render(page) for page in _feature_pages() + _module_pages()}
 
 
 def site_pages() -> dict[str, str]:
-    """Render the modules' pages for the site, where mkdocstrings expands each `::: name`."""
+    """Render the pages for the site, where mkdocstrings expands each `::: name`."""
     pages = {}
-    for module in _modules():
-        name = module.__name__
-        short_title = f"---\ntitle: {name.removeprefix('quorate.')}\n---"
-        directives = [f"::: {name}.{member}" for member in _exports(module)]
-        parts = [short_title, f"# {name}", module.__doc__ or "", *directives]
-        pages[_path(module)] = "\n\n".join(parts)
+    for page in _feature_pages() + _module_pages():
+        short_title = f"---\ntitle: {page.title.removeprefix('quorate.')}\n---"
+        parts = [short_title, f"# {page.title}", page.introduction]
+        for entry in page.entries:
+            options = {
+                "heading": page.label(entry),
+                "toc_label": page.label(entry),
+                "filters": ["!^_", *(f"!^{name}$" for name in _on_feature_pages(entry))],
+            }
+            parts.append(f"::: {entry}\n    options: {json.dumps(options)}")
+        pages[page.path] = "\n\n".join(parts)
     return pages
 
 
-def _modules() -> list[ModuleType]:
-    return [importlib.import_module(name) for name in PUBLIC_MODULES]
+@cache
+def _feature_pages() -> list[_Page]:
+    pages = []
+    for name, feature in tomllib.loads(FEATURES.read_text()).items():
+        module = importlib.import_module(feature.get("module", "quorate"))
+        methods = feature.get("methods", [])
+        labels = [
+            *(f"Client.{method}" for method in methods),
+            *feature["names"],
+            *(f"AsyncClient.{method}" for method in methods if hasattr(module.AsyncClient, method)),
+        ]
+        introduction = (
+            f"These names belong to [`{module.__name__}`]({module.__name__}.md). "
+            f"[The guide](../../{feature['guide']}) shows how to use them.\n"
+        )
+        entries = [f"{module.__name__}.{label}" for label in sorted(labels, key=_rank)]
+        pages.append(_Page(name, feature["title"], introduction, module, entries))
+    return pages
 
 
-def _path(module: ModuleType) -> str:
-    return f"{FOLDER}/{module.__name__}.md"
+def _rank(label: str) -> tuple[bool, bool]:
+    """Sort the blocking API before that for asyncio, each with the client's methods first."""
+    return label.startswith("Async"), "." not in label
+
+
+def _module_pages() -> list[_Page]:
+    """Make a page for each public module, with the names that belong to no feature's page."""
+    pages = []
+    for name in PUBLIC_MODULES:
+        module = importlib.import_module(name)
+        introduction = _markdown(module)
+        features = [page for page in _feature_pages() if page.module is module]
+        if features:
+            introduction += "\nThe methods and classes of these features have their own pages:\n\n"
+            introduction += "".join(f"- [{page.title}]({page.name}.md)\n" for page in features)
+
+        elsewhere = _on_feature_pages(name)
+        entries = [f"{name}.{each}" for each in _exports(module) if each not in elsewhere]
+        pages.append(_Page(name, name, introduction, module, entries))
+    return pages
+
+
+def _on_feature_pages(owner: str) -> list[str]:
+    """List the members of a module or a class that the pages of the features describe."""
+    entries = (entry.rpartition(".") for page in _feature_pages() for entry in page.entries)
+    return [member for parent, _, member in entries if parent == owner]
 
 
 def _exports(module: ModuleType) -> list[str]:
@@ -75,40 +146,54 @@ def _exports(module: ModuleType) -> list[str]:
     return sorted(module.__all__, key=rank)
 
 
-def _page(module: ModuleType) -> str:
-    names = _exports(module)
-    contents = ", ".join(f"[`{name}`](#{module.__name__}.{name})" for name in names)
+def _render(page: _Page) -> str:
+    contents = ", ".join(f"[`{page.label(entry)}`](#{entry})" for entry in page.entries)
     parts = [
-        notice(f"the docstrings of {module.__name__} by scripts/docsite/api.py"),
-        f"# {module.__name__}\n",
-        _markdown(module),
-        f"**Contents:** {contents}\n",
+        notice(f"the docstrings of {page.module.__name__} by scripts/docsite/api.py"),
+        f"# {page.title}\n",
+        page.introduction,
+        f"**Contents:** {contents}\n" if contents else "",
     ]
-    for name in names:
-        parts += _export(module, name)
+    for entry in page.entries:
+        parts.append(f'<a id="{entry}"></a>\n\n## `{page.label(entry)}`\n')
+        name, _, method = page.label(entry).partition(".")
+        if method:
+            parts += _member(method, _members(getattr(page.module, name))[method])
+        else:
+            parts += _export(page, name)
     return "\n".join(filter(None, parts))
 
 
-def _export(module: ModuleType, name: str) -> Iterator[str]:
-    thing = getattr(module, name)
-    yield f'<a id="{module.__name__}.{name}"></a>\n\n## `{name}`\n'
+def _export(page: _Page, name: str) -> Iterator[str]:
+    thing = getattr(page.module, name)
     if not (is_ours(thing) and (inspect.isclass(thing) or inspect.isfunction(thing))):
-        yield from _variable(name, thing, _path(module))
+        yield from _variable(name, thing, page.path)
         return
     if inspect.isfunction(thing):
         yield _signature(name, thing)
     yield _markdown(thing)
     if inspect.isclass(thing) and issubclass(thing, BaseException):
         yield f"Subclass of {' and '.join(f'`{base.__name__}`' for base in thing.__bases__)}.\n"
-    yield _source(source_owner(inspect.unwrap(thing)), _path(module))
-    seen = set()
-    for attribute, member in public_members(thing):
-        if attribute not in seen:  # An override comes before the method of the base class.
-            seen.add(attribute)
+    yield _source(source_owner(inspect.unwrap(thing)), page.path)
+
+    elsewhere = _on_feature_pages(f"{page.module.__name__}.{name}")
+    for attribute, member in _members(thing).items():
+        if attribute not in elsewhere:
             yield f"### `{name}.{attribute}`\n"
-            if inspect.isfunction(member):
-                yield _signature(attribute, member)
-            yield _markdown(member)
+            yield from _member(attribute, member)
+
+
+def _members(thing: object) -> dict[str, Any]:
+    members: dict[str, Any] = {}
+    for name, member in public_members(thing):
+        members.setdefault(name, member)  # An override comes before the method of the base class.
+    return members
+
+
+def _member(name: str, member: object) -> Iterator[str]:
+    if inspect.isfunction(member):
+        yield _signature(name, member)
+    yield _markdown(member)
 
 
 def _variable(name: str, value: object, page: str) -> Iterator[str]:

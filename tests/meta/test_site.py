@@ -16,7 +16,8 @@ from playwright.sync_api import Page, expect, sync_playwright
 
 import fetch_pyodide
 from docs import build
-from lint_docstrings import PUBLIC_MODULES
+from lint_docstrings import PUBLIC_MODULES, public_members
+from quorate import AsyncClient, Client
 from quorate.cli.commands import all_commands
 from quorate.protocols import names
 from quorate.workbench.studies.lecture import claims
@@ -79,10 +80,11 @@ def undocumented(site: Path) -> Iterator[str]:
     for command in all_commands():
         if f"quorate-{command.replace(' ', '-')}" not in anchors(site / "reference/cli.html"):
             yield command
+    api = {anchor for page in site.glob("reference/api/*.html") for anchor in anchors(page)}
     for module in PUBLIC_MODULES:
-        page = site / "reference" / "api" / f"{module}.html"
-        exported = [f"{module}.{name}" for name in importlib.import_module(module).__all__]
-        yield from (name for name in exported if name not in anchors(page))
+        yield from {f"{module}.{name}" for name in importlib.import_module(module).__all__} - api
+    for client in (Client, AsyncClient):
+        yield from {f"quorate.{client.__name__}.{name}" for name, _ in public_members(client)} - api
 
 
 @pytest.fixture
