@@ -5,7 +5,7 @@ GATE := -m pytest -n auto --dist worksteal
 RENDER := PYTHONPATH=. $(BIN)/python scripts/render_pages.py
 # The tests start hundreds of processes, which are much faster with bytecode.
 unexport PYTHONDONTWRITEBYTECODE
-.PHONY: setup packages run test test-all test-rest clean lint check fmt pages docs nightly bench coverage lock
+.PHONY: setup packages run test test-all test-rest clean lint check fmt pages docs nightly bench coverage lock audit
 
 run:
 	@bash scripts/setup run
@@ -58,5 +58,7 @@ nightly bench: setup # PART=checker runs one part; `.venv/bin/nox --list` shows 
 	status=$$?; $(RENDER) && exit $$status # a run that fails may also have recorded results
 coverage: setup
 	$(BIN)/nox --sessions coverage -- $(GATE) $(ARGS)
+audit: packages # needs the internet; the other lock files are subsets of this one
+	$(BIN)/pip-audit --strict --disable-pip --require-hashes -r requirements.lock $(ARGS)
 lock: packages # ARGS=--upgrade takes the newest versions
 	$(BIN)/nox --sessions lock -- $(ARGS)

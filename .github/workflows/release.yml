@@ -38,6 +38,18 @@ jobs:
       contents: read
     uses: ./.github/workflows/ci.yml
 
+  audit:
+    name: Audit the locked dependencies
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: make audit
+
   site:
     name: Build the site
     needs: package
@@ -64,7 +76,7 @@ jobs:
   # The two jobs that may publish run none of the project's code, and none of its dependencies.
   publish-package:
     name: Publish the package
-    needs: [package, test, site]
+    needs: [package, test, audit, site]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     environment: pypi
