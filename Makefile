@@ -2,7 +2,8 @@
 BIN := .venv/bin
 CODE := src tests scripts examples benchmarks noxfile.py
 GATE := -m pytest -n auto --dist worksteal
-RENDER := PYTHONPATH=. $(BIN)/python scripts/render_pages.py
+WRAP := $(BIN)/rumdl fmt --quiet
+RENDER := PYTHONPATH=. $(BIN)/python scripts/render_pages.py && $(WRAP) README.md
 # The tests start hundreds of processes, which are much faster with bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 .PHONY: setup packages run test test-all test-rest clean lint check fmt pages docs nightly bench coverage lock audit
@@ -39,6 +40,7 @@ packages:
 lint: packages
 	$(BIN)/ruff format --check $(CODE)
 	$(BIN)/ruff check $(CODE)
+	$(WRAP) --check .
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 	$(BIN)/python scripts/lint_docstrings.py
@@ -48,6 +50,7 @@ fmt: packages
 	$(BIN)/python scripts/generate_blocking.py
 	$(BIN)/ruff check --fix $(CODE)
 	$(BIN)/ruff format $(CODE)
+	$(WRAP) .
 	$(RENDER)
 pages: packages # renders the generated pages of docs/, which are committed
 	$(RENDER)

@@ -126,10 +126,10 @@ def test_every_make_target_that_a_page_shows_exists() -> None:
     targets = set(re.findall(r"\.PHONY:(.*)", (ROOT / "Makefile").read_text())[0].split())
 
     def missing(page: Path) -> set[str]:
-        shown = re.findall(
-            r"`make ([a-z-]+)[` ]|^\$? ?make ([a-z-]+)", page.read_text(), re.MULTILINE
-        )
-        return {inline or in_block for inline, in_block in shown} - targets
+        text = page.read_text()
+        blocks = "".join(code for _, _, code in BLOCK.findall(text))
+        inline = re.findall(r"`make ([a-z-]+)[` ]", text)
+        return {*inline, *re.findall(r"^\$? ?make ([a-z-]+)", blocks, re.MULTILINE)} - targets
 
     assert offenders(missing) == []
 

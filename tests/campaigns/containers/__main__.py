@@ -76,7 +76,7 @@ class Deployment:
 
     def build_image(self) -> None:
         """Build the image from the source as it is now."""
-        self.run(f"cd ..; {from_guide('deploy', '`(docker build .*)`')}")
+        self.run(f"cd ..; {from_guide('deploy', '`(docker build [^`]*)`')}")
 
     def start(self) -> None:
         """Create the cluster, and start the programs."""
@@ -181,7 +181,7 @@ def upgrade(deployment: Deployment) -> None:
 def rotate_credentials(deployment: Deployment) -> None:
     """Replace the CA and the secret."""
     before = deployment.read("ca.pem")
-    deployment.run(from_guide("tls", "`(docker compose run .*)`"))
+    deployment.run(from_guide("tls", "`(docker compose run [^`]*)`"))
     assert before not in deployment.read("ca.pem")
 
 
@@ -238,9 +238,9 @@ def restore_backup(deployment: Deployment) -> None:
     guide = "backup-and-restore"
     user = from_guide(guide, r"(?s)```sh backup-user.sh\n(.*?)```")
     deployment.run(user.replace("quorate ", "docker compose run --rm cli "))
-    deployment.run(from_guide(guide, r"`(docker compose run .* < backup-connection)`"))
+    deployment.run(from_guide(guide, r"`(docker compose run [^`]* < backup-connection)`"))
     earliest = deployment.history()[-1].number
-    deployment.run(from_guide(guide, r"`(docker compose --profile backup .*)`"))
+    deployment.run(from_guide(guide, r"`(docker compose --profile backup [^`]*)`"))
     rename = "cd /var/backups/quorate && mv *.backup monday.backup"
     rename = f"docker compose run --rm --entrypoint sh cli -c '{rename}'"
     wait_until(lambda: deployment.machine.attempt(rename).returncode == 0)
