@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import enum
 import re
-from collections.abc import Iterator
 from typing import Annotated, Any
 
 import msgspec
@@ -561,13 +560,14 @@ Result = WriteResult | Code
 log entry had reached the work limit, and the command may be retried. Any other code is final."""
 
 
-def parts_of(command: Command | Range) -> Iterator[Command | Range | Comparison]:
-    """Yield a command, and the comparisons and operations within it, in both branches."""
-    yield command
+def parts_of(command: Command | Range) -> list[Command | Range | Comparison]:
+    """Return a command, and the comparisons and operations within it, in both branches."""
+    parts: list[Command | Range | Comparison] = [command]
     if isinstance(command, Txn):
-        yield from command.compares
+        parts += command.compares
         for operation in (*command.success, *command.failure):
-            yield from parts_of(operation)
+            parts += parts_of(operation)
+    return parts
 
 
 def may_grow_store(command: Command) -> bool:

@@ -67,10 +67,12 @@ class LossNotice:
 
 def _names_own_key(request: messages.Command | messages.Read) -> bool:
     parts = messages.parts_of(request) if isinstance(request, messages.Txn) else [request]
-    keys = (getattr(part, "key", getattr(part, "start", None)) for part in parts)
+    keys = [getattr(part, "key", getattr(part, "start", None)) for part in parts]
     # A lost decision of `propose` cannot be recovered: the next proposal would silently replace it.
-    return any(
-        key.startswith(messages.PROPOSALS_PREFIX) or not key.startswith(messages.RESERVED_PREFIX)
-        for key in keys
-        if key is not None
-    )
+    for key in keys:
+        if key is not None and (
+            key.startswith(messages.PROPOSALS_PREFIX)
+            or not key.startswith(messages.RESERVED_PREFIX)
+        ):
+            return True
+    return False
