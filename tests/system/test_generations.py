@@ -184,9 +184,12 @@ def test_the_restore_file_does_no_harm_when_it_is_copied_again(is_emptied: bool)
         cluster.restore("n1")
         await asyncio.sleep(3)
         assert (await status("n1:7001", 5.0)).keys == (0 if is_emptied else 1)
-        async with AsyncClient(ENDPOINTS[:1], timeout=2) as client:
-            with pytest.raises(Unavailable):
-                await client.put("colour", "red")
+        # n1 must not serve the client, which therefore goes to the members that n1 names.
+        revision = (await status("n1:7001", 5.0)).revision
+        async with AsyncClient(ENDPOINTS[:1], timeout=20) as client:
+            assert (await client.get("colour")).value == b"green"
+            await client.put("colour", "red")
+        assert (await status("n1:7001", 5.0)).revision == revision
         world.heal()
         await eventually(all_vote)
         assert (await status("n1:7001", 5.0)).keys == 1

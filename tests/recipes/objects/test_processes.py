@@ -7,6 +7,7 @@ import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -15,6 +16,7 @@ from quorate.cli import run
 from quorate.client.async_client import core_of
 from quorate.client.blocking.client import async_client_of
 from quorate.recipes.state_machines import snapshotter
+from quorate.recipes.state_machines.snapshotter import Snapshotter
 from support.paths import TESTS
 from support.recipes.bank import Bank, Counter
 from support.servers.etcd import Etcd
@@ -142,9 +144,14 @@ def test_a_lock_is_renewed_while_a_snapshot_is_encoded(
 
 
 def test_an_object_moves_from_etcd_to_a_cluster_to_postgresql_to_a_folder(
-    endpoints: str, postgres_server: Postgres, folder: Path, tmp_path: Path
+    monkeypatch: pytest.MonkeyPatch,
+    endpoints: str,
+    postgres_server: Postgres,
+    folder: Path,
+    tmp_path: Path,
 ) -> None:
     accounts = ["first"]
+    monkeypatch.setattr(Snapshotter, "trim", mock.AsyncMock())  # the log itself must move
 
     def check_and_extend_log(where: str) -> None:
         with Client(where, timeout=HANG_S) as client:
