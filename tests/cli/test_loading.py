@@ -29,7 +29,6 @@ HEAVY = {
     "rich",
     "quorate.kernel",
     "quorate.protocols",
-    "quorate.server",
     "quorate.workbench",
 }
 
@@ -50,7 +49,10 @@ HEAVY = {
     ],
 )
 def test_a_client_command_loads_neither_kernel_nor_workbench(command: str) -> None:
-    assert not HEAVY & loaded_by(*command.split())[2]
+    loaded = loaded_by(*command.split())[2]
+    assert not HEAVY & loaded
+    of_server = {name for name in loaded if name.startswith("quorate.server.")}
+    assert of_server <= {"quorate.server.conditions"}  # the doctor shares those with the metrics
 
 
 def test_a_server_loads_no_extra() -> None:
