@@ -107,7 +107,7 @@ def lines_of(trace: Trace) -> tuple[str, ...]:
 
 
 def narration(diagram: SpaceTime) -> tuple[str, ...]:
-    """Return the steps of a diagram for a reader, one line each."""
+    """Describe each step of a diagram in one line, including any fields that a crash reset."""
     return tuple(" | ".join((step.line, *step.lost)) for step in diagram.steps)
 
 

@@ -103,7 +103,11 @@ _unsorted_members = frozenset.__iter__
 
 
 def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:
-    """Return a value with `change` applied to each of its parts."""
+    """Return a copy of `value` with `change` applied to each of its direct parts.
+
+    The parts are the items of a tuple or frozenset, the keys and values of a Map, or the fields of
+    a record. A value without parts is returned unchanged.
+    """
     if type(value) in ATOMS:
         return value
     if isinstance(value, tuple):

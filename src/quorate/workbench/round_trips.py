@@ -9,9 +9,10 @@ from quorate.workbench.lint.introspection import has_user_roles
 
 
 def round_trips(world: World) -> dict[NodeId, RoundTrip]:
-    """Return a codec check for each correct node of a user's world.
+    """Return, for each correct node, a check that its values survive encoding and decoding.
 
-    The worlds of the catalogue get none, because the test suite already checks their values.
+    The result is empty unless the world contains a user's own actors, because the test suite
+    already checks the values of the catalogue's protocols.
     """
     if not has_user_roles(world):
         return {}

@@ -861,7 +861,10 @@ def initial_states(spec: Spec) -> list[Spec]:
 
 
 def named_steps(spec: type[Spec], state: Spec) -> Iterator[tuple[Label, Any]]:
-    """Yield the steps that `next` gives. Raises UsageError if they have the wrong form."""
+    """Call `spec.next` on `state`, and yield the label and the next state of each step.
+
+    Raises UsageError if `next` yields anything other than pairs of a name and a state.
+    """
     for result in _results(spec.next(state)):
         if not isinstance(result, tuple) or len(result) != 2 or not isinstance(result[0], str):
             raise UsageError(f"next must yield pairs of a name and a state, got {result!r}")

@@ -73,7 +73,10 @@ def explain(
 
 
 def _changed_logs(world: World, roles: list[Actor], notation: Notation) -> tuple[Slots, ...]:
-    """Return the logs that these roles have written to, with those of the same name together."""
+    """Return up to LOGS_MAX logs of `roles` that differ from their initial values.
+
+    The logs are grouped by field name, so that the same log of different roles can be compared.
+    """
     initial = {role.me: role for node in world.processes for role in roles_of(node)}
     logs = [
         row

@@ -53,7 +53,7 @@ _Candidate = _Emitted | _Field | _Presence
 
 
 class Findings(NamedTuple):
-    """The `facts` and `context` of an explanation, and the roles that they are about."""
+    """The `facts` that violate a property, related facts as `context`, and the roles involved."""
 
     facts: tuple[Fact, ...] = ()
     context: tuple[Fact, ...] = ()
@@ -113,7 +113,7 @@ def find_facts(
 
 
 class _Experiment:
-    """Evaluates a property on parts of a run."""
+    """Finds the cause of a violation, by evaluating the property with parts of the run removed."""
 
     def __init__(
         self,
@@ -141,7 +141,7 @@ class _Experiment:
         ]
 
     def candidates(self) -> list[_Candidate]:
-        """Return all candidates, in the order in which to take them away.
+        """List the outputs, fields and roles that may cause the violation, in order of removal.
 
         Later outputs come first. Suppose that p1 proposes v1 and decides it, and then p2 decides
         x, which violates validity. If the proposal were deleted first, p1's decision would
@@ -181,7 +181,11 @@ class _Experiment:
         return any(cls is value for module in modules if module for value in vars(module).values())
 
     def minimize(self) -> list[_Candidate]:
-        """Return the candidates that the violation needs."""
+        """Remove the outputs, fields and roles that the violation does not need; return the rest.
+
+        The result may not be minimal, because the search stops after SEARCH_CPU_S seconds of CPU
+        time.
+        """
         deadline = time.process_time() + SEARCH_CPU_S
         needed = self.candidates()
         everything = set(needed)
@@ -205,7 +209,7 @@ class _Experiment:
                 return needed
 
     def is_violated(self, kept: Collection[_Candidate]) -> bool | None:
-        """Evaluate the property with only these candidates.
+        """Return whether the outputs, fields and roles in `kept` alone violate the property.
 
         Returns None if the predicate or an observer raises an exception, as it may for a run that
         cannot happen, such as one with a response but no request.
@@ -240,7 +244,10 @@ def _output_fact(emitted: _Emitted, notation: Notation) -> Fact:
 
 
 def _role_fact(role: NodeId, emitted: list[_Emitted], notation: Notation) -> Fact:
-    """Describe a role that violates a property by being there, such as one that never decides."""
+    """Describe a role whose presence violates a property, such as a role that never decides.
+
+    The description gives the role's last output, or says that it has none.
+    """
     own = [emission for emission in emitted if emission.role == role]
     if not own:
         return Fact(f"{role} has not stopped for good, and has output nothing")

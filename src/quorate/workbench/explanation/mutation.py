@@ -96,10 +96,11 @@ def _unqualified(broken: type, lines: list[str]) -> list[str]:
 
 
 def _replaced_lines(broken: type, name: str, inherited: list[str], new: list[str]) -> list[str]:
-    """Return what a member of a mutant is to be compared with.
+    """Return the source lines for the "before" side of the diff of a mutant's member `name`.
 
-    A method that calls the one that it overrides has removed none of its lines. It is compared with
-    a method that only passes its arguments on, so that the difference is what it does besides.
+    These are normally the `inherited` lines. If the mutant's method calls the inherited method,
+    they are instead a stub that only makes this call, so that the diff shows just what the mutant
+    adds.
     """
     bases = "|".join(base.__name__ for base in broken.__mro__[1:])
     call = re.search(rf"\b({bases}|super\(.*?\))\.{name}\(", "\n".join(new))
@@ -185,7 +186,10 @@ def _departure(broken: type, initial: Actor, step: Step, notation: Notation) -> 
 
 
 def _actions(effects: list[Effect], notation: Notation) -> str:
-    """Describe the first effects in words. Timers count only if there are no others."""
+    """Describe a step's effects in one phrase that lists at most ACTIONS_MAX of them.
+
+    Timers are mentioned only if the step does not send, output or ignore anything.
+    """
     receivers: dict[Message, list[str]] = {}
     actions = []
     for effect in map(unwrapped, effects):
@@ -202,7 +206,7 @@ def _actions(effects: list[Effect], notation: Notation) -> str:
 
 
 def _visible(effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
-    """Leave out writes to disk, which make a difference only at a crash."""
+    """Return `effects` without the disk writes, which matter only if the node crashes."""
     return tuple(effect for effect in effects if not isinstance(unwrapped(effect), Persist))
 
 
@@ -216,7 +220,10 @@ def _differing_fields(expected: Actor, actual: Actor, notation: Notation) -> str
 
 
 def _original(broken: type, value: Any) -> Any:
-    """Undo `mutants.swapped`. Returns `value` itself if it contains no instance of `broken`."""
+    """Return `value` with each instance of the mutant class `broken` converted to its base class.
+
+    This undoes `mutants.swapped`. The result is `value` itself if it contains no such instance.
+    """
     if type(value) is tuple:
         items = tuple(_original(broken, item) for item in value)
         return value if all(a is b for a, b in zip(items, value, strict=True)) else items

@@ -40,10 +40,10 @@ _SHARED_BY_PROPERTIES = (
 
 @contextmanager
 def watch_shared_state(world: World) -> Iterator[None]:
-    """Note what changes outside of fields while a world runs.
+    """Record the shared values, such as global variables, that change within a `with` block.
 
-    Raises UsageError if a class attribute without a type changes: it looks like a field, but is
-    not.
+    Raises UsageError if a class attribute without a type annotation changes, because such an
+    attribute looks like a field of an actor but is shared by all nodes.
     """
     before = {place: _snapshot(value) for place, value, _ in _outside_state(world)}
     try:
@@ -78,7 +78,7 @@ def _is_typed(kind: Any, name: str) -> bool:
 
 
 def shared_state_warnings(world: World) -> Iterator[str]:
-    """Return warnings about changed state outside of fields that a world uses."""
+    """Return warnings about shared values, such as global variables, that a run has changed."""
     return (warning for place, _, warning in _outside_state(world) if place in _changed)
 
 

@@ -144,9 +144,10 @@ def _reads_clock(function: FunctionType) -> bool:
 
 
 def _duplicate_predicates(world: World) -> Iterator[str]:
-    """Find properties with equal predicates, such as functions made in a loop.
+    """Yield a warning if two properties of the same kind have the same predicate.
 
-    Each of those sees the last value of the loop's variable.
+    This usually means that the predicates were defined in a loop, so that all of them see the last
+    value of the loop variable.
     """
     for one, other in combinations(world.properties, 2):
         if one.kind is other.kind and _fingerprint(one) == _fingerprint(other) is not None:
@@ -326,7 +327,10 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
 
 
 def _forbids(prop: Property, world: World) -> bool:
-    """Return whether a property requires that what it reads does not exist."""
+    """Return whether a property forbids the outputs that it reads.
+
+    This is assumed if a single such output, from any one role, makes the predicate false.
+    """
     return all(_result(prop, _Probe(world, (me, None))) is False for me in world.hosts())
 
 

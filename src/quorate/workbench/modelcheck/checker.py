@@ -237,9 +237,12 @@ def _reduced_search(
     limits: Limits,
     progress: Progress | None,
 ) -> tuple[Search, SearchStats]:
-    """Repeat a growing search until everything that it left out is known not to matter.
+    """Search with state-space reduction, and repeat the search until the reduction is safe.
 
-    Any violation found is real, but only then is the result complete, and its path shortest.
+    The reduction drops messages that it guesses will always be ignored. The search is repeated,
+    with a higher limit on states each time, until it finishes and confirms those guesses, or until
+    it reaches `limits` or appears to be infinite. A violation is always real, but the result is
+    complete only if the guesses were confirmed.
     """
     reduction = Reduction(model, Evaluator(model).reads_actors or model.world.within is not None)
     states_max = FIRST_REDUCED_STATES
@@ -321,7 +324,7 @@ def _liveness_verdicts(
 
 
 def _bounds(world: World) -> tuple[str, ...]:
-    """Return the bounds of the world and its clocks."""
+    """Return descriptions of the bounds that a world declares, including any limit on time."""
     if world.clocks is None:
         return world.bounds
     return (*world.bounds, f"time ends after {world.clocks.ticks * world.clocks.tick_ms:,} ms")
@@ -334,7 +337,10 @@ def _verdicts(
     header: Header,
     progress: Progress | None,
 ) -> tuple[Verdict, ...]:
-    """Return all verdicts in the order of their properties, after those on failed handlers."""
+    """Return all verdicts of a search, in the order in which the world lists its properties.
+
+    Verdicts on handlers that raised an exception come first.
+    """
     order = {
         prop.name: number
         for number, prop in enumerate(search.process_states.model.world.properties)

@@ -76,7 +76,11 @@ def _failure_location(before: LocalState, event: Any) -> str:
 
 
 def _with_byzantine_sends(model: Model, path: Path) -> Iterator[tuple[int, TraceEvent]]:
-    """Yield the events one by one; Byzantine processes send a message just before it arrives."""
+    """Yield each event of `path` with its process, and insert the sends of Byzantine nodes.
+
+    The search records only the arrival of a Byzantine message. The step that sends the message is
+    inserted just before that arrival.
+    """
     for process, trace_events in path:
         for trace_event in trace_events:
             arrival = arrival_of(handled(trace_event), model.initials[process].me)

@@ -43,10 +43,10 @@ def state_verdict(
 
 
 class _TrackingState:
-    """A GlobalState for a predicate on outputs, which notes the types of output that it asks for.
+    """A substitute for GlobalState that records which types of output a predicate reads.
 
-    Other types do not matter to that predicate. There are no actors, because its results are
-    remembered by outputs alone.
+    Outputs of other types cannot affect the predicate. The actors are hidden, because the
+    predicate's results are cached by outputs alone.
     """
 
     def __init__(self, outputs: Emitted, reader: str) -> None:
@@ -213,7 +213,11 @@ class Evaluator:
                     group.on_states.remove(prop)
 
     def _decides(self, prop: Property, holds: bool, state: Any) -> bool:
-        """Record a predicate's result. Returns whether that settles the property."""
+        """Record `state` if it violates `prop` or, for a Sometimes property, satisfies it.
+
+        `holds` is the predicate's result in that state. Returns True if the state was recorded, in
+        which case the property need not be evaluated again.
+        """
         if holds != (prop.kind is Kind.SOMETIMES):
             return False
         (self.witnesses if holds else self.violations)[prop.name] = state
@@ -240,7 +244,10 @@ def _require_any_order(model: Model, prop: Property, state: GlobalState, holds: 
 
 
 def global_state_of(model: Model, locals: Locals, observers: int) -> GlobalState:
-    """Return the global state for a property that reads actors."""
+    """Build the GlobalState that properties see, from the numbers of the states of its parts.
+
+    The result contains the roles of all running nodes, the observers, and all outputs so far.
+    """
     here = [model.locals[process][local] for process, local in enumerate(locals)]
     actors = LiveActors(
         (role.me, role) for local in here if local.up for role in roles_of(local.actor)

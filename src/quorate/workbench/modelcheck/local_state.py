@@ -93,7 +93,10 @@ class Move(NamedTuple):
 
 
 class RawMove(NamedTuple):
-    """A move before its parts are replaced by numbers."""
+    """A move of a process that holds the actual state, messages and outputs.
+
+    The model converts it to a `Move`, which refers to these values by number.
+    """
 
     trace_events: tuple[TraceEvent, ...]
     local: LocalState

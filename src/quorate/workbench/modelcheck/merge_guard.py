@@ -36,10 +36,12 @@ ADVICE = "iterate over sorted(…), pick with min(…), or let ctx.choose try ea
 
 
 class _ProbeSet(SortedSet):
-    """A set that iterates in the `order`-th order, and records the size of what was iterated over.
+    """A set with an adjustable iteration order, for detecting code that depends on that order.
 
-    Order 0 is ascending, order 1 descending, and the others are rotations. So in as many orders as
-    a set has members, each member comes first once, and each pair comes both ways.
+    With `order` 0 the set iterates in ascending order, with 1 in descending order, and with higher
+    values in a rotated order. For a set of n members, the first n orders put each member first
+    once, and each pair in both orders. `largest` records the size of the largest set that was
+    iterated over.
     """
 
     __slots__ = ()
@@ -61,7 +63,11 @@ def _probe_class(order: int) -> type[_ProbeSet]:
 
 
 class MergeGuard:
-    """Raises UsageError for code that tells equal values apart, by their order or contents."""
+    """Detects code that behaves differently for equal values, and raises UsageError for it.
+
+    The checker merges equal states, so a handler must not depend on the iteration order of a set,
+    or on the difference between values such as 1 and True.
+    """
 
     def __init__(self) -> None:
         self._first: dict[Any, Any] = {}
@@ -100,7 +106,11 @@ class MergeGuard:
             )
 
     def check_contents(self, value: Any) -> None:
-        """Verify that a state, message or output does not differ from an earlier, equal one."""
+        """Verify that `value` is indistinguishable from any equal value that was seen earlier.
+
+        `value` is a state, a message or an output. For example, 1 and True are equal, but a handler
+        can distinguish them.
+        """
         # The search numbers values by `==`, and from then on uses only the first value that got a
         # number. If Vote(1, "forged") equals Vote(1, "valid"), because votes are compared by their
         # ballot, then no handler and no property would ever see the forged vote.
@@ -119,7 +129,11 @@ class MergeGuard:
             )
 
     def _in_each_order(self, function: Callable[..., Any], *values: Any) -> Iterator[Any]:
-        """Yield the results of a function for other orders of the sets in its arguments, if any."""
+        """Call `function` with the sets in `values` in various orders, and yield each result.
+
+        If a call raises an exception, the exception is yielded. Nothing is yielded if `values`
+        contains no set.
+        """
         order = 0
         _ProbeSet.largest = 0
         while order < max(_ProbeSet.largest, 1):
@@ -142,7 +156,11 @@ class MergeGuard:
 
 
 def _observable(sends_in_order: bool, step: Step) -> tuple[Actor, dict[Any, list[Effect]]]:
-    """Group a step's effects, so that their order remains only where it has consequences."""
+    """Return a step's new actor and its effects, in a form that ignores irrelevant ordering.
+
+    Effects whose order matters, such as the sends to one receiver, share a list. If
+    `sends_in_order` is true, all sends and outputs share one list.
+    """
     groups: dict[Any, list[Effect]] = {}
     for effect in step[1]:
         inner = unwrapped(effect)

@@ -117,11 +117,17 @@ class NumpySearch(Search):
     def _with_unexplored(
         self, targets: Numbers, source: Numbers, taken: Numbers
     ) -> tuple[Numbers, ...]:
-        """Add the transitions that lead to UNEXPLORED. Only specifications have any."""
+        """Return the arrays of transitions unchanged. This is a hook for subclasses.
+
+        The search of a specification overrides it to add the transitions that lead to UNEXPLORED.
+        """
         return targets, source, taken
 
     def _canonical(self, rows: Words) -> Words:
-        """Return the representative of each row's orbit. Raises ColumnOverflow."""
+        """Replace each row by the row that represents all states symmetric to it.
+
+        Raises ColumnOverflow if a new value does not fit its column.
+        """
         if self._canonicalizer is None or not rows.shape[1]:
             return rows
         fields = self._successors.fields
@@ -142,7 +148,10 @@ class NumpySearch(Search):
         return int(self._parents[number])
 
     def _add(self, rows: Words, source: Numbers | None) -> Numbers:
-        """Add states, given with their parents unless they are initial. Returns their numbers."""
+        """Store the states in `rows`, check the new ones, and return the number of each state.
+
+        `source` holds the parent of each state, or is None for initial states.
+        """
         size = len(self)
         found, places = self._states.add(rows)
         new = np.arange(size, len(self))
@@ -156,7 +165,7 @@ class NumpySearch(Search):
 
 
 class _DistinctStates:
-    """Passes states to the evaluator, but skips those that look like an earlier one to it."""
+    """Passes states to the evaluator, but only one of all that look the same to properties."""
 
     def __init__(
         self,

@@ -65,7 +65,7 @@ class Successors:
         self._after_by = [np.full((1, 1), _UNKNOWN, np.int32) for _ in process_states.columns]
 
     def lay_out(self) -> RowLayout:
-        """Lay out the columns again for their current number of values."""
+        """Compute and return a new row layout, with enough bits for the values of each column."""
         self.fields = RowLayout(self.process_states.sizes())
         shifts = np.array(self.fields.shift, np.uint64)
         self._step = self._change.view(np.uint64) << shifts.take(self._process)
@@ -128,7 +128,9 @@ class Successors:
         return new, source, taken
 
     def resting(self, rows: Words) -> tuple[Words, Numbers]:
-        """Return the states at rest that these rows are, or reach by invisible transitions.
+        """Return the states at rest among `rows`, or reachable from them by invisible steps.
+
+        A step is invisible if no property or other process can observe it.
 
         The second result holds the index of each state's source row. Call `of` first.
         """
@@ -154,7 +156,10 @@ class Successors:
     def _split_states_at_rest(
         self, process: int, rows: Words, columns: list[Numbers], places: Numbers
     ) -> tuple[list[Numbers], Numbers]:
-        """Give each process state at rest its own row, if a process has several."""
+        """Repeat each row once for each state in which `process` can come to rest from there.
+
+        Returns the expanded `columns`, and the expanded `places`, which are indices into `rows`.
+        """
         several = columns[process] == _SEVERAL
         if not several.any():
             return columns, places
@@ -171,7 +176,7 @@ class Successors:
         return columns, np.repeat(places, repeats)
 
     def _changes(self, acts: Actions, columns: list[Numbers]) -> npt.NDArray[np.bool_]:
-        """Return for each row whether the actions are possible there, and change the row."""
+        """Return a mask of the rows in which `acts` are all possible and would change a value."""
         changes = np.zeros(columns[0].size, bool)
         may = np.ones(columns[0].size, bool)
         for column, action in acts:
@@ -183,7 +188,9 @@ class Successors:
     def _act(
         self, rows: Words, new: Words, source: Numbers, acts: Numbers
     ) -> npt.NDArray[np.bool_] | None:
-        """Apply the actions of each transition to its successor in `new`.
+        """Update the successor rows in `new` with each transition's effects on other columns.
+
+        An example of such an effect is adding a message to the inbox of another process.
 
         Returns a mask of the transitions that are possible, or None if all of them are.
         """

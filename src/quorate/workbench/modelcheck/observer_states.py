@@ -34,7 +34,11 @@ class Observers:
         return known
 
     def after(self, state: int, emitted: int) -> int:
-        """Return the state of the observers after they have seen some outputs, all by number."""
+        """Return the number of the observers' state after they have seen a sequence of outputs.
+
+        `state` is the number of their current joint state, and `emitted` is the number of the
+        sequence.
+        """
         if not emitted:
             return state
         after = self._after.get((state, emitted))

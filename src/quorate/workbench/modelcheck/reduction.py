@@ -38,7 +38,10 @@ INVISIBLE_MAX = 1_000
 
 
 class Reduction:
-    """Decides which transitions are invisible, and guesses which messages are dead.
+    """Decides which transitions a reduced search may postpone, and which messages it may drop.
+
+    A transition may be postponed if it is *invisible* to properties and other processes. A message
+    may be dropped if it is *dead*, which means that its receiver will always ignore it.
 
     `reads_actors` says whether anything that is evaluated in every state reads local states, and
     not just outputs.
@@ -70,9 +73,9 @@ class Reduction:
         self._seen[process].setdefault(local, set()).add(after)
 
     def dead(self, process: int, local: int, envelopes: int) -> int:
-        """Return which envelopes of a bit set are dead in a local state, as a bit set.
+        """Return the envelopes that `process` is assumed to ignore from the state `local` on.
 
-        The result does not change during one search.
+        Both `envelopes` and the result are bit sets. The result does not change during one search.
         """
         asked, dead = self._bits[process].get(local, (0, 0))
         new = envelopes & ~asked
@@ -83,7 +86,7 @@ class Reduction:
         return dead & envelopes
 
     def is_settled(self) -> bool:
-        """Return whether all dropped messages are still dead, given what the search has found.
+        """Return whether the search has confirmed that every dropped message would be ignored.
 
         Call this after each search. If the result is False, the search must be repeated, and will
         then use the new knowledge.
@@ -136,7 +139,8 @@ class Reduction:
 class ReducedProcessStates(ProcessStates):
     """Process states for a reduced search.
 
-    Inboxes hold no dead messages, and each transition includes the invisible ones that it needs.
+    Inboxes omit the messages that their receiver will always ignore. A transition that no property
+    or other process can observe is merged into a later transition that depends on it.
     """
 
     def __init__(self, model: Model, reduction: Reduction) -> None:
@@ -148,7 +152,10 @@ class ReducedProcessStates(ProcessStates):
         return InvisibleClosure(self, process, before).path(after)
 
     def ends(self, process: int, process_state: int) -> list[int]:
-        """Return the process states at rest that invisible transitions lead to."""
+        """Return the states in which `process` can come to rest by invisible transitions alone.
+
+        A transition is invisible if no property or other process can observe it.
+        """
         process_states = InvisibleClosure(self, process, process_state).process_states
         return [
             end

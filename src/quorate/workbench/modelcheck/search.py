@@ -150,7 +150,7 @@ class Search(ABC):
 
     @abstractmethod
     def _expand(self, start: int, end: int) -> None:
-        """Check states at rest, and add all successors of the states with these numbers."""
+        """Add the successors of the states in `range(start, end)`, and check any states at rest."""
 
     @abstractmethod
     def parent(self, number: int) -> int:

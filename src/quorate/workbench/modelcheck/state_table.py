@@ -202,7 +202,10 @@ class RowSet:
                 slots = (slots[rest] + 1) & (self._table.size - 1)
 
     def _claim(self, slots: Numbers) -> Numbers:
-        """Let rows compete for their slots, and return the indices of the winners."""
+        """Give each requested hash slot to one row, and return the indices of the chosen rows.
+
+        `slots[i]` is the slot that row i requests. Several rows may request the same slot.
+        """
         # All rows write at once, and numpy keeps the last write to each slot; reading the slots
         # back shows which rows won.
         mine = np.arange(slots.size, dtype=np.int32)

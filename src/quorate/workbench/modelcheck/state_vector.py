@@ -307,7 +307,11 @@ class ProcessStates:
     def _arrive(
         self, process: int, process_state: ProcessState, arrival: Arrival
     ) -> ProcessState | None:
-        """Apply an arrival to a process state, or return None if it cannot happen there."""
+        """Return a process's state after messages reach its inbox, or after its clock ticks.
+
+        Returns None if time has ended, or if the sender is ending a lock-step round for which this
+        process is not ready.
+        """
         (local, inbox) = process_state
         (sent, rounds) = arrival
         if arrival == TIME_PASSES:

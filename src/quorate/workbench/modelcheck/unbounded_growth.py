@@ -72,7 +72,11 @@ def _size_of_inbox(
 def rising_along(
     values: Sequence[Any], measures: Callable[[Any], Iterator[Measure]]
 ) -> Iterator[str]:
-    """Yield the names of measures that keep rising along a list of values, in the order found."""
+    """Yield the names of the fields whose size keeps growing along the list `values`.
+
+    `measures` yields the named sizes of one value. The list is split into PARTS consecutive parts,
+    and samples of these parts are compared.
+    """
     if len(values) < PARTS * 2:
         return
     size = len(values) // PARTS
@@ -83,7 +87,10 @@ def rising_along(
 def rising_across(
     parts: Iterable[Iterable[Any]], measures: Callable[[Any], Iterator[Measure]]
 ) -> Iterator[str]:
-    """Yield the names of measures whose maximum is greater in each part than in the one before."""
+    """Yield the names of the fields whose maximum size grows from each part to the next.
+
+    Each part is a collection of values, and `measures` yields the named sizes of one value.
+    """
     tops = []
     for some in parts:
         top: dict[tuple[str, int], int] = {}

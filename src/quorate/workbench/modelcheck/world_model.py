@@ -238,7 +238,7 @@ class Model:
         return known
 
     def delivery_crash_moves(self, envelope: int, local: int) -> tuple[Move, ...]:
-        """Return the moves for crashes that take an envelope off its link."""
+        """Return the moves in which the receiver of `envelope` takes the message and crashes."""
         key = (envelope, local)
         known = self._delivery_crash_moves.get(key)
         if known is None:
@@ -373,7 +373,11 @@ class Model:
     def _crashes_within_step(
         self, process: int, before: LocalState, event: Event, budget: int
     ) -> Iterator[RawMove]:
-        """Yield the crashes within a step whose results no crash between steps can have."""
+        """Yield the moves in which a node crashes while it is handling `event`.
+
+        Crashes that have the same result as a crash between two steps are left out. `budget` is the
+        number of crashes that are still allowed.
+        """
         event = before.dated(event)
         after, effects, _ = self.apply(process, before, event)
         # If the network may lose messages, a send that a crash prevents is like one that is never

@@ -211,12 +211,12 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def has_walks(task: Task, world: World) -> bool:
-    """Return whether the seeds of a task take walks in its world."""
+    """Return whether `task` follows each timed run with walks: short runs that ignore time."""
     return task.walks and task.swarm and not task.fault_settings and is_walkable(world)
 
 
 def _schedulers(task: Task, number: int) -> Schedulers:
-    """Return the schedulers for one walk of a seed."""
+    """Return the schedulers that may be used for the random walk `number` of each seed."""
     # The catalogue gets waves only on request, because its published seeds must stay repeatable.
     return WAVES if task.waves or (task.is_own and number % 2) else SCHEDULERS
 
@@ -224,7 +224,10 @@ def _schedulers(task: Task, number: int) -> Schedulers:
 def followed_by_walks(
     task: Task, world: World, timed: SimulationResult, header: Header | None = None
 ) -> SimulationResult:
-    """Take the walks of a timed run's seed. Returns the first that fails, or else the timed run."""
+    """Run the random walks for the seed of the run `timed`, and return the first that fails.
+
+    If no walk violates a property, the result is the timed run.
+    """
     if timed.verdict != "holds" or not has_walks(task, world):
         return timed
     count = min(max(timed.steps // STEPS_PER_WALK, WALKS_MIN), WALKS_MAX)

@@ -157,7 +157,12 @@ class CausalRun:
         return Crash(during, crash.sent, forgets, undone, unheard)
 
     def _adapted_arrival(self, entry: CausalEntry, event: Event) -> Event | None:
-        """Return the arrival of what the entry's cause sent, or else of a similar message."""
+        """Return the arrival `event`, updated to carry the message that its sender now sends.
+
+        Editing the trace may have removed that send. The original message is then used if another
+        step has sent it, or else the latest message of the same type on the same link. Returns None
+        if there is no such message.
+        """
         asked = arrival_of(event, entry.node)
         if asked is None or entry.cause is None:
             return event
@@ -168,7 +173,11 @@ class CausalRun:
 
 
 def refs_of(number: int, me: NodeId, left: Sequence[Effect]) -> dict[Ref, Envelope]:
-    """Return the messages that an entry sent, by their origin."""
+    """Return the messages among the effects `left`, each under a key that identifies its send.
+
+    A key holds the entry's `number`, the sender, the receiver, the message type, and a counter that
+    distinguishes otherwise equal keys.
+    """
     found: dict[Ref, Envelope] = {}
     count: Counter[tuple[NodeId, NodeId, str]] = Counter()
     for role, effect in by_role(me, left):
@@ -180,7 +189,10 @@ def refs_of(number: int, me: NodeId, left: Sequence[Effect]) -> dict[Ref, Envelo
 
 
 def causal_trace_of(world: World, trace: Trace) -> CausalTrace:
-    """Return the causal form of a trace. Raises Impossible if the trace could not have happened."""
+    """Convert a trace to an editable form, in which each arrival names the send that caused it.
+
+    Raises Impossible if the trace could not have happened.
+    """
     execution = Execution(world)
     silent = unheard_steps(trace.records)
     stops = final_crashes(trace.records)
@@ -204,9 +216,10 @@ def causal_trace_of(world: World, trace: Trace) -> CausalTrace:
 
 
 def _origin(record: Record, waiting: list[Ref], latest: Ref | None) -> Ref:
-    """Return which of several equal messages arrives: the one that the record names.
+    """Decide which of several equal messages `record` receives, and remove it from `waiting`.
 
-    Otherwise, it is the first that has not arrived yet, or the latest if all have.
+    The message from the step that the record names as its cause is preferred, then the oldest
+    waiting message, and then `latest`. Raises Impossible if the message was never sent.
     """
     if latest is None:
         raise Impossible("the received message was never sent")
@@ -218,7 +231,10 @@ def _origin(record: Record, waiting: list[Ref], latest: Ref | None) -> Ref:
 
 
 def perform(world: World, entries: Sequence[CausalEntry], violates: str) -> CausalRun:
-    """Perform a causal trace as far as possible, up to the step that violates a property."""
+    """Execute `entries` until the property named `violates` is violated, and return the run.
+
+    Entries that have become impossible are skipped.
+    """
     run = CausalRun(world)
     for entry in _with_heard_steps_restored(entries):
         run.take(entry)
@@ -228,9 +244,10 @@ def perform(world: World, entries: Sequence[CausalEntry], violates: str) -> Caus
 
 
 def _with_heard_steps_restored(entries: Sequence[CausalEntry]) -> list[CausalEntry]:
-    """Mark steps as heard if the crash that silenced them has been removed from the trace.
+    """Restore the sends and outputs of steps that lost them to a crash that has been removed.
 
-    A step stays unheard only if its node crashes before taking a step that is heard.
+    Returns the entries with `heard` set for those steps. A step keeps `heard=False` only if its
+    node crashes before its next step with `heard=True`.
     """
     crashing: set[NodeId] = set()
     found = []

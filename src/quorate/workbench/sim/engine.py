@@ -142,7 +142,7 @@ class Simulation:
     def at_rest(self) -> bool:
         """Return whether nothing more can change, and no lost message could have changed anything.
 
-        Traitors never rest, so they do not count.
+        Byzantine nodes are ignored, because they can always send another message.
         """
         if self.lost > self._lost_to_stopped:
             return False
@@ -286,7 +286,11 @@ class Simulation:
     def _finish_step(
         self, node: SimNode, before: Actor, event: Event, effects: tuple[Effect, ...]
     ) -> None:
-        """Finish a step that is recorded, that a crash may undo, or that the disk delays."""
+        """Finish a step that needs extra work for tracing, crashes or a slow disk.
+
+        This tracks the step's disk writes, injects any pending crash, and records the step. Sends
+        and outputs leave the node only once its forced writes are on disk.
+        """
         forced = node.write(before, effects) if self._may_crash else forces(effects)
         if forced and self._may_crash:
             node.durable_us.append(self.queue.now_us)
@@ -328,7 +332,10 @@ class Simulation:
         self._emit(node, tuple(e for e in effects if type(unwrapped(e)) not in LEAVING))
 
     def _emit(self, node: SimNode, effects: Iterable[Any], role: NodeId | None = None) -> None:
-        """Carry out effects. Sends are tested first, because most of the time goes into them."""
+        """Carry out the effects of a node's step, such as sends, outputs and timers.
+
+        The loop tests for sends first, because they account for most of the running time.
+        """
         queue = self.queue
         src = role or node.me
         msg = None
@@ -462,7 +469,11 @@ class Simulation:
             self.monitor.check_state()
 
     def _recovered(self, node: SimNode, undone: int, kept: int) -> Actor:
-        """Return what a restart will find. A node whose log cannot be trusted never restarts."""
+        """Return the actor that a crashed node will recover from its disk when it restarts.
+
+        The crash undid `undone` forced writes, and `kept` unforced writes survived. If the log is
+        too damaged to trust, the node is marked as permanently lost.
+        """
         image = node.remains(undone, node.losable(undone) - kept)
         if node.disk is None:
             return image

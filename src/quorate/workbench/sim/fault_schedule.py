@@ -24,7 +24,7 @@ RECEIVER = "receiver"
 
 
 class Action(enum.StrEnum):
-    """What an act does."""
+    """The kinds of event that a scenario can cause, such as a crash or a partition."""
 
     PARTITION = "partition"  # no message passes between `sides`
     HEAL = "heal"  # all links work again
@@ -115,7 +115,10 @@ def conduct(simulation: Simulation, acts: tuple[Act, ...], until_us: int, steps_
 
 
 def _await(simulation: Simulation, kind: str, until_us: int, steps_max: int) -> Record | None:
-    """Run step by step until just after a message of a class has arrived."""
+    """Run the simulation until a message of the class named `kind` has arrived.
+
+    Returns the record of that step, or None if the run ends or reaches a limit first.
+    """
     records = simulation.recorder.records
     seen = len(records)
     before = -1

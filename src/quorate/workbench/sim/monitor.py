@@ -95,7 +95,7 @@ class Monitor:
         self.unsettled = {process.me for process in world.processes}
 
     def fork(self, actors: Callable[[], Mapping[NodeId, Actor]]) -> Monitor:
-        """Return an independent monitor with the same past, for a run with these actors."""
+        """Return an independent copy of this monitor that gets its actors by calling `actors`."""
         fork = shallow_fork(self)
         fork._actors = actors
         fork._by_node = [(*watched[:3], watched[3].copy()) for watched in self._by_node]
@@ -162,7 +162,7 @@ class Monitor:
                     self.due = True
 
     def _mark_as_reading_actors(self, prop: Property) -> None:
-        """Note that an Always property reads actors; so far it was judged on outputs alone."""
+        """Record that the invariant `prop` reads actors, and must be checked when they change."""
         self._by_node = [watched for watched in self._by_node if watched[0] is not prop]
         self._by_output = [watched for watched in self._by_output if watched[0] is not prop]
         self._always.append(prop)

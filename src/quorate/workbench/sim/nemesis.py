@@ -168,7 +168,7 @@ class Nemesis:
             self._queue.fault_first(partial(self.crash_incarnation, node, node.incarnation))
 
     def crash_incarnation(self, node: SimNode, incarnation: int) -> None:
-        """Crash a node if it is awake and still in the given incarnation."""
+        """Crash `node`, unless it is down or paused, or has restarted since `incarnation`."""
         if node.awake and node.incarnation == incarnation:
             self._simulation.crash(node)
 

@@ -74,7 +74,7 @@ class SimNode(NodeState):
         self.incarnation = 0
 
     def log_nothing(self) -> None:
-        """Do not work out what each step must write, because this node will never crash."""
+        """Stop computing the disk writes of each step, to speed up a node that never crashes."""
         plan = plan_of(type(self.initial))
         if self.handle is plan.step:  # adversaries and processes have their own step functions
             self.handle = plan.step_unlogged
@@ -103,10 +103,10 @@ class SimNode(NodeState):
         self.durable_us: deque[int] = deque()  # when each forced write under way will be on disk
 
     def arm(self, timer: Armed, due: Due) -> bool:
-        """Set a timer. Returns whether it needs a new entry in the queue.
+        """Set a timer's deadline, and return whether the caller must add it to the event queue.
 
-        Most timers are armed again before they expire. The earlier entry is then moved to the new
-        time when its turn comes.
+        Most timers are set again before they expire. If the queue already has an earlier entry for
+        the timer, that entry is reused: when it falls due, it is moved to the new deadline.
         """
         self.timers[timer] = due
         earlier = self.queued_timers.get(timer)

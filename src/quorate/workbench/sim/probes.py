@@ -52,9 +52,10 @@ class _Decision(NamedTuple):
 
 
 class Prober:
-    """Detects the decisions in a walk, and probes them.
+    """Detects the decisions in a random walk, and tests whether other nodes can contradict them.
 
-    If a probe violates an invariant, the walk takes over the steps of that probe.
+    Each test, or *probe*, continues a copy of the walk without the node that decided. If a probe
+    violates an invariant, the walk takes over the steps of that probe.
     """
 
     def __init__(self, walk: Walk, leaders: Sequence[NodeId], clients: Sequence[NodeId]) -> None:
@@ -68,20 +69,25 @@ class Prober:
 
     @property
     def voters(self) -> frozenset[NodeId]:
-        """The nodes that the widest broadcast of a leader has involved so far."""
+        """The nodes that are assumed to vote: those in the largest broadcast by any leader."""
         return frozenset(self._voters)
 
     def checkpoint(self) -> None:
-        """Keep the state before some moves that may lead to a decision, if the world has clocks.
+        """Save a copy of the walk, so that a probe can start from before the next decision.
 
-        A lease is broken only if its holder acts after a later holder. A client that uses its lease
-        once, as soon as it is granted, never does that in a probe that begins after the decision.
+        This matters only in worlds with clocks. A lease is violated only if an old holder acts
+        after a newer one. If a client uses its lease once, as soon as it is granted, a probe that
+        starts after the decision is too late to show that.
         """
         if self._walk.may_tick:
             self._checkpoint = self._walk.fork(STEPS_MAX)
 
     def probe(self, leader: NodeId) -> bool:
-        """Probe one of the decisions since the last call. Returns whether there were any."""
+        """Pick a decision made since the last call, and try to make other nodes contradict it.
+
+        Each attempt runs in a copy of the walk, and the walk adopts a copy that violates an
+        invariant. Returns False if there was no new decision, or if the walk had already failed.
+        """
         walk = self._walk
         checkpoint, self._checkpoint = self._checkpoint, None
         decisions = self._read_steps(leader)
@@ -101,7 +107,11 @@ class Prober:
         return True
 
     def _read_steps(self, leader: NodeId) -> list[_Decision]:
-        """Note the broadcasts in the new steps of the walk, and return their decisions."""
+        """Return the decisions that nodes have output since the last call.
+
+        The broadcasts in the same steps are used to update `voters`. A result that a client outputs
+        counts as a decision of `leader`.
+        """
         walk, decisions = self._walk, []
         for step in walk.steps[self._steps_read :]:
             receivers: dict[type, set[NodeId]] = defaultdict(set)
@@ -127,7 +137,7 @@ class Prober:
         self._voters = max(self._voters, voters, key=len)
 
     def _rivals(self, decider: NodeId) -> Iterator[tuple[NodeId, tuple[NodeId, ...]]]:
-        """Yield each other leader with each quorum that it can have without the decider."""
+        """Yield each pair of a leader and a majority of voters that does not include `decider`."""
         others = [node for node in self._walk.nodes if node in self._voters and node != decider]
         for quorum in combinations(others, len(self._voters) // 2 + 1):
             for leader in self._leaders:
@@ -136,7 +146,10 @@ class Prober:
 
 
 class _Probe:
-    """A fork in which one leader continues with one quorum, and the `absent` nodes get nothing."""
+    """An attempt to contradict a decision, in a copy of a walk with another leader and quorum.
+
+    The `absent` nodes receive no messages while that leader tries to reach its own decision.
+    """
 
     def __init__(
         self, fork: Walk, leader: NodeId, quorum: Sequence[NodeId], absent: set[NodeId]
@@ -148,7 +161,7 @@ class _Probe:
         self._late_responses: list[Link] = []  # they arrive after each timeout of the leader
 
     def run(self, decision: _Decision, clients: Sequence[NodeId]) -> None:
-        """Let the quorum decide, and then let the node that has been left out act once more."""
+        """Let the new leader reach a decision, and then let the node of `decision` act again."""
         walk = self._walk
         walk.sent.clear()  # what is in transit is lost, unless a rule below chooses it
         waiting = walk.old_links_to([decision.node])
@@ -183,7 +196,10 @@ class _Probe:
                 walk.sent |= dict.fromkeys(links[-HELD_MAX:])
 
     def _lead(self, output_type: type[Output]) -> bool:
-        """Let the leader try until there is an output of a type. Returns whether there was one."""
+        """Let the leader retry until some node emits an output of `output_type`.
+
+        Returns False if that has not happened after ATTEMPTS_MAX attempts.
+        """
         walk = self._walk
         began = len(walk.steps)
         # A lease may expire before the leader's timer does, and a restart takes no time.
@@ -224,7 +240,10 @@ class _Probe:
         return False
 
     def _attempt(self) -> bool:
-        """Let the leader send, and deliver all that follows. Returns whether anybody responded."""
+        """Deliver the leader's messages and all resulting ones; return whether a node responded.
+
+        If no new message is waiting, the leader's timers expire first, to make it send.
+        """
         walk = self._walk
         if not walk.sent_to(self._present):
             walk.sent.clear()
@@ -234,7 +253,10 @@ class _Probe:
         return self._settle() > 1
 
     def _settle(self) -> int:
-        """Deliver the new messages among the present nodes. Returns the number of hops."""
+        """Deliver new messages to the nodes that take part in the probe, until none is left.
+
+        Returns the number of rounds of delivery that this took.
+        """
         walk, hops = self._walk, 0
         while walk.is_running and (links := walk.sent_to(self._present)):
             walk.sent.clear()
@@ -243,7 +265,11 @@ class _Probe:
         return hops
 
     def _resume(self, decider: NodeId, held: Sequence[Link], clients: Sequence[NodeId]) -> None:
-        """Let the decider, which does not know that it is replaced, serve reads or use a lease."""
+        """Let `decider`, which made the original decision, act on its outdated state.
+
+        The node receives requests from `clients` and the delayed messages in `held`. If time can
+        still pass, its timers also expire. This can expose a stale read or the use of an old lease.
+        """
         walk = self._walk
         if not (clients or walk.may_tick):
             return

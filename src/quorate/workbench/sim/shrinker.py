@@ -124,7 +124,7 @@ def shrink_in(
 
 
 class _OutOfSteps(Exception):
-    """The candidates have taken as many steps as the search may use."""
+    """Raised when the shrinker has executed its maximum number of steps."""
 
 
 class _Search:
@@ -306,7 +306,7 @@ class _Search:
         return self._name in map(violation_kind, execution.monitor.broken)
 
     def _eventually_property(self, world: World) -> Property:
-        """Return the property that never comes to hold."""
+        """Return the Eventually property of `world` that the trace being shrunk violates."""
         return next(prop for prop in world.properties if prop.name == self._name)
 
     # Ways to make a causal trace smaller. Most return whether they did.
@@ -340,7 +340,10 @@ class _Search:
         return len(self._entries) < before
 
     def _drop_pairs(self) -> bool:
-        """Drop two steps of which neither can be dropped alone, such as a detour."""
+        """Try to remove two steps at once, and return whether the trace became shorter.
+
+        This finds pairs in which neither step can be removed alone.
+        """
         if not SHORT < len(self._entries) <= PAIRS_MAX:
             return False
         for late in range(len(self._entries) - 1, 0, -1):
@@ -370,7 +373,10 @@ class _Search:
         return any(self._try(self._with_crash_replaced(at, new)) for new in replacements)
 
     def _with_crash_replaced(self, at: int, new: CausalTrace) -> CausalTrace:
-        """Replace one crash in the entries, and mark the steps that it has silenced as heard."""
+        """Return the trace with the crash at index `at` replaced by the entries `new`.
+
+        Earlier steps that lost their sends and outputs in that crash get them back.
+        """
         earlier = self._entries[:at]
         for index in reversed(range(at)):
             if earlier[index].node == self._entries[at].node:
@@ -405,7 +411,10 @@ class _Search:
                 self._lost = lost
 
     def _lower_settings(self) -> bool:
-        """Lower the numbers among the settings."""
+        """Try smaller values for the world's integer settings, and keep those that still fail.
+
+        Returns whether any setting was lowered.
+        """
         changed = False
         for name, value in sorted(self._integer_settings.items()):
             for lower in sorted({*range(1, min(value, 4)), value // 2, value - 1}):

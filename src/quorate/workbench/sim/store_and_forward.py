@@ -102,7 +102,7 @@ class ForwardingLinks(Links):
         return True
 
     def _hop(self, link: Hop, packet: Packet) -> None:
-        """Carry a message at once, because the link is unbounded."""
+        """Send a packet over a link without queueing it. This is for links with unlimited room."""
         delays_us = self._delays(link.start, link.end)
         if not delays_us:
             self._record_loss(packet)
@@ -112,7 +112,7 @@ class ForwardingLinks(Links):
             self._queue.after(delay_us, partial(self._reach, link.end, packet))
 
     def _carry(self, link: Hop) -> None:
-        """Carry the first message of the queue that the link does not lose."""
+        """Start transmitting the first message in a link's queue, or the next if that is lost."""
         while link.queue:
             delays = self._delays(link.start, link.end)
             if delays:
@@ -125,7 +125,10 @@ class ForwardingLinks(Links):
         self._leave(link)
 
     def _leave(self, link: Hop) -> None:
-        """Pass on the first message of a link, which has arrived, if there is room for it."""
+        """Deliver or forward the message that has reached the far end of `link`.
+
+        If the receiver or the next link cannot take the message, record that `link` waits for it.
+        """
         if self._reach(link.end, link.queue[0]):
             self._waits.pop(link, None)
             link.arrived = False

@@ -90,7 +90,10 @@ class ExecutedNode(NodeState):
         return fork
 
     def check(self, role: NodeId, event: Event) -> None:
-        """Raise Impossible unless `event` may happen now. Uses up its timer or choice."""
+        """Raise Impossible unless `event` can happen at this node now.
+
+        A timeout or choice is removed from the pending ones, and a start marks the node as up.
+        """
         if isinstance(event, Start):
             if self.up:
                 raise Impossible("the node is already running")
@@ -248,7 +251,10 @@ class Execution:
         return arrival(self.hosts, envelope)
 
     def at_rest(self) -> bool:
-        """Return whether nothing more can change. Traitors never rest, so they do not count."""
+        """Return whether no pending message, timer or choice can change a correct node.
+
+        Byzantine nodes are ignored, because they can always send another message.
+        """
         faithful = [node for node in self.processes.values() if node.is_faithful]
         if any(not node.started or node.choices for node in faithful):
             return False

@@ -71,7 +71,7 @@ IN_ORDER = 0.8
 
 
 class Progress(enum.IntEnum):
-    """What a move has achieved."""
+    """The effect of one move of a walk: none, a change of a node's state, or a new output."""
 
     NONE = 0
     CHANGE = 1  # the node has another state
@@ -79,7 +79,11 @@ class Progress(enum.IntEnum):
 
 
 class Link(NamedTuple):
-    """A queue of messages. Unless the network is FIFO, each distinct message has its own."""
+    """Identifies a queue of messages from one role to another.
+
+    On a FIFO network, the two roles have one queue. Otherwise each distinct message has its own
+    queue, so that messages can arrive in any order.
+    """
 
     sender: NodeId
     receiver: NodeId
@@ -220,24 +224,30 @@ class Walk:
         return self._execution.monitor.may_matter(output)
 
     def links_from(self, node: NodeId) -> list[Link]:
-        """Return the links with messages of a node, oldest first."""
+        """Return the links that hold messages sent by `node`, oldest first."""
         return [link for link in self.links if self.node_of[link.sender] == node]
 
     def sent_to(self, nodes: Collection[NodeId]) -> list[Link]:
-        """Return the links of `sent` that lead to some nodes."""
+        """Return the links to `nodes` that got a message since `sent` was last cleared."""
         return [link for link in self.sent if self.node_of[link.receiver] in nodes]
 
     def old_links_to(self, nodes: Collection[NodeId]) -> list[Link]:
-        """Return the links to some nodes that are not in `sent`, oldest first."""
+        """Return the links to `nodes` that hold only older messages, oldest first.
+
+        A message is older if it was sent before the scheduler last cleared `sent`.
+        """
         links = (link for link in self.links if self.node_of[link.receiver] in nodes)
         return [link for link in links if link not in self.sent]
 
     def happens(self, probability: float) -> bool:
-        """Draw whether an event happens. Nothing happens once the walk has ended."""
+        """Return True with the given probability, but always False once the walk has ended."""
         return self.draw.random() < probability and self.is_running
 
     def fork(self, length: int) -> Walk:
-        """Return a walk that continues from here for `length` steps. It shares only `draw`."""
+        """Return a copy of this walk that may take up to `length` more steps.
+
+        The copy is independent, except that both walks share the random number generator.
+        """
         fork = shallow_fork(self)
         fork._execution = self._execution.fork()
         fork._processes = fork._execution.processes
@@ -279,7 +289,10 @@ class Walk:
         return self._handle(armed.node, address(initial, armed.role, Timeout(armed.timer)))
 
     def lie(self, armed: Armed) -> Progress:
-        """Let a Byzantine node send one of `lies`, and deliver it."""
+        """Make a Byzantine node send a message, and deliver that message at once.
+
+        `armed` is the timer that sends the message. It must be one of the timers in `lies`.
+        """
         if not self.is_running:
             return Progress.NONE
         self.expire(armed)
@@ -289,7 +302,10 @@ class Walk:
         return progress
 
     def crash(self, node: NodeId) -> None:
-        """Crash one of `crashable`, with the loss of some unforced writes, and restart it."""
+        """Crash and restart `node`, which may lose some of its unforced writes.
+
+        The node must be in `crashable`.
+        """
         self._crashes_left -= 1
         crash = Crash(forgets=self.draw.randint(0, self._processes[node].losable()))
         self.steps.append(self._execution.happen(node, crash))
@@ -304,7 +320,7 @@ class Walk:
         self._duplicates = self._may_duplicate
 
     def skip_codec_checks(self) -> None:
-        """Leave it to other runs to verify that values survive the codecs, which is slow."""
+        """Speed up this walk by no longer testing that values survive encoding and decoding."""
         self._execution.skip_codec_checks()
 
     def wait(self) -> None:
@@ -327,7 +343,10 @@ class Walk:
                     self.deliver(link)
 
     def time_out(self, node: NodeId) -> None:
-        """Let timers of a node expire, most often the earliest, until `sent` has a message."""
+        """Expire the timers of `node` one by one, until the node sends a message.
+
+        The earliest timer is usually chosen. Nothing happens if `sent` already holds a link.
+        """
         # Some designs count the ticks of one timer, and send nothing at most of them.
         while self.is_running and not self.sent and (timers := self.timers(node)):
             self.draw.shuffle(timers)

@@ -32,7 +32,7 @@ class _Offer(NamedTuple):
 
 
 class _Cascades:
-    """Follows the consequences of an event among some of the nodes.
+    """Delivers a cascade of messages: those that an event sends, their responses, and so on.
 
     A cascade often ends right after a new output, and a node often crashes right after a change.
     Messages that were not delivered stay on their links, and may arrive much later.
@@ -50,9 +50,10 @@ class _Cascades:
         }
 
     def expire(self, armed: Armed) -> Progress:
-        """Let a timer expire. Sometimes old messages for its node then overtake all that it sent.
+        """Expire a timer, and sometimes schedule old messages to its node ahead of the new ones.
 
-        A timeout often begins a new round, in which a response to the last round must not count.
+        A timeout often begins a new round. This tests that the node does not count a response from
+        an earlier round.
         """
         walk = self._walk
         old = [link for link in walk.links if walk.node_of[link.receiver] == armed.node]
@@ -62,9 +63,10 @@ class _Cascades:
         return progress
 
     def follow(self, node: NodeId, progress: Progress, present: Collection[NodeId]) -> bool:
-        """Deliver the messages of a move of `node`, and all that follow, to the `present` nodes.
+        """Deliver the messages that `node` has just sent, and the messages that those cause.
 
-        Returns whether the cascade was ended at random before all messages were delivered.
+        Only the nodes in `present` receive messages. Nodes may crash, and messages may be held
+        back, at random. Returns True if delivery was stopped at random while messages remained.
         """
         walk, chance = self._walk, self._walk.draw.random
         while walk.is_running:
@@ -266,7 +268,11 @@ WAVES: Schedulers = ((waves, (WAVE_STEPS_MAX,)),)
 
 
 def guess_roles(world: World, allowance: Allowance, walks: int) -> GuessedRoles:
-    """Take some walks with the wave scheduler, and return the guess that has the most voters."""
+    """Guess which nodes of a world are leaders and which are voters.
+
+    Each of `walks` sample runs of the wave scheduler makes a guess, and the guess with the most
+    voters is returned.
+    """
     samples = (Walk(world, random.Random(seed), allowance, WAVE_STEPS_MAX) for seed in range(walks))
     return max(map(waves, samples), key=lambda roles: len(roles.voters))
 

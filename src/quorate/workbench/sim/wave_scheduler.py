@@ -36,7 +36,10 @@ RECENT = 6
 
 
 class _Mix(NamedTuple):
-    """The probabilities of one walk. No single mix finds all bugs, so each walk draws its own."""
+    """The probabilities with which the wave scheduler makes its random choices in one walk.
+
+    No single set of probabilities finds all bugs, so each walk draws its own.
+    """
 
     burst: int  # how many requests of clients reach a leader at once
     pipelined: int  # after how many round trips of a turn the leader gets further requests
@@ -76,7 +79,11 @@ class GuessedRoles(NamedTuple):
 
 
 def waves(walk: Walk) -> GuessedRoles:
-    """Let leaders take turns, with a quorum for each wave, and probe their decisions."""
+    """Run a walk in which leaders take turns, and their messages reach only a minimal quorum.
+
+    After a decision, other quorums try to contradict it. Returns the nodes that the scheduler has
+    guessed to be leaders and voters.
+    """
     draw = walk.draw
     mix = _Mix.drawn(draw)
     walk.skip_codec_checks()
@@ -113,7 +120,10 @@ def _take_turns(
 
 
 def _possible_leaders(walk: Walk) -> list[NodeId]:
-    """Return the nodes that act of their own accord. Clients count only if too few others do."""
+    """Guess which nodes can lead: those that have sent a message or set a timer at the start.
+
+    Clients are included only if fewer than two other nodes qualify.
+    """
     senders = [node for node in walk.nodes if walk.links_from(node)]
     active = [node for node in walk.nodes if node in senders or walk.timers(node)]
     for nodes in (senders, active):
@@ -123,7 +133,7 @@ def _possible_leaders(walk: Walk) -> list[NodeId]:
 
 
 class _Quorums:
-    """Chooses the nodes that a wave reaches.
+    """Chooses the nodes that receive each wave, which is one batch of the leader's messages.
 
     Attributes:
         latest: The nodes of the last wave that reached any.
@@ -137,7 +147,10 @@ class _Quorums:
         self.latest: list[NodeId] = []
 
     def choose(self, receivers: Collection[NodeId], extra: int) -> list[NodeId]:
-        """Return a bare quorum of the receivers, with `extra` more or fewer nodes."""
+        """Choose just enough of `receivers` for a quorum, plus `extra` nodes.
+
+        A negative `extra` gives fewer nodes than a quorum needs.
+        """
         if not self._preferred or self._draw.random() < self._mix.new_quorum:
             self._preferred = list(self._least_recent_first)
             if self._draw.random() >= self._mix.least_overlap:
@@ -150,7 +163,7 @@ class _Quorums:
         return chosen
 
     def end_turn(self, leader: NodeId) -> None:
-        """Note which nodes know the most about a turn, so that the next quorums can avoid them."""
+        """Mark `leader` and its last quorum as recently used, so that later quorums avoid them."""
         self._preferred = []
         for node in (*self.latest, leader):
             self._least_recent_first.remove(node)
@@ -158,7 +171,10 @@ class _Quorums:
 
 
 class _Turns:
-    """The turns of one walk. During a turn, `walk.sent` holds the current wave."""
+    """Runs the turns of a walk. A turn is a period in which one node acts as the leader.
+
+    During a turn, `walk.sent` holds the current *wave*: the batch of messages to deliver next.
+    """
 
     def __init__(
         self, walk: Walk, mix: _Mix, leaders: Sequence[NodeId], clients: Sequence[NodeId]
@@ -176,7 +192,10 @@ class _Turns:
         walk.sent.clear()
 
     def take(self, leader: NodeId, is_complete: bool) -> bool:
-        """Take a complete or a partial turn. Returns whether it led to a decision."""
+        """Let `leader` lead for one turn, and return whether a decision was reached.
+
+        If `is_complete` is false, the turn is deliberately cut off with its work half done.
+        """
         walk, mix = self._walk, self._mix
         self._begin(leader)
 
@@ -207,7 +226,10 @@ class _Turns:
         return self._has_decided
 
     def _begin(self, leader: NodeId) -> None:
-        """Cause the crashes between two turns, and choose the first messages of the turn."""
+        """Start a turn of `leader`, and choose the pending messages that it delivers first.
+
+        The nodes of the previous quorum are sometimes crashed and restarted beforehand.
+        """
         walk = self._walk
         self._leader = leader
         self._has_decided = False
@@ -221,7 +243,11 @@ class _Turns:
         walk.sent = {link: None for link in wave if link in walk.links}
 
     def crash(self, node: NodeId) -> None:
-        """Crash a node between two turns. A leader's next turn begins with what it then sends."""
+        """Crash and restart `node` between two turns, if it is allowed to crash.
+
+        If the node is a possible leader, the messages that it sends on restart are saved for the
+        beginning of its next turn.
+        """
         walk = self._walk
         if walk.is_running and node in walk.crashable:
             walk.crash(node)
@@ -230,7 +256,11 @@ class _Turns:
             walk.sent.clear()
 
     def _elect(self) -> None:
-        """Let the leader retry until it seems elected, that is, until responses make it send."""
+        """Let the leader exchange messages with a quorum until it appears to be elected.
+
+        It appears to be elected once there is a decision, or once it sends further messages and
+        accepts requests. At most ATTEMPTS_MAX round trips are made.
+        """
         for _ in range(ATTEMPTS_MAX):
             self._round_trip()
             if self._has_decided or (self._walk.sent and self._accepts_requests()):
@@ -249,7 +279,10 @@ class _Turns:
         return not requests or bool(fork.deliver(requests[0]) or fork.sent)
 
     def _restart_at_request(self) -> None:
-        """Sometimes let the leader crash at a request, before it handles what it sends itself."""
+        """Sometimes crash the leader just after it receives a request, and then elect it again.
+
+        The crash happens before the leader handles the messages that it has sent to itself.
+        """
         walk, leader = self._walk, self._leader
         if not (self._clients and leader in walk.crashable and walk.happens(self._mix.restart)):
             return
@@ -273,9 +306,10 @@ class _Turns:
             walk.deliver_all(requests)
 
     def _pipeline(self) -> None:
-        """Make a round trip and submit more requests. The other nodes get a backlog later.
+        """Let the leader exchange messages with one quorum, and then give it more requests.
 
-        Clients get no response, so that their retries fill logs and batches.
+        Messages to the nodes outside that quorum are kept for the next exchange. Responses to
+        clients are withheld, so that the clients' retries fill logs and batches.
         """
         walk = self._walk
         self._time_out()
@@ -288,7 +322,10 @@ class _Turns:
         self._submit_requests(walk.draw.choice((1, 1, 3, 5)))
 
     def _complete(self) -> None:
-        """Make round trips until there is a decision."""
+        """Let the leader exchange messages with quorums until a decision is reached.
+
+        At most ROUND_TRIPS_MAX round trips are made.
+        """
         for _ in range(ROUND_TRIPS_MAX):
             # The holder of a lease may use it only after a timer.
             if self._has_decided and (self._walk.sent or not self._walk.may_tick):
@@ -301,14 +338,14 @@ class _Turns:
         self._respond()
 
     def _time_out(self) -> None:
-        """Begin a wave with a timer of the leader, unless there is a wave already."""
+        """Expire the leader's timers to make it send, unless new messages are already waiting."""
         if not self._walk.sent:
             self.prober.checkpoint()
             self._walk.time_out(self._leader)
             self._has_decided |= self.prober.probe(self._leader)
 
     def _send(self, extra: int = 0) -> list[Link]:
-        """Deliver the current wave to the clients, and to a bare quorum plus `extra` nodes.
+        """Deliver the leader's new messages to clients, and to a quorum plus `extra` nodes.
 
         Returns the links to the other receivers, whose messages stay in transit.
         """

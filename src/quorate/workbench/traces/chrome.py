@@ -21,7 +21,7 @@ STEP_US = 1
 
 
 def chrome(diagram: SpaceTime) -> str:
-    """Return the trace, with logical clocks for each step.
+    """Return a diagram as JSON in Chrome's trace event format, with each step's logical clocks.
 
     Steps that share a microsecond on a node are drawn one after the other.
     """

@@ -73,10 +73,12 @@ def _envelope(diagram: SpaceTime, number: int) -> tuple[int | None, NodeId, int]
 
 
 def _writes(diagram: SpaceTime, counted: tuple[type[Message], ...]) -> dict[int, int]:
-    """Return the steps whose forced writes count, each with the number of roles that wrote.
+    """Find the steps whose forced writes add to the cost of a run.
 
-    Writes count if a counted message of that node waits for them, and if they do not precede the
-    first counted message (as those of an election do).
+    The result maps the index of each such step to the number of roles that wrote. A write is
+    included if its node sends a message in the same step or later. If `counted` is not empty, that
+    message must have one of those types, and writes that happened before the first such message, as
+    in an election, are left out.
     """
     sends = [
         any(

@@ -115,7 +115,11 @@ class Step(msgspec.Struct, frozen=True, gc=False):
         return msgspec.structs.replace(self, title=title, effects=effects, is_byzantine=True)
 
     def name_digests(self) -> None:
-        """Format `done` and `lost` now, so that digests are numbered in the order of the run."""
+        """Format and cache this step's descriptions, which gives its digests their short names.
+
+        Call this for each step in turn, so that the names d1, d2 and so on follow the order of the
+        run.
+        """
         _ = self.done, self.lost
 
     @property

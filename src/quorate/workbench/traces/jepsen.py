@@ -31,7 +31,7 @@ class Keyword(str):
 
 
 def history(diagram: SpaceTime) -> list[Operation]:
-    """Return the operations, numbered from 0, in the order of the steps."""
+    """Convert a diagram to a list of Jepsen operations, numbered from 0 in step order."""
     return _History(diagram).operations
 
 
@@ -142,7 +142,11 @@ def _key(output: Output) -> Any:
 
 
 def _value(output: Output) -> Any:
-    """Return the argument of a call or, for any other output, its field or a list of its fields."""
+    """Return the value that represents an output in a Jepsen history.
+
+    For `Called`, this is the call's argument. For any other output, it is the only field, a list if
+    there are several fields, or None if there are none.
+    """
     if isinstance(output, Called):
         return _plain(output.argument)
     values = [_plain(getattr(output, name)) for name in output.__struct_fields__]

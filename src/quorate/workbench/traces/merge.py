@@ -35,7 +35,7 @@ from quorate.workbench.traces.step_descriptions import Link, arrival_of, describ
 
 
 class Departure(NamedTuple):
-    """The first step that the actors do not allow.
+    """The first recorded step that the protocol's actors could not have taken.
 
     Attributes:
         recording: The index of the recording that contains the step.
@@ -49,7 +49,11 @@ class Departure(NamedTuple):
 
 
 class Merged(NamedTuple):
-    """One trace of several nodes, up to the first step that their actors do not allow."""
+    """The result of merging the recordings of several nodes into one trace.
+
+    If a recorded step is impossible for its actor, the trace ends there, and `departure` identifies
+    the step.
+    """
 
     trace: Trace
     departure: Departure | None

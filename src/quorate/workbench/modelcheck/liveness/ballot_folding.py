@@ -31,9 +31,10 @@ LAPS_AHEAD = (1, 1_000_000)
 
 
 class BallotFolding:
-    """Folds states, and leaves out those beyond its limits.
+    """Keeps a search finite by folding states: shifting their rounds so that the lowest is 1.
 
-    At most `flight_max` messages may be in flight, and rounds may differ by at most SPREAD_MAX.
+    A state is left out of the search if more than `flight_max` messages are in flight, or if its
+    rounds differ by more than SPREAD_MAX.
     """
 
     def __init__(self, process_states: ProcessStates, flight_max: int) -> None:
@@ -45,14 +46,17 @@ class BallotFolding:
         self._ranges: dict[Any, tuple[int, int]] = {}
 
     def fold(self, row: Row) -> Row | None:
-        """Shift a state's rounds so that the lowest is 1. Returns None beyond the limits."""
+        """Return the state `row` with its round numbers shifted so that the lowest is 1.
+
+        Returns None if the state has too many messages in flight, or rounds that are too far apart.
+        """
         known = self._folded.get(row)
         if known is None:
             known = self._folded[row] = self._fold(row)
         return known[0]
 
     def _fold(self, row: Row) -> tuple[Row | None, int]:
-        """Return the folded row, and the number that was added to every round."""
+        """Return the result of `fold` for `row`, and the amount that was added to every round."""
         model = self._model
         process_states = self._process_states
         values = [process_states.columns[p].values[row[p]] for p in range(process_states.processes)]
@@ -81,7 +85,7 @@ class BallotFolding:
         return tuple(new), by
 
     def moved(self, value: Any, by: int) -> Any:
-        """Return `value` with a number added to every round."""
+        """Return `value` with `by` added to every round number that it contains."""
         return with_rounds(value, self._fields, partial(_add, by)) if by else value
 
     def added(self, graph: StateGraph, number: int) -> int:
@@ -91,7 +95,11 @@ class BallotFolding:
         return 0 if after is None else self._folded[after][1]
 
     def labels(self, graph: StateGraph, labels: frozenset[int], number: int) -> frozenset[int]:
-        """Translate the labels of event classes to the folded state after a transition."""
+        """Return the labels that the events in `labels` have after the transition `number`.
+
+        Folding may shift all round numbers after a transition. An event that contains a round
+        number then gets a different label.
+        """
         by = self.added(graph, number)
         if not by:
             return labels
@@ -111,9 +119,10 @@ class BallotFolding:
         return low, high
 
     def confirm(self, before: tuple[LocalState, ...], lap: Iterable[tuple[int, Any]]) -> None:
-        """Repeat the transitions of a lap, which begins in `before`, with higher rounds.
+        """Verify that the steps of a cycle behave the same when all round numbers are higher.
 
-        Raises UsageError if that makes a difference.
+        `lap` holds the steps, and `before` the local states in which they begin. Raises UsageError
+        if a step depends on the absolute value of a round number.
         """
         here = list(before)
         for process, trace_event in lap:

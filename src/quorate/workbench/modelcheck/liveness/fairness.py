@@ -57,7 +57,10 @@ def check_liveness(
 
 
 def runs_of(search: Search) -> list[FairRuns]:
-    """Return the runs in a search that found all states and kept all transitions."""
+    """Build the state graph of a finished search, and return its `FairRuns` in a list.
+
+    The search must have found all states and kept all transitions.
+    """
     return [FairRuns(StateGraph(search, None))]
 
 
@@ -134,7 +137,10 @@ class FairRuns:
         return Verdict(prop.name, prop.kind.value, status, reason, bounded=is_bounded)
 
     def _why_unknown(self, is_bounded: bool) -> str | None:
-        """Return why the verdict is unknown although no run was found; None if it is known."""
+        """Return why a property is undecided even though no violating run was found.
+
+        Returns None if the absence of such a run proves that the property holds.
+        """
         if is_bounded:
             bounds = "; ".join(self.graph.model.world.bounds)
             return f"it fails only where a bound holds: {bounds}"
@@ -147,9 +153,10 @@ class FairRuns:
         return None
 
     def run_in(self, states: Numbers) -> tuple[Lasso | None, bool]:
-        """Return a fair run that returns to one of `states` forever, if there is one.
+        """Find a fair run that visits one of `states` infinitely often.
 
-        Also returns whether there are runs that may be due to a bound.
+        Returns the run, or None, together with a flag. The flag is True if no run is returned, but
+        a candidate was ignored because it may be stuck only at one of the world's bounds.
         """
         component_of = self.components.component_of
         starts = states[self.components.fair[component_of[states]]]
@@ -165,9 +172,10 @@ class FairRuns:
         return None, len(starts) > len(free)
 
     def _unbounded(self, starts: Numbers) -> Numbers | slice:
-        """Return the indices of the `starts` whose component is not stopped by a bound.
+        """Return the indices of the states in `starts` that are not stuck at a bound.
 
-        Such a component has a state in which no bound stops any role.
+        A state qualifies if its strongly connected component contains a state in which no bound of
+        the world stops any role.
         """
         world = self.graph.model.world
         component_of = self.components.component_of

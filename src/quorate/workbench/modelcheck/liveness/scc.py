@@ -39,8 +39,9 @@ class Lasso(msgspec.Struct, frozen=True):
 class Components:
     """The strongly connected components of a graph, and which of them are fair.
 
-    In a folded graph, a class of events has many names. So every component is assumed to be fair,
-    and only the search for a lap decides.
+    If `ballots` is given, round numbers are shifted between states, so the same event can have
+    different labels. Every component is then marked as fair, and fairness is tested only when `lap`
+    searches for a cycle.
     """
 
     def __init__(self, graph: StateGraph, ballots: BallotFolding | None = None) -> None:
@@ -67,7 +68,7 @@ class Components:
         return required
 
     def _mark_unfair(self) -> None:
-        """Clear `fair` for each component in which some class of events is starved."""
+        """Mark a component as unfair if a required event is always enabled but never taken."""
         graph = self.graph
         classes = len(self.graph.classes) or 1
         size = np.bincount(self.component_of, minlength=self.count)
@@ -183,7 +184,11 @@ class Components:
     def _remaining_obligations(
         self, number: int, target: int, label: int, obligations: frozenset[int]
     ) -> frozenset[int]:
-        """Return the obligations that remain after a transition."""
+        """Return the labels of the events that a fair cycle must still take after a transition.
+
+        A label is removed from `obligations` if the transition `number` takes that event, or if the
+        event is disabled in the state `target`.
+        """
         left = obligations - {label}
         if self._ballots is not None:
             left = self._ballots.labels(self.graph, left, number)

@@ -99,7 +99,7 @@ class StateGraph:
         return list(self._classes)
 
     def label_of(self, events: tuple[Hashable, ...]) -> int:
-        """Return the label of a class of events."""
+        """Return the number that labels a class of events, such as the expiry of one timer."""
         return self._classes.setdefault(events, len(self._classes))
 
     def leaving(self, at: int) -> list[tuple[int, int, int]]:
@@ -118,7 +118,10 @@ class StateGraph:
         return int(np.searchsorted(self.first, number, "right")) - 1
 
     def path(self, at: int) -> tuple[Path, list[int]]:
-        """Return a shortest path to a state: the start of each process, and the transitions."""
+        """Return a shortest path from an initial state to the state `at`.
+
+        The result holds the events that start the processes, and the numbers of the transitions.
+        """
         states = self._search.ancestry(at)
         numbers = [
             next(number for number, target, _ in self.leaving(before) if target == after)
@@ -127,12 +130,12 @@ class StateGraph:
         return self._search.initials[self.row(states[0])], numbers
 
     def event(self, number: int) -> tuple[int, tuple[TraceEvent, ...]]:
-        """Return the process of a transition, and its events."""
+        """Return the process that takes the transition `number`, and the transition's events."""
         process, transition = self.transition(number)
         return process, transition.trace_events
 
     def transition(self, number: int) -> tuple[int, Transition]:
-        """Return a transition, with its process."""
+        """Return the process that takes the transition `number`, and the `Transition` itself."""
         return self.process_states.taken[int(self._taken[number])]
 
     def row(self, at: int) -> Row:
@@ -181,7 +184,7 @@ class StateGraph:
         return np.array(results, bool).take(np.concatenate(seen))
 
     def all_up(self) -> Mask:
-        """Return the states in which every node runs, traitors aside."""
+        """Return a mask of the states in which every non-Byzantine node is running."""
         up = np.ones(len(self), bool)
         columns = self._search.columns(np.arange(len(self)))
         for process in set(range(self.process_states.processes)) - self.model.traitors:
@@ -190,7 +193,11 @@ class StateGraph:
         return up
 
     def _locals(self, process: int, reads_actors: bool) -> Numbers:
-        """Return the local state, or only the outputs, for each state of a process."""
+        """Return an array that maps each state of `process` to the number of its local state.
+
+        If `reads_actors` is false, the array holds the number assigned to the process's outputs
+        instead.
+        """
         values = self.process_states.columns[process].values
         locals = np.array([local for local, _ in values], np.int64)
         outputs = np.array(self.model.outputs[process], np.int64)
@@ -251,7 +258,10 @@ class StateGraph:
         return np.array(sorted(found), np.int64)
 
     def _arrivals(self, transition: Transition) -> tuple[int, ...]:
-        """Return the classes of deliveries of a transition's messages, if messages may be lost."""
+        """Return the labels of the events that deliver the messages sent by `transition`.
+
+        The result is empty if the network cannot lose messages.
+        """
         if not self._lossy:
             return ()
         target = self.model.target

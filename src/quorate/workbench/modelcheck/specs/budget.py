@@ -25,14 +25,17 @@ RETRY_FACTOR = 4
 
 
 class Reserve:
-    """A balance that all tables of a search share. It limits the cost of unprofitable tables."""
+    """A shared allowance of work, which memo tables spend once their own budget is exhausted.
+
+    It limits the total time that a search loses on tables that cost more than they save.
+    """
 
     def __init__(self) -> None:
         self.balance: float = SHARED_ALLOWANCE
 
 
 class Budget:
-    """The account of one memo table.
+    """Tracks the work that one memo table has saved and spent, to decide whether to use it.
 
     `served` counts the states for which a result was given, from the table or by a plain call.
     """
@@ -49,7 +52,11 @@ class Budget:
         return self.served < self._retry_at
 
     def record(self, states: int) -> None:
-        """Credit the account and the reserve for serving this many states."""
+        """Record that results were given for `states` more states, and credit the budget.
+
+        Part of the credit goes to the reserve that all tables share. While the table is suspended,
+        only the reserve is credited.
+        """
         if self.is_suspended:
             self._reserve.balance += SHARE_OF_PLAIN * states
         else:
@@ -58,9 +65,9 @@ class Budget:
         self.served += states
 
     def spend(self, columns: int) -> bool:
-        """Pay for learning a result for which the function read this many columns.
+        """Charge the cost of caching one result, for which the function read `columns` columns.
 
-        Returns False if both this account and the reserve are exhausted.
+        Returns False if both this budget and the shared reserve are exhausted.
         """
         self._balance -= LEARNING_COST + COLUMN_COST * columns
         if self._balance >= 0:
@@ -70,5 +77,9 @@ class Budget:
         return self._reserve.balance >= 0
 
     def suspend(self, pending: int) -> None:
-        """Do without the table for the `pending` states, and for a while after them."""
+        """Stop using the memo table for now, because it costs more than it saves.
+
+        The table is tried again once the number of states served, including the `pending` ones, has
+        grown by RETRY_FACTOR.
+        """
         self._retry_at = RETRY_FACTOR * (self.served + pending)

@@ -108,7 +108,10 @@ class SpecGraph:
         return BadRuns(np.arange(self._size) < len(self._search.initials), fails)
 
     def unfair_for(self, refinement: Refinement) -> Iterator[BadRuns]:
-        """Yield the runs whose images violate each abstract fairness condition in turn."""
+        """Yield the runs that violate each fairness condition of the abstract specification.
+
+        There is one `BadRuns` for each condition. It describes runs of the concrete specification.
+        """
         images, examples, image = np.unique(
             self._search.results(refinement.images), return_index=True, return_inverse=True
         )
@@ -134,11 +137,14 @@ class SpecGraph:
                 yield BadRuns(stays=able, steps=others, reason=reason)
 
     def fair_run(self, runs: BadRuns) -> Lasso | None:
-        """Return one of these runs that is fair, or None if there is none."""
+        """Return a fair run among the violating runs that `runs` describes, or None."""
         return self._find(runs, self._enabled)
 
     def has_cut_run(self, runs: BadRuns) -> bool:
-        """Return whether one of these runs is fair once steps beyond the bound are ignored."""
+        """Return whether `runs` contains a fair run if steps out of `within` count as disabled.
+
+        The result is False if that bound disables no fair action in any state.
+        """
         is_cut = self._enabled_inside.size < self._enabled.size
         return is_cut and self._find(runs, self._enabled_inside) is not None
 

@@ -197,7 +197,7 @@ class _Stale(Exception):
 
 
 class Unprofitable(Exception):
-    """A table costs more than it saves, so `call_plainly` must give its results."""
+    """Raised when a memo table costs more than it saves. The caller must use `call_plainly`."""
 
 
 class MemoTable:
@@ -234,7 +234,7 @@ class MemoTable:
 
     @property
     def reads(self) -> dict[int, None]:
-        """All columns that were ever read, as keys."""
+        """The columns that the cached function has read in any call, as the keys of a dict."""
         return self._dense.reads
 
     @property
@@ -297,7 +297,7 @@ class MemoTable:
         return self._walk(rows) if found is None else found
 
     def _walk(self, rows: Rows) -> Numbers:
-        """Return the result for each row by walking down the tree."""
+        """Return the function's result for each row, from the decision tree of cached results."""
         if len(rows) <= FEW:
             return np.array([self._result_for(row, self.budget) for row in rows.all()], np.int64)
 
@@ -317,7 +317,7 @@ class MemoTable:
         return results
 
     def _result_for(self, row: Row, budget: Budget | None) -> int:
-        """Walk down the tree for one row, and call the function if the result is unknown."""
+        """Look up one row in the tree of cached results, and call the function on a miss."""
         edge = 0
         while (lead := self._edges[edge]) > _RESULTS:
             if lead == _UNKNOWN:
@@ -341,7 +341,7 @@ class MemoTable:
         return leads
 
     def _sync_arrays(self) -> None:
-        """Copy what was learned to the arrays."""
+        """Copy new nodes and edges of the decision tree to the arrays used for batch look-ups."""
         if self._dirty:
             known = len(self._all_edges)
             self._all_nodes.add(list(zip(*self._nodes[len(self._all_nodes) :], strict=True)))

@@ -55,7 +55,11 @@ def _values_of(variables: Variables, name: str, table: Numbers) -> Iterator[Any]
 
 
 def differences(variables: Variables, before: Spec, after: Spec) -> Writes:
-    """Return the writes that turn `before`, a result of `plain_states`, into `after`."""
+    """Return the column updates that turn the state `before` into the state `after`.
+
+    Each update is a pair of a column and the number of its new value. `before` must come from
+    `plain_states`.
+    """
     # Members and keys are compared by identity. One that was replaced by an equal one is written
     # too, so that `Variables.entry` notices if the two differ, as 1 and True do.
     found = []

@@ -58,7 +58,7 @@ class SpecStates:
         self.canonicalizer.require_symmetric_actions(self._initials[:SAMPLE])
 
     def run_through(self, rows: list[Row]) -> list[Row]:
-        """Return a real run that passes through the orbits of these rows, in order."""
+        """Return a run of the specification whose states are symmetric to `rows`, in order."""
         if self.canonicalizer is None:
             return rows
         run: list[Row] = []
@@ -152,7 +152,11 @@ class SpecSearch(NumpySearch):
             self._judge_steps(self._successors.rows(self._states.words[:, start:end]))
 
     def _judge_steps(self, before: Rows) -> None:
-        """Judge the steps from the states just expanded, and the states beyond the bound."""
+        """Check the latest expansion, which computed the successors of the states `before`.
+
+        This looks for deadlocks, checks the properties of steps, and checks the successors that lie
+        beyond the bound of `within`.
+        """
         moves = self._successors.moves
         stuck = self._successors.stuck
         beyond = self._successors.beyond

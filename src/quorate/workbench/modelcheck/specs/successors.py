@@ -165,7 +165,11 @@ class Actions:
         return known
 
     def joint(self, results: Iterable[int]) -> int:
-        """Return the result that combines the outcomes of several results."""
+        """Merge the results of several actions, and return the number of the merged result.
+
+        A result lists the steps that an action can take in one state. `results` holds the numbers
+        of the results to merge.
+        """
         return self._result(outcome for result in results for outcome in self.results[result])
 
     def _result(self, outcomes: Any) -> int:
@@ -190,9 +194,9 @@ class Actions:
 
 
 class ActionGroup:
-    """Actions that are evaluated together, because what they read has few combinations of values.
+    """Several actions that share one cache, so that one look-up gives the steps of all of them.
 
-    A row then has one result, with the outcomes of all of them.
+    Actions can be grouped if the columns that they read have few combinations of values.
     """
 
     def __init__(self, actions: Actions) -> None:
@@ -201,7 +205,10 @@ class ActionGroup:
         self.tables: list[MemoTable] = []
 
     def count_shared_columns(self, table: MemoTable) -> int:
-        """Count the columns that both a table and this group read; -1 if the table does not fit."""
+        """Count the columns that both `table` and this group read.
+
+        Returns -1 if adding the table would make the group's cache too large.
+        """
         both = self._dense.reads | table.reads
         if prod(self._dense.sizes(both)) > GROUP_MAX:
             return -1
@@ -213,7 +220,11 @@ class ActionGroup:
         self._dense.reads |= table.reads
 
     def of(self, rows: Rows) -> Numbers | None:
-        """Return each row's joint result, or None if the tables must be used one by one."""
+        """Return, for each row, the number of the merged result of all actions in this group.
+
+        Returns None if the group's cache cannot be used. The caller must then evaluate each action
+        separately.
+        """
         try:
             found = self._dense.of(rows, self._evaluate) if len(self.tables) > 1 else None
         except Unprofitable:
@@ -254,7 +265,7 @@ class Successors:
         self.lay_out()
 
     def lay_out(self) -> RowLayout:
-        """Lay out the columns again for their current number of values."""
+        """Compute a new row layout, with enough bits for the values of each column."""
         sizes = self.actions.variables.sizes(ahead=True)
         spare = SPARE + len(sizes) // 2
         free = RowLayout(sizes).free or spare  # the bits left before another word is needed
@@ -382,14 +393,17 @@ class Successors:
         return Moves(*(array.compress(inside, axis=-1) for array in moves))
 
     def check_overflow(self) -> None:
-        """Raise ColumnOverflow if there are columns or values that do not fit."""
+        """Raise ColumnOverflow if the row layout has no room for a new column or value."""
         sizes = self.actions.variables.sizes()
         spare = len(self.fields.bits) - len(sizes)
         if spare < 0 or not self.fields.fits(sizes + [1] * spare):
             raise ColumnOverflow
 
     def _learn(self) -> None:
-        """Add the results that are new since the last call. Raises ColumnOverflow."""
+        """Extend the look-up arrays with the results of actions found since the last call.
+
+        Raises ColumnOverflow if the row layout has no room for a new column or value.
+        """
         self.check_overflow()
         actions = self.actions
         fields = self.fields

@@ -33,7 +33,7 @@ SAMPLE = 20
 
 
 class _Permutation:
-    """A renaming of symmetric values, acting on tables."""
+    """A renaming of interchangeable values that can be applied to many states at once."""
 
     def __init__(self, variables: Variables, renaming: dict[str, str]) -> None:
         self.renaming = renaming
@@ -42,7 +42,7 @@ class _Permutation:
         self._values = CellFunction(self._image_of_value)
 
     def add_columns(self) -> None:
-        """Compute the image of each existing column, and create the images that are missing."""
+        """Find the column to which the renaming maps each column, and create it if necessary."""
         variables = self._variables
         for column in range(len(self._targets), len(variables.columns)):
             name, key = variables.places[column]
@@ -51,7 +51,10 @@ class _Permutation:
             self._targets.append(target)
 
     def image(self, table: Table) -> Table:
-        """Return the states after the renaming. `table` must have all columns, and their images."""
+        """Apply the renaming to every state in `table`, and return the renamed states.
+
+        `table` must include all known columns, and the columns to which the renaming maps them.
+        """
         self.add_columns()
         values: Table = self._values.of(table, self._variables.sizes())[:, :, 0]
         return values.take(np.argsort(self._targets), axis=1)
@@ -63,7 +66,11 @@ class _Permutation:
 
 
 class Canonicalizer:
-    """Permutations of the values in some groups, acting on the states of a specification."""
+    """Maps the states of a specification to canonical forms, for symmetry reduction.
+
+    States get the same form if they differ only by a permutation of the values within each group in
+    `sets`.
+    """
 
     def __init__(self, actions: Actions, sets: Sequence[Iterable[Hashable]]) -> None:
         self._actions = actions
@@ -96,11 +103,11 @@ class Canonicalizer:
         ]
 
     def canonical(self, columns: list[Numbers]) -> list[Numbers]:
-        """Return the representatives of the orbits of some states."""
+        """Replace each state in `columns` by the one that represents all states symmetric to it."""
         return self._representatives.of(self._table(columns))
 
     def orbits(self, rows: list[Row]) -> list[Row]:
-        """Return the representatives of the orbits of some rows, without zeros at the end."""
+        """Return the canonical form of each row under symmetry, without trailing zeros."""
         found = self.canonical(columns_of(rows)) if rows else []
         return [trimmed(row) for row in zip(*(column.tolist() for column in found), strict=True)]
 
@@ -131,7 +138,9 @@ class Canonicalizer:
     def require_symmetric_predicates(
         self, tables: Collection[MemoTable], columns: list[Numbers]
     ) -> None:
-        """Raise UsageError if a predicate distinguishes one of some states from an image of it.
+        """Raise UsageError if permuting the symmetric values changes the result of a predicate.
+
+        The predicates in `tables` are tested on the states in `columns`.
 
         Trying every permutation of every state would cost as much as a search without symmetry. So
         every state is tried with the rotations of each group, which put each value in each place.
@@ -149,7 +158,7 @@ class Canonicalizer:
                         raise _asymmetry(table, f"the permutation {permutation.renaming}")
 
     def require_same_result(self, table: MemoTable, row: Row, image: Row) -> None:
-        """Raise UsageError if a predicate distinguishes a state from this image of it."""
+        """Raise UsageError if a predicate differs between `row` and its permuted copy `image`."""
         one, other = table.of(self._packed(columns_of([row, image])))
         if one != other:
             raise _asymmetry(table, "a permutation")
@@ -159,7 +168,7 @@ class Canonicalizer:
         return Rows(fields.pack(columns[: len(fields.bits)]), fields)
 
     def _orbits_after(self, rows: list[Row]) -> dict[Row, set[Row]]:
-        """Return the representatives of the successors of each row."""
+        """Return the successors of each row, in their canonical form under symmetry."""
         packed = self._packed(columns_of(rows))
         steps = [
             (row, self._actions.applied(row, outcome))
@@ -173,7 +182,10 @@ class Canonicalizer:
         return found
 
     def _table(self, columns: list[Numbers]) -> Table:
-        """Return a table of some states, with a column for each image of each column."""
+        """Convert `columns` to a table of states that is wide enough to be permuted.
+
+        Renaming a key moves its entry to another column, so all such columns are created first.
+        """
         width = 0
         while width < len(self._variables.columns):
             width = len(self._variables.columns)
@@ -182,7 +194,11 @@ class Canonicalizer:
         return table_of(columns, width)
 
     def _weigh(self, column: int, number: int) -> list[int]:
-        """Return what a value of a column adds to the signature of each symmetric value."""
+        """Return, for each symmetric name, a hash of how one value of `column` uses that name.
+
+        `number` identifies the value. The hash is 0 if neither the value nor the column's key
+        contains the name. Names are sorted by the sums of these hashes to find a canonical state.
+        """
         value = self._variables.columns[column].values[number]
         if value is ABSENT:  # or else signatures would change whenever a column is added
             return [0] * len(self._names)

@@ -116,7 +116,7 @@ def validate_log(
 
 
 class _Reader:
-    """Interprets lines for one specification."""
+    """Matches the lines of a system's log against the actions and states of a specification."""
 
     def __init__(self, spec: type[Spec], unlogged: frozenset[str]) -> None:
         self.actions = {action.name: action for action in declared(spec, Action)}
@@ -187,7 +187,7 @@ class _Reader:
         return found
 
     def explain(self, state: Spec, line: Line) -> Iterator[Move]:
-        """Yield the steps from a state that explain this line."""
+        """Yield the steps from `state` that match the action and the values in a log line."""
         if any(self.differences(line.get("before", {}), state)):
             return
         if "action" not in line and not any(self.differences(line, state)):
@@ -197,7 +197,7 @@ class _Reader:
                 yield move
 
     def nearest(self, states: Iterable[Spec], line: Line) -> tuple[Spec, tuple[Move, ...]]:
-        """Return the state that comes closest to explaining a line, with its possible steps."""
+        """Return the state that comes closest to matching a log line, with its possible steps."""
         best: tuple[int, Spec, tuple[Move, ...]] | None = None
         for state in states:
             early = tuple(self.differences(line.get("before", {}), state))

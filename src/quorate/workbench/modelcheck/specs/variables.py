@@ -60,7 +60,10 @@ class Values:
             self.number(value)
 
     def number(self, value: Any) -> int:
-        """Return the number of an untracked value. Raises UsageError for a mutable value."""
+        """Return the number of `value` in this column, and assign one if the value is new.
+
+        The value must not contain a TrackedMap or TrackedSet. Raises UsageError if it is mutable.
+        """
         try:
             first = self._numbers.setdefault(value, len(self.values))
         except TypeError as error:
@@ -133,7 +136,11 @@ class Variables:
         return len(self.columns) - 1
 
     def entry(self, name: str, key: Hashable) -> int:
-        """Return the column of a key or member. Raises MustBeKeptWhole."""
+        """Return the column for the Map key or set member `key` of the variable `name`.
+
+        The column is created if necessary. Raises MustBeKeptWhole if the variable has too many
+        entries, or if `key` is equal to a known key but distinguishable from it, like 1 and True.
+        """
         known = self.entries[name].get(key)
         if known is None:
             if len(self.entries[name]) >= ENTRIES_MAX:
@@ -151,12 +158,19 @@ class Variables:
         return known
 
     def write(self, name: str, key: Hashable, item: Any) -> tuple[int, int]:
-        """Return the column of an entry, and the number of an untracked value there."""
+        """Encode the assignment of `item` to the entry `key` of the variable `name`.
+
+        Returns the entry's column, and the number of `item` in that column, which is 0 for ABSENT.
+        """
         column = self.entry(name, key)
         return column, 0 if item is ABSENT else self.columns[column].number(item)
 
     def split(self, name: str, value: Any) -> tuple[dict[Hashable, Any], Any]:
-        """Return the entries of an untracked value, and what the column of the variable holds."""
+        """Split a variable's value into its entries and the content of the variable's column.
+
+        For a Map or frozenset, that column holds only the type. Any other value, and the value of a
+        variable in `whole`, has no entries and is stored in the column as it is.
+        """
         if name not in self.whole:
             if type(value) is Map:
                 return value._entries.copy(), Map
@@ -228,7 +242,7 @@ class ReadSet:
         self.scanned: dict[str, int] = {}
 
     def at(self, column: int) -> Any:
-        """Return the value in a column."""
+        """Return the row's value in `column`, and record that the column was read."""
         self.columns[column] = None
         row = self.row
         return self.variables.columns[column].values[row[column] if column < len(row) else 0]
@@ -241,11 +255,11 @@ class ReadSet:
         return TrackedSet(self, name, {}) if value is frozenset else value
 
     def entry(self, name: str, key: Hashable) -> Any:
-        """Return the value at a key, or ABSENT."""
+        """Return the entry `key` of the variable `name`, or ABSENT, and record the read."""
         return self.at(self.variables.entry(name, key))
 
     def entries(self, name: str) -> dict[Hashable, Any]:
-        """Return all existing entries."""
+        """Return all entries of the Map or set variable `name`, and record them as read."""
         entries = self.variables.entries[name]
         columns = self.variables.columns
         row = self.row
@@ -259,7 +273,7 @@ class ReadSet:
 
 
 class TrackedEntries:
-    """A Map or frozenset that reads only the entries that are needed."""
+    """The base class of stand-ins for a Map or frozenset that record which entries are read."""
 
     def __init__(self, reading: ReadSet, name: str, changed: dict[Hashable, Any]) -> None:
         self._read_set = reading
@@ -310,12 +324,12 @@ class TrackedEntries:
         return getattr(self.untracked(), name)  # a method without special treatment
 
     def untracked(self) -> Any:
-        """Return the plain value."""
+        """Return the contents as an ordinary Map or frozenset, which does not record reads."""
         raise NotImplementedError
 
 
 class TrackedMap(TrackedEntries, Mapping[Any, Any]):
-    """A Map that notes what is read."""
+    """A stand-in for a Map variable that records which entries an action or predicate reads."""
 
     __class__ = property(lambda self: Map)  # for isinstance
     _entries = property(TrackedEntries._all)  # used when a Map is compared with this
@@ -356,7 +370,7 @@ class TrackedMap(TrackedEntries, Mapping[Any, Any]):
 
 
 class TrackedSet(TrackedEntries, AbstractSet[Any]):
-    """A frozenset that notes what is read."""
+    """A stand-in for a set variable that records which members an action or predicate reads."""
 
     __class__ = property(lambda self: frozenset)  # for isinstance
 
@@ -412,7 +426,10 @@ def _replace_plain(state: Any, /, **values: Any) -> Any:
 
 
 def replace_tracked(state: Any, /, **values: Any) -> Any:
-    """Implement `Spec.replace` for a state that notes what is read. This reads nothing."""
+    """Implement `Spec.replace` for a state that records which variables are read.
+
+    The unchanged variables are not copied, so they do not count as read.
+    """
     if not values.keys() <= state.__variables__.keys():
         type(state)(**values)  # raises a helpful error
     new = object.__new__(type(state))

@@ -35,7 +35,7 @@ class Canonicalizer:
         )
 
     def canonical(self, columns: list[Numbers]) -> list[Numbers]:
-        """Return the representatives of the orbits of some rows."""
+        """Replace each state in `columns` by the one that represents all states symmetric to it."""
         return self._representatives.of(table_of(columns, len(columns)))
 
     def _permutation(self, swap: Element) -> Callable[[Table], Table]:

@@ -43,7 +43,10 @@ SYMMETRY_ADVICE = (
 
 
 class Permutation:
-    """One element of the group, as tables over a model's numbers that are filled on demand."""
+    """One permutation of interchangeable nodes, which renames them in states and messages.
+
+    States and messages are given by their numbers in the model, and the results are cached.
+    """
 
     def __init__(self, model: Model, renaming: Renaming) -> None:
         self._model = model
@@ -65,7 +68,10 @@ class Permutation:
         return f"not symmetric under {', '.join(pairs)}"
 
     def local(self, process: int, local: int) -> int:
-        """Return the image of a local state of `process`, which belongs to that process's image."""
+        """Rename the nodes in a local state of `process`, and return the number of the result.
+
+        The result is a local state of the process to which the permutation maps `process`.
+        """
         table = self._locals[process]
         if local not in table:
             renamed = self.renaming.local(self._model.locals[process][local])
@@ -118,7 +124,7 @@ class Permutation:
 
 
 class Symmetry:
-    """The group of permutations that a world declares, acting on a model's numbers."""
+    """The group of all permutations of the nodes that a world declares interchangeable."""
 
     def __init__(self, model: Model) -> None:
         self._model = model
@@ -177,7 +183,7 @@ class Symmetry:
         yield from product(*per_group)
 
     def exchange(self, group: int, one: int, other: int) -> Element:
-        """Return the element that swaps two blocks of a group."""
+        """Return the permutation that swaps two blocks of node names within a symmetry group."""
         places = list(self.identity[group])
         places[one] = other
         places[other] = one
@@ -186,7 +192,11 @@ class Symmetry:
     def _class_orders(
         self, group: int, blocks: list[int], is_fixed_by: Callable[[Element], bool]
     ) -> list[tuple[int, ...]]:
-        """Return the orders of blocks with equal signatures that may give different images."""
+        """Return the orders of `blocks` that must be tried to find a state's canonical form.
+
+        A block holds node names that are permuted together. If swapping two blocks leaves the state
+        unchanged, as `is_fixed_by` reports, only one of their two orders is included.
+        """
         twins: list[list[int]] = []
         for block in blocks:
             for alike in twins:
@@ -254,7 +264,7 @@ class Symmetry:
 
 
 def compose(second: Element, first: Element) -> Element:
-    """Return the element that applies `first` and then `second`."""
+    """Return the permutation that applies `first` and then `second`."""
     return tuple(tuple(s[place] for place in f) for s, f in zip(second, first, strict=True))
 
 

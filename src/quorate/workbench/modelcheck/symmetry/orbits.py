@@ -22,7 +22,10 @@ _MASK = (1 << 64) - 1
 
 
 class Orbits:
-    """A symmetry acting on rows of process states."""
+    """Applies permutations of nodes to global states, and picks one state for each orbit.
+
+    An *orbit* is a set of states that differ only by a permutation of interchangeable nodes.
+    """
 
     def __init__(self, process_states: ProcessStates, symmetry: Symmetry) -> None:
         self.process_states = process_states
@@ -34,7 +37,7 @@ class Orbits:
         self._canonical: dict[Row, Row] = {}
 
     def require_closed(self, initials: Collection[Row]) -> None:
-        """Raise UsageError unless each image of an initial state is an initial state."""
+        """Raise UsageError unless permuting an initial state always gives an initial state."""
         # With symmetric steps, the image of a run is a run only if it begins in an initial state.
         # Otherwise a representative might be unreachable, and could witness a `sometimes` property,
         # or violate an invariant, that no real run does.
@@ -46,7 +49,7 @@ class Orbits:
                 )
 
     def canonical(self, row: Row) -> Row:
-        """Return the representative of a row's orbit."""
+        """Return the row that represents all states symmetric to `row`."""
         found = self._canonical.get(row)
         if found is None:
             found = self._canonical[row] = self.fold(row)[0]
@@ -86,16 +89,21 @@ class Orbits:
         return known
 
     def weights(self, column: int, number: int) -> Weights:
-        """Return what a value of a column adds to the signature of each block."""
+        """Return the weights that the value `number` of `column` gives to each block of nodes.
+
+        The sum of a block's weights over all columns is its *signature*. Blocks are sorted by
+        signature to find the canonical form of a state.
+        """
         known = self._weights.get((column, number))
         if known is None:
             known = self._weights[column, number] = self._weigh(column, number)
         return known
 
     def run_through(self, rows: list[Row], element: Element) -> list[Row]:
-        """Return a real run that passes through the orbits of these rows, in order.
+        """Return a run of the world whose states are symmetric to `rows`, in order.
 
-        The run ends in the image of the last row under `element`.
+        The run ends in the state that results from applying the permutation `element` to the last
+        row.
         """
         states = [self.image(element, rows[-1])]
         for before, after in reversed(list(pairwise(rows))):

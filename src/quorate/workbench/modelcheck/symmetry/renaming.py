@@ -35,7 +35,7 @@ class DeclaredLists:
         return value in self._all
 
     def in_order(self, value: tuple[Any, ...]) -> tuple[Any, ...]:
-        """Return a renamed list in its declared order."""
+        """Return the configured list with the same items as `value`, or else `value` itself."""
         return self._lists.get(_items(value), value)
 
 
@@ -59,7 +59,7 @@ class ConfiguredLists:
         self.anywhere = DeclaredLists(set().union(*found.values()))
 
     def within(self, kind: type, field: str) -> DeclaredLists:
-        """Return the lists that a field may hold."""
+        """Return the configured lists of nodes that may occur in `field` of the class `kind`."""
         return self._fields[kind, field] if kind in self._kinds else self.anywhere
 
 

@@ -126,7 +126,10 @@ class Representatives:
         return signatures
 
     def _break_ties(self, table: Table, signatures: Any) -> None:
-        """Replace each state by the least of its images that have the same signatures."""
+        """Choose a canonical form for the states in which several names have equal signatures.
+
+        Each such state is replaced by the smallest state that results from permuting those names.
+        """
         ties = signatures[:-1] == signatures[1:]
         # Names with equal signatures are mostly alike in every way, such as nodes that have not
         # begun. A state that none of their swaps changes is its only such image.

@@ -23,7 +23,7 @@ from quorate.workbench.traces.step_descriptions import describe
 
 
 class Query(enum.IntEnum):
-    """A function of the model whose results are verified."""
+    """Identifies a kind of step, such as a delivery or a crash, that is tested for symmetry."""
 
     START = enum.auto()
     INTERNAL = enum.auto()
@@ -79,7 +79,10 @@ class SymmetricModel(Model):
         return result
 
     def verify(self, call: Call) -> None:
-        """Raise UsageError unless the result commutes with every permutation."""
+        """Raise UsageError unless the step that `call` describes is symmetric.
+
+        Renaming the nodes before the step must give the same result as renaming them after it.
+        """
         # The search expands one state of each orbit, and takes the others' successors to be images
         # of its own. If a handler favours n1, say by `min(nodes)`, a state in which n2 plays the
         # part of n1 has other successors, which nothing would explore. Every permutation is a
@@ -219,7 +222,11 @@ class OrbitEvaluator(Evaluator):
         self._check_orbit(True, state, locals, observers)
 
     def _check_orbit(self, rests: bool, state: Any, locals: Locals, observers: int) -> None:
-        """Check all members of an orbit that look different to properties."""
+        """Check the properties in a state and in every state that is symmetric to it.
+
+        States that properties cannot distinguish from an earlier one are skipped. If `rests` is
+        true, the AtRest properties are checked, and otherwise the Always and Sometimes properties.
+        """
         # Symmetric steps make every member of the orbit reachable, but a property may still single
         # out a node. "n1 never leads" can hold in the representative, in which n2 leads, and fail
         # in its image.
