@@ -114,7 +114,7 @@ def _dispatch(words: list[str]) -> int:
 
 
 def _check_subcommand(name: str, arguments: list[str]) -> None:
-    """Raise UsageError for a word after a command that takes only subcommands, as `jobs` does."""
+    """Raise UsageError if `quorate jobs` is followed by an unknown subcommand."""
     if name == "jobs" and arguments and not arguments[0].startswith("-"):
         others = [path.split()[1] for path in all_commands() if path.startswith(f"{name} ")]
         raise UsageError(
@@ -214,7 +214,10 @@ def _report_unexpected(error: BaseException, debug: bool) -> int:
 
 
 def _user_location(error: BaseException) -> str:
-    """Return " in FILE, line N" if the error passed through the user's own file."""
+    """Return where an error occurred in the user's own code, as text to append to a message.
+
+    The text begins like " in FILE, line N". It is empty if no file of the user is in the traceback.
+    """
     import traceback
 
     files = user_files()

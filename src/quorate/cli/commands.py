@@ -623,7 +623,7 @@ def format_examples(examples: list[str]) -> str:
 
 
 def load(name: str) -> FunctionCommand:
-    """Import one command."""
+    """Import the function that implements the named command, and wrap it as a click command."""
     command = all_commands()[name]
     module, function = command.function.split(":")
     return FunctionCommand(

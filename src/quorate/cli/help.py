@@ -21,7 +21,7 @@ EXAMPLES = [
 
 
 def print_main_help() -> None:
-    """Describe the featured commands, and name each other command or group once."""
+    """Print `quorate --help`: the main commands with summaries, then the names of the others."""
     print("Usage: quorate [--version] [--debug] COMMAND [ARGUMENTS]\n")
     terminal.say(SUMMARY)
     print()
@@ -51,7 +51,7 @@ def print_group_help(group: str) -> None:
 
 
 def _other_commands() -> dict[str, str]:
-    """Name the commands and groups that are not featured, for each section that has any."""
+    """Return the names of the commands and groups that are not in `FEATURED`, by section."""
     featured = {name for names in FEATURED.values() for name in names}
     lines = {}
     for heading, commands in SECTIONS.items():

@@ -39,7 +39,10 @@ def prepare() -> None:
 
 @contextlib.contextmanager
 def escaping() -> Iterator[None]:
-    """Escape all text on stdout and stderr during the block, so that no command can forget to."""
+    """Escape control characters in all text written to stdout and stderr during a `with` block.
+
+    This is done in one place, so that no command can forget to escape its output.
+    """
     stdout: Any = EscapingStream(sys.stdout)
     stderr: Any = EscapingStream(sys.stderr)
     with contextlib.redirect_stdout(stdout), contextlib.redirect_stderr(stderr):
@@ -87,7 +90,10 @@ def _as_broken_pipe() -> Iterator[None]:
 
 
 class _Stdout(io.TextIOWrapper):
-    """Raises BrokenPipeError for any OSError, to distinguish it from the command's own errors."""
+    """A wrapper for stdout that turns every OSError into BrokenPipeError.
+
+    This distinguishes a failure to write the output from the command's own errors.
+    """
 
     def write(self, text: str) -> int:
         with _as_broken_pipe():
@@ -99,7 +105,7 @@ class _Stdout(io.TextIOWrapper):
 
 
 class _Stderr(io.TextIOWrapper):
-    """Ignores failures, so that they do not change the exit code."""
+    """A wrapper for stderr that ignores write errors, so that they do not change the exit code."""
 
     def write(self, text: str) -> int:
         with contextlib.suppress(OSError):

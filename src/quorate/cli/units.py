@@ -50,7 +50,11 @@ def size_option(help: str, *, show_default: bool | str = True) -> Any:
 
 
 def _parse(text: object, units: Mapping[str, float], rule: str) -> float:
-    """Parse a number with a unit. An option's default is parsed too, and is not a str."""
+    """Parse a number with a unit, and return the number multiplied by that unit's factor.
+
+    `text` need not be a string, because an option's default is parsed too. Invalid input raises
+    click.BadParameter with `rule` in its message.
+    """
     match = re.fullmatch(r"(\d{1,18}(?:\.\d+)?|\.\d+) ?([a-z]*)", str(text).lower())
     if match is None or match[2] not in units:
         raise click.BadParameter(f"{rule}, got {text!r}")

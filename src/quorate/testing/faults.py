@@ -1,4 +1,4 @@
-"""The kinds of fault of simulated hosts, and the nemesis that causes them at random."""
+"""The faults that simulated hosts can suffer, and `Nemesis`, which injects them at random."""
 
 from __future__ import annotations
 
@@ -132,7 +132,7 @@ class Nemesis:
         lasts_s: Sequence[float],
         unless: Callable[[Fault], bool],
     ) -> None:
-        """Draw faults, one after the other, as `World.random_faults` describes."""
+        """Schedule a series of random faults. `World.random_faults` describes the arguments."""
         possible = _possible_kinds(kinds, hosts)
         draw = random.Random(f"{self._queue.seed} faults {len(self.faults)}")
         now = self._queue.now

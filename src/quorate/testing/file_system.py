@@ -53,7 +53,7 @@ class File:
         self.unsynced.append((offset, old, new, _fstat(self.fd).st_size))
 
     def lose(self, draw: random.Random) -> None:
-        """Undo the changes that were not synced, except for random sectors."""
+        """Simulate a power loss: undo this file's unsynced writes, but keep random sectors."""
         changes = self.unsynced
         self.unsynced = []
         for offset, old, _, size in reversed(changes):
@@ -124,12 +124,12 @@ class FileSystem:
             path.mkdir()
 
     def forget_changes(self) -> None:
-        """Forget what is not synced, because the directory is being replaced."""
+        """Discard the record of unsynced changes, because the disk's directory is replaced."""
         self._files = {}
         self._names = []
 
     def lose_power(self) -> None:
-        """Lose changes that were not synced, except for a random part."""
+        """Simulate a power loss: keep a random part of the unsynced changes, and undo the rest."""
         self.had_fault = True
         for file in self._files.values():
             if file.parked_at is not None:
@@ -294,7 +294,10 @@ class FileSystem:
             self._sync_names(last)
 
     def _sync_names(self, count: int) -> None:
-        """Make the first `count` changes of names permanent, and delete the files they removed."""
+        """Make the oldest `count` unsynced directory changes, such as renames, permanent.
+
+        Files that were kept only so that these changes could be undone are deleted.
+        """
         for *_, removed in self._names[:count]:
             with contextlib.suppress(FileNotFoundError):
                 _unlink(removed)

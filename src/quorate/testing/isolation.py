@@ -79,7 +79,10 @@ _server = PerProcess[_StoreServer]()
 
 
 def _switch(variables: Mapping[str, str | None]) -> None:
-    """Disconnect all clients, change the environment, and make the clients usable again."""
+    """Disconnect all clients, set environment variables, and make the clients usable again.
+
+    A variable whose value is None is removed from the environment.
+    """
     # Jobs are stopped first, while their store is still the same. A job of the previous test would
     # otherwise write to the next test's store, or to the production store after the last test.
     reset_coordinators()

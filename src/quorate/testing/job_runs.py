@@ -24,9 +24,10 @@ from quorate.store.api.values import as_int, as_str
 
 
 class _Tokens:
-    """Issues increasing tokens that follow the clock, as a store's do.
+    """Issues increasing fencing tokens that are derived from the current time, as a store does.
 
-    A test database may outlive a test, and then its fence remembers the tokens of earlier tests.
+    A plain counter would not be enough. A test database may remember the tokens of earlier tests,
+    and would then reject lower ones.
     """
 
     def __init__(self) -> None:
@@ -42,7 +43,7 @@ _tokens = _Tokens()
 
 
 class _Holder(Contender):
-    """Holds a lock without a store, for as long as `is_lost` is not set."""
+    """A fake lock holder that needs no store. It holds the lock until `is_lost` is set."""
 
     def __init__(self, name: str) -> None:
         no_store = cast("Any", SimpleNamespace(namespace=""))

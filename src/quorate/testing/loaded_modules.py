@@ -50,7 +50,10 @@ class LoadedModules:
 
     @classmethod
     def current(cls) -> LoadedModules:
-        """Return the present modules, as the same object for as long as nothing has changed."""
+        """Return a snapshot of the modules that are imported now.
+
+        The previous snapshot is reused unless `sys.modules` or the current directory has changed.
+        """
         directory = f"{os.getcwd()}{os.sep}"
         if (
             cls._latest is None

@@ -88,14 +88,17 @@ class LoopOwner(Protocol):
         """Call a function in a thread of a pool, in parallel with the event loop."""
 
     def call_from_thread(self, loop: Loop, callback: Callable[[], object]) -> None:
-        """Let the event loop call a function at the time that the running thread has reached."""
+        """Schedule `callback` on the event loop, at the virtual time of the calling thread."""
 
     def report(self, loop: Loop, error: BaseException | None, message: str) -> None:
         """Note an error that no program handled."""
 
 
 class Ordered(asyncio.Future[T]):
-    """A future with the same hash in every run, for sets such as those of asyncio.wait."""
+    """A future that has the same hash in every run.
+
+    This makes the order of a set of futures, such as one that `asyncio.wait` returns, reproducible.
+    """
 
     _number = 0
 
@@ -194,7 +197,11 @@ class Loop(asyncio.SelectorEventLoop):
         return task
 
     async def wind_up(self) -> None:
-        """Cancel all other tasks and wait for what is running, as asyncio.run does at its end."""
+        """Clean up the event loop, as `asyncio.run` does before it returns.
+
+        This cancels and awaits all other tasks, closes asynchronous generators, and waits for
+        threads.
+        """
         current = asyncio.current_task()
         others = [task for task in self._tasks if task is not current and not task.done()]
         for task in others:

@@ -98,7 +98,7 @@ class Network:
         self._isolated: set[str] = set()
 
     def add(self, host: Machine) -> None:
-        """Connect a host."""
+        """Add a host to the network, so that other hosts can find it by name or by IP address."""
         self.hosts[host.name] = host
         self._by_address[host.address] = host
 
@@ -136,7 +136,10 @@ class Network:
         return wires[0], wires[1]
 
     def reconnect(self, host: Machine) -> None:
-        """Resume the streams to a host that has power again. The host then resets them."""
+        """Resume sending TCP data to a host whose power has been restored.
+
+        The host no longer knows these connections, so it resets them.
+        """
         for (_, dst), wire in self._wires.items():
             if dst is host:
                 for stream in list(wire.streams):
@@ -168,7 +171,7 @@ class Network:
         return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", address)]
 
     def host_at(self, address: str, asking: Machine) -> Machine | None:
-        """Return the host that `asking` reaches at an address."""
+        """Return the host with `address`, or None. A loopback address means the host `asking`."""
         resolved = self.resolve(address)
         if resolved.startswith("127.") or resolved == "0.0.0.0":
             return asking

@@ -183,7 +183,7 @@ class Process:
             self.queue.at(when, self._run_loop, when)
 
     def _run_loop(self, when: float) -> None:
-        """Run the process's event loop, unless this iteration was rescheduled."""
+        """Run the event loop at the virtual time `when`, unless that wake-up was rescheduled."""
         if when != self._wake_at:
             return
 
@@ -267,7 +267,7 @@ class Process:
         return future
 
     def call_from_thread(self, loop: Loop, callback: Callable[[], object]) -> None:
-        """Let the event loop call a function at the time that the running thread has reached."""
+        """Schedule `callback` on the event loop, at the virtual time of the calling thread."""
 
         def deliver() -> None:
             if self.loop is loop:

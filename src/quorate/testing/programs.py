@@ -44,7 +44,7 @@ class _Job(msgspec.Struct, eq=False):
 
 
 class Programs:
-    """The unfinished programs of one host. Its process ends with the last of them."""
+    """The unfinished programs of one host. The host's process exits when the last program ends."""
 
     def __init__(self, process: Process) -> None:
         self._process = process

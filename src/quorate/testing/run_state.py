@@ -1,4 +1,4 @@
-"""The state of one run: its queue of events, network, hosts and nemesis."""
+"""The state of one simulated run: its event queue, network, hosts and random faults."""
 
 from __future__ import annotations
 

@@ -49,7 +49,10 @@ def shrink(
 
 
 def _signature(error: BaseException | None) -> object:
-    """Return a key that is equal for equal failures: the error's type and the user's last line."""
+    """Return a key for deciding whether two runs failed in the same way.
+
+    The key is normally the type of the error and the innermost line of user code in its traceback.
+    """
     if isinstance(error, SimulationError):
         if error.__cause__ is None:  # the scenario timed out, or a program blocked its event loop
             return re.sub(r"[\d.]+", "", str(error))

@@ -138,7 +138,10 @@ def run_seed(
 
 @contextlib.contextmanager
 def _outside_event_loop() -> Iterator[None]:
-    """If a coroutine starts the simulation, leave its event loop until the simulation ends."""
+    """Hide the running event loop, if there is one, from asyncio during a `with` block.
+
+    This lets a coroutine start a simulation, which runs event loops of its own.
+    """
     loop = asyncio._get_running_loop()
     task = None if loop is None else asyncio.current_task(loop)
     if loop is not None and task is not None:

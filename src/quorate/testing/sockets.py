@@ -46,7 +46,7 @@ class Socket(End):
 
     @property
     def name(self) -> str:  # type: ignore[override]
-        """The address as text."""
+        """The local address of the socket, as "host:port"."""
         return f"{self._address[0]}:{self._address[1]}"
 
     @property
@@ -186,7 +186,10 @@ class Socket(End):
         return sock, sock.getpeername()
 
     def connect(self, address: Address) -> None:
-        """Start a handshake."""
+        """Start the TCP handshake with `address`, without waiting for it to complete.
+
+        Like a real non-blocking socket, this method raises an error instead of blocking.
+        """
         queue = self.host.queue
         there = self._network.host_at(address[0], self.host)
         self._address = (self.host.address, self._address[1] or self.host.next_port())
@@ -244,7 +247,10 @@ class Socket(End):
         return other is self.host or not self._address[0].startswith("127.")
 
     def _accepted(self, host: Machine, peer: Socket) -> None:
-        """Set up the other end of a connection, which its program has yet to accept."""
+        """Initialize this socket as the server's end of a new connection from `peer`.
+
+        The socket has no descriptor until the program on `host` accepts the connection.
+        """
         assert peer._peer is not None
         self.host = host
         self._fd = -1

@@ -24,7 +24,7 @@ RETRANSMIT_MAX_S = 120.0
 
 
 class Segment(enum.Enum):
-    """Segments without data."""
+    """The TCP control segments, which close or reset a connection and carry no data."""
 
     FIN = "the sender has finished"
     RST = "there is no such connection"
@@ -112,7 +112,7 @@ class Stream:
         return self.wire.open and not self.lost and self.dst.host.powered
 
     def send(self, data: bytes | Segment) -> None:
-        """Send a segment, or keep it until the link carries it."""
+        """Send a TCP segment, or queue it if the link is down or earlier segments are queued."""
         if type(data) is bytes:
             self.unacknowledged += len(data)
             self.wire.queue.add_to_digest(data)
@@ -165,7 +165,7 @@ class Stream:
         self.dst.touch()
 
     def read(self) -> None:
-        """Move data that did not fit into the receiver's buffer, now that it has room."""
+        """Move waiting data into the receiver's buffer, after the receiver has made room in it."""
         while self._unread and len(self.dst.received) < BUFFER_BYTES:
             data = self._unread.popleft()
             self.dst.received += data

@@ -36,7 +36,10 @@ class Pools:
     def call(
         self, pool: Any, future: Any, func: Callable[..., Any], *args: Any, **options: Any
     ) -> Callable[[], None]:
-        """Call a function as a free thread would. Returns a function that settles `future`."""
+        """Call `func` now, as if a thread of `pool` ran it.
+
+        Returns a callback that passes the result or the exception of the call to `future`.
+        """
         begins = pool not in self._ends
         ends = self._ends.setdefault(pool, [])
         try:

@@ -197,7 +197,7 @@ def _schedule(job: JobStatus) -> str:
 
 
 def _zone(job: JobStatus) -> str:
-    """Return the time zone of a cron expression, or "": intervals and singletons have none."""
+    """Return the time zone of a job's cron expression, or "" if the job has no cron expression."""
     return job.tz if job.schedule and not job.schedule.startswith("every ") else ""
 
 

@@ -153,7 +153,10 @@ def del_command(
 
 
 def _find_named_data(client: Client, key: bytes, *, is_prefix: bool) -> Item | None:
-    """Find a key of an object, a proposal or a decision log among those that are to be deleted."""
+    """Return an item of a replicated object, proposal or decision log that would be deleted.
+
+    Returns None if deleting `key`, or with `is_prefix` all keys under it, affects no such item.
+    """
     if key.startswith(NAMED_DATA_PREFIXES):
         ranges = [(key, prefix_end(key) if is_prefix else key + b"\0")]
     elif is_prefix and not client.namespace:  # in a namespace, a short prefix has only plain keys
@@ -268,7 +271,10 @@ class UpdateFilter:
         self._hashes: dict[bytes, int] = {}
 
     def updates(self, change: Change) -> Iterator[Update]:
-        """Yield the differences between a change and what was seen before it."""
+        """Yield an update for each key in `change` that differs from what was last printed.
+
+        If `change` is a snapshot, known keys that are missing from it are reported as deleted.
+        """
         found = [
             Update(key, item, item.mod_revision if item else change.revision)
             for key, item, _ in change.events

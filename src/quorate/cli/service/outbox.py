@@ -43,7 +43,7 @@ AllDead = Annotated[bool, Option("--dead", help="Select all dead messages.")]
 
 
 class MessageState(enum.StrEnum):
-    """What a message is waiting for."""
+    """The delivery state of a message in an outbox."""
 
     DEAD = "dead"
     WAITING = "waiting"
@@ -251,7 +251,10 @@ def _in_transaction(
 
 
 def _print(listed: _Listed) -> None:
-    """Print a message with one line for each field. A table would be too narrow for its error."""
+    """Print an outbox message with one line for each field.
+
+    A table is not used, because the text of an error would not fit into a column.
+    """
     message = listed.message
     details = {
         "name": message.name,

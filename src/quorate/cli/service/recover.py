@@ -57,7 +57,11 @@ def recover_command(
 async def _recover(
     steps: Rekeying, node: str, directory: Path, timeout_s: float
 ) -> tuple[int, list[str]]:
-    """Return the checkpoint that was checked, and the replicas that may lack the new keys."""
+    """Announce a replica's new keys, wait for the replica to restart, and verify its state.
+
+    Returns the checkpoint at which the state was verified, and the names of the replicas that may
+    not have received the new keys.
+    """
     unaware = sorted(await steps.announce())
     if unaware:
         terminal.warn(f"{', '.join(unaware)} did not respond, and may still accept the old key.")

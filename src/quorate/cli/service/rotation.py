@@ -44,14 +44,14 @@ Skip = Annotated[list[str] | None, Option(metavar="NODE", help="Do not wait for 
 
 
 class Credential(enum.StrEnum):
-    """What can be rotated."""
+    """The credentials of a cluster that `quorate rotate` can replace."""
 
     CA = "ca"
     SECRET = "secret"
 
 
 class Confirmation(enum.StrEnum):
-    """The steps that can lock programs out."""
+    """The values of --confirm: the steps of a rotation that can lock clients out of the cluster."""
 
     SWITCH = "switch"
     RETIRE = "retire"

@@ -211,7 +211,10 @@ def stop_signal() -> threading.Event:
 
 @contextlib.contextmanager
 def _dashboard(directory: Path) -> Iterator[str]:
-    """Serve the dashboard during a `with` block. Yields its URL, or how to install it."""
+    """Serve the dashboard during a `with` block, and yield its URL.
+
+    If aiohttp is not installed, this yields installation instructions instead.
+    """
     if importlib.util.find_spec("aiohttp") is None:
         yield "not installed; pip install 'quorate[server]' adds it"
         return

@@ -35,7 +35,10 @@ def run_and_report(
     path: Path | None,
     json: bool,
 ) -> int:
-    """Divide seeds over tasks, run and report them, and return the exit code."""
+    """Simulate `total` seeds, split evenly among `tasks`, and print the results.
+
+    Returns the exit code of the command.
+    """
     results: list[tuple[Task, Campaign]] = []
     stops = False
     for number, task in enumerate(tasks):
@@ -112,7 +115,10 @@ def _shortest(task: Task, result: Campaign, shrinking: bool, path: Path | None) 
 
 
 def run_as_data(task: Task, run: SimulationResult) -> dict[str, Any]:
-    """Return a run for JSON, without its trace, but with the command that repeats it."""
+    """Convert the result of a simulated run to a dict for JSON output.
+
+    The dict omits the trace, and includes the command line that reproduces the run.
+    """
     data = msgspec.structs.asdict(run)
     del data["trace"]
     return {**data, "command": task.command(run.seed)}

@@ -58,7 +58,10 @@ class MutantResult(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def check_mutants(protocols: Iterable[str], options: Mapping[str, Any], json: bool) -> int:
-    """Search for the mutants of some protocols, print the results, and return the exit code."""
+    """Search each mutant of `protocols` for a violation, and print the results.
+
+    Returns the exit code of the command.
+    """
     results: list[MutantResult] = []
     with terminal.ticker() as tick:
         for mutant in (mutant for protocol in protocols for mutant in find_mutants(protocol)):
@@ -70,7 +73,7 @@ def check_mutants(protocols: Iterable[str], options: Mapping[str, Any], json: bo
 
 
 def report_mutants(results: list[MutantResult], json: bool) -> int:
-    """Print the results, and return the exit code."""
+    """Print the results of checking mutants, and return the exit code of the command."""
     codes = [result.exit_code for result in results]
     if json:
         terminal.print_json([msgspec.structs.asdict(result) for result in results])

@@ -11,7 +11,10 @@ from quorate.workbench.spec import Spec, broken_property
 
 
 def unchecked_in_file(protocol: str, world: World) -> Iterator[str]:
-    """Yield a warning for each specification in the file, and each property that `world` lacks."""
+    """Yield a warning for each definition in the user's file that checking `world` leaves out.
+
+    These definitions are specifications, and properties that were not added to `world`.
+    """
     if not protocol.endswith(".py"):
         return
     module = load_module(Path(protocol).resolve())

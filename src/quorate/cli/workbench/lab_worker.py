@@ -67,7 +67,7 @@ class LabWorker:
         return names
 
     def grade(self, stage: str) -> StageReport:
-        """Grade one stage. Whatever the solution does, the result is a report."""
+        """Grade one stage in the child process. A crash or a timeout fails the stage."""
         began = time.monotonic()
         try:
             report: StageReport = self._call(self._timeout_s, _grade, self._file, stage)
@@ -217,7 +217,10 @@ def _grade(file: str, name: str) -> StageReport:
 
 
 def _shrink(trace: Trace) -> Shrunk | None:
-    """Shrink a simulated run. The checker's runs are as short as possible already."""
+    """Shrink the trace of a simulated violation, or return None if it cannot be shrunk.
+
+    Traces from the model checker are skipped, because they are already as short as possible.
+    """
     if trace.header.executor == "check" or trace.header.violated is None:
         return None
     try:

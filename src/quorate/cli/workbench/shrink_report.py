@@ -39,7 +39,7 @@ def try_to_shrink(trace: Trace) -> Shrunk | None:
 
 
 def shrunk_as_data(shrunk: Shrunk) -> dict[str, Any]:
-    """Return the report as data for JSON."""
+    """Convert the result of shrinking a trace to a dict for JSON output."""
     trace = shrunk.trace
     return {
         "before": shrunk.before,
@@ -67,7 +67,7 @@ def _headline(shrunk: Shrunk) -> str:
 
 
 def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
-    """Print the small trace, and the faults that are left in it."""
+    """Print a shrunk trace: its diagram, its steps, and the faults that remain in it."""
     trace = shrunk.trace
     header = shrunk.trace.header
     terminal.say(_headline(shrunk))

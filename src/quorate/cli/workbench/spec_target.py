@@ -62,7 +62,10 @@ class SpecTarget:
     def write_trace(
         self, path: Path, violation: SpecVerdict | None, run: Sequence[Step] = ()
     ) -> None:
-        """Write a counterexample, or else `run`. Warns if there is neither."""
+        """Write the steps of `violation` to a trace file, or those of `run` if there is none.
+
+        If there are no steps to write, this prints a warning instead.
+        """
         from quorate.workbench.modelcheck.specs.trace import SpecTrace, write_spec_trace
 
         steps = violation.steps if violation else run

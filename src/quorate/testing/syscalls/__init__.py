@@ -50,11 +50,10 @@ _SOURCES = (
 
 @contextlib.contextmanager
 def installed(simulation: Simulation, *hooks: ImportHook) -> Iterator[None]:
-    """Replace system calls during a `with` block.
+    """Replace system calls with their simulated versions during a `with` block.
 
-    A replacement is simulated if a host's program calls it, and calls the real function otherwise.
-
-    `hooks` are entered for each import by a program.
+    Only programs on simulated hosts get the simulated behaviour; other callers still reach the real
+    functions. Each of `hooks` provides a context manager that wraps every import by such a program.
     """
     state = random.getstate()
     random.seed(f"{simulation.queue.seed} programs")
@@ -96,7 +95,7 @@ class _Replacements:
         self._replaced: list[tuple[Any, str, Any]] = []
 
     def apply(self, patches: Iterable[Patch]) -> None:
-        """Replace functions, and the copies of them that modules hold."""
+        """Apply patches, including to copies such as the one that `from time import time` makes."""
         calls = list(patches)
         calls += patches_for_copies(calls, self._programs) if calls else ()
         self._replaced += [(holder, name, getattr(holder, name)) for holder, name, _ in calls]
@@ -125,7 +124,7 @@ class _Environment:
 
     @contextlib.contextmanager
     def importing(self) -> Iterator[None]:
-        """Keep the variables that an import sets."""
+        """Wrap an import, so that `restore` keeps the environment variables that it sets."""
         before = dict(os.environ)
         yield
         self._variables.update(os.environ.items() - before.items())

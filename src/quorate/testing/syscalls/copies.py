@@ -55,7 +55,10 @@ class _CopyIndex:
         self._method_copies: dict[int, BuiltinMethodType] = {}
 
     def patches_for_copies(self, calls: list[Patch], programs: list[ModuleType]) -> list[Patch]:
-        """Return patches that apply `calls` to each place that holds a copy of their functions."""
+        """Return additional patches for the copies of the functions that `calls` replaces.
+
+        A module gets such a copy from a statement like `from time import monotonic`.
+        """
         self._update()
         replacements = self._replacements(calls)
         patched = replacements.keys()
@@ -214,7 +217,7 @@ def _content(cell: Any) -> Any:
 
 
 def _values(held: Any) -> Any:
-    """Return the values in a dict or tuple of defaults, or the single value."""
+    """Return the values in `held` if it is a dict or a tuple, and otherwise `(held,)`."""
     return held.values() if type(held) is dict else held if type(held) is tuple else (held,)
 
 

@@ -45,7 +45,7 @@ def _absolute(path: Any, options: dict[str, Any]) -> str:
 
 
 def _note_real_write(simulation: Simulation, path: str, fd: int) -> None:
-    """Record that a file was opened for writing, but not on the disk of the caller."""
+    """Record that a file was opened for writing without going through a simulated disk."""
     if path.startswith(str(simulation.directory)):  # the test prepares the files of a host
         simulation.written_inodes.add(os.fstat(fd).st_ino)
     if process := simulation.caller():

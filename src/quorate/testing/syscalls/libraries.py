@@ -25,7 +25,7 @@ its thread.
 
 
 def library_patches(simulation: Simulation, modules: Collection[str]) -> Iterator[Patch]:
-    """Return the replacements for the libraries among these imported modules."""
+    """Yield patches for the libraries in `modules` that have their own threads or sockets."""
     if "anyio" in modules:
         yield _anyio_patch(simulation, sys.modules["anyio"])
     for name, functions in _SOCKETS_IN_C.items():

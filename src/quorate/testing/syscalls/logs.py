@@ -1,4 +1,4 @@
-"""Capture of what programs log, and of the settings of loggers that they may change."""
+"""Captures the log messages of simulated programs, and restores logger settings after a run."""
 
 from __future__ import annotations
 

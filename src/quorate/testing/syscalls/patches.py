@@ -1,4 +1,4 @@
-"""Patches of system functions."""
+"""Helpers for building the patches that replace system functions during a simulation."""
 
 from __future__ import annotations
 
@@ -22,7 +22,11 @@ CANNOT_WAIT = (
 def dispatch(
     simulation: Simulation, real: Callable[..., Any], simulated: Callable[..., Any]
 ) -> Any:
-    """Return a function that calls `simulated(process, …)` for programs, and else `real(…)`."""
+    """Return a wrapper that chooses between the real and the simulated version of a function.
+
+    If a simulated program calls the wrapper, it calls `simulated(process, …)` with that program's
+    process. For any other caller, it calls `real(…)`.
+    """
 
     def call(*args: Any, **options: Any) -> Any:
         process = simulation.caller()
@@ -32,7 +36,10 @@ def dispatch(
 
 
 def refusal(simulation: Simulation, real: Callable[..., Any], why: str) -> Any:
-    """Return a function that raises NotImplementedError for programs, and else calls `real(…)`."""
+    """Return a wrapper that forbids simulated programs to call the function `real`.
+
+    Those programs get NotImplementedError with the message `why`. Other callers are not affected.
+    """
 
     def call(*args: Any, **options: Any) -> Any:
         process = simulation.caller()

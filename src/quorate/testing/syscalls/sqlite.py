@@ -20,7 +20,11 @@ _TIME_OR_CHANCE = re.compile(
 
 
 def sqlite_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Track connections, so that a killed process leaves no lock behind, and record bypasses."""
+    """Yield a patch for `sqlite3.connect` that tracks the connections of each simulated process.
+
+    The connections are tracked so that a killed process leaves no database locked. The patch also
+    records the uses of SQLite that bypass the simulation.
+    """
     try:
         import sqlite3
     except ImportError:  # some builds of Python lack it

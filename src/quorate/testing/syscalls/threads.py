@@ -58,7 +58,10 @@ def wait_patches(simulation: Simulation) -> Iterator[Patch]:
     lock = threading.Lock
 
     class Lock:
-        """A real lock that raises an error if a program waits for it in the holder's thread."""
+        """A thread lock that raises an error where a simulated program would deadlock.
+
+        That happens if the program waits for the lock in the real thread that already holds it.
+        """
 
         def __init__(self) -> None:
             self._lock = lock()

@@ -107,7 +107,10 @@ def _invented(value: Any, draw: random.Random, names: tuple[str, ...]) -> Any:
 
 
 def _parts(value: Any, mine: tuple[str, ...]) -> tuple[Any, ...] | None:
-    """Return the parts of a value, or None if it has none that can be changed."""
+    """Return the items or fields of a value, or None if it has none that can be changed.
+
+    Signed or authenticated content can be changed only if its author is one of the nodes in `mine`.
+    """
     if isinstance(value, tuple):
         return value
     if isinstance(value, Signed | Authenticated):

@@ -1,8 +1,9 @@
-"""Messages that no correct node sends, made by changing one field of a message that one does send.
+"""Forges messages for a traitor by changing one field of a message that a correct node sends.
 
-A traitor that only replays never sends a request with the digest of another request, so a solution
-that does not compare the two would pass. A lab does not know what the student's fields mean, so a
-field gets the values that it has in other messages, which are sure to have the right type.
+Replaying real messages is not enough. For example, a replayed request never carries the wrong
+digest, so a solution that does not check digests would pass. A lab does not know what the student's
+fields mean, so it takes each new value from the same field of another message. Such a value is sure
+to have the right type.
 """
 
 from __future__ import annotations

@@ -78,7 +78,8 @@ def observed_messages(
 ) -> Iterator[Envelope]:
     """Return the messages that arrive in a run without faults, with their senders and receivers.
 
-    A lab does not know the student's messages, so these are the ones that a traitor lies with.
+    A lab does not know in advance which messages a solution uses, so it builds a traitor's messages
+    from the observed ones.
     """
     faults, header = Faults(unsafe_ms=unsafe_ms), Header(protocol="", executor="sim")
     run = simulate(world, seed=seed, faults=faults, header=header, steps_max=steps_max)
@@ -111,7 +112,7 @@ def with_inputs(prop: Property, inputs: Iterable[tuple[NodeId, Output]]) -> Prop
 
 
 def with_state(prop: Property, change: Callable[[GlobalState], GlobalState]) -> Property:
-    """Return a property that judges `change(state)` in place of each state."""
+    """Return a copy of `prop` that transforms each state with `change` before checking it."""
 
     def holds(state: GlobalState) -> bool:
         return prop.holds(change(state))
@@ -208,7 +209,7 @@ def _limited_class(base: type[Actor], unreachable: frozenset[NodeId]) -> Any:
 
 
 def _subclass(base: type[Actor], step: Callable[..., Any], field: tuple[str, Any, Any]) -> Any:
-    """Return a subclass of the same name, with another `step` and one more field."""
+    """Return a subclass of `base` that keeps its name, overrides `step`, and adds `field`."""
     return msgspec.defstruct(
         base.__name__, [field], bases=(base,), module=base.__module__, namespace={"step": step}
     )

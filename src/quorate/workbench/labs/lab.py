@@ -127,7 +127,7 @@ class _Solution(dict[str, WorldMaker]):
 
 
 def _bound(build: Callable[..., World], roles: Roles) -> WorldMaker:
-    """Return `build` without its first parameter, so that only the settings remain."""
+    """Return a function that calls `build` with `roles`, and takes only the world's settings."""
 
     @functools.wraps(build)
     def world(**settings: Any) -> World:

@@ -1,4 +1,4 @@
-"""The stage in which the network is down for long enough to fail a solution that gives up.
+"""A lab stage that uses long network outages to catch solutions that stop retrying.
 
 Random faults end after a few seconds, so a sender that stops after 50 retries survives them all. An
 outage is measured in the solution's own steps instead: whether its timers are short or long, it
@@ -43,7 +43,10 @@ class _Outage(NamedTuple):
     isolated: NodeId | None
 
     def longest_ms(self) -> int:
-        """Return the length of the outage that ends after `OUTAGE_STEPS`, or after an hour."""
+        """Return how many ms the outage must last for the run to reach `OUTAGE_STEPS` steps.
+
+        The result is at most one hour.
+        """
         run = simulate(
             replace(self.world, properties=()),
             seed=self.start_ms,

@@ -165,15 +165,19 @@ def _observed(roles: Roles, *requests: tuple[NodeId, str]) -> tuple[Envelope, ..
 
 
 def _known(roles: Roles, colluding: bool) -> tuple[Envelope, ...]:
-    """Return the messages that a traitor knows."""
+    """Return the messages that a traitor can replay, as observed in runs of the student's code.
+
+    Unless the clients are `colluding`, this includes the messages of a run with a forged request.
+    """
     return _observed(roles, *OPERATIONS.items()) + (() if colluding else _observed(roles, FORGED))
 
 
 def _as_client(roles: Roles, traitor: NodeId) -> tuple[Envelope, ...]:
-    """Return the messages of a run in which the other replicas take the traitor for a client.
+    """Return the messages of a run in which the other replicas treat the traitor as a client.
 
-    A digest may cover the signer, and only the student's code can compute the digest of a request
-    that the traitor has signed. Without it, a backup that accepts any signer would pass.
+    These messages are needed to catch a backup that accepts requests from any signer. The lab
+    cannot build them itself: a request's digest may depend on the signer, and only the student's
+    code can compute that digest.
     """
     others = tuple(name for name in REPLICAS if name != traitor)
     names, clients = (*others, traitor), (*OPERATIONS, traitor)

@@ -72,7 +72,7 @@ class OnSockets(Stage, frozen=True, kw_only=True):
 
 
 class _LiveRun:
-    """The nodes of one world, and the simulator's monitor, which judges their outputs."""
+    """One run of a world on real sockets. The simulator's monitor checks the nodes' outputs."""
 
     def __init__(self, world: World, directory: Path) -> None:
         self._initial = {
@@ -117,7 +117,11 @@ class _LiveRun:
         return Grade(Mark.FAILED, f"violates {violated}{within}; last outputs: {outputs}", violated)
 
     async def _watch(self, stage: OnSockets) -> str | None:
-        """Return the name of a violated property, or None on success and after a node's error."""
+        """Monitor the running nodes, and restart those in `stage.restarts`, until the stage ends.
+
+        Returns the name of the violated property, or None if the stage passed or a node raised an
+        error.
+        """
         restarts = list(stage.restarts)
         began = unmet_at = time.monotonic()
         while not self._errors and self._monitor.violated is None:

@@ -56,7 +56,11 @@ class Mark(enum.StrEnum):
 
     @property
     def passes(self) -> bool:
-        """Whether the student gets credit. A correct design may have too many states to explore."""
+        """Whether the student gets credit for the stage.
+
+        A stage that was cut short counts, because a correct solution may have too many states to
+        explore.
+        """
         return self in (Mark.PASSED, Mark.CUT_SHORT)
 
 
@@ -437,7 +441,10 @@ def violation(name: str | None, trace: Trace | None) -> Grade:
 
 
 def without_faults(file: str, cases: tuple[Case, ...] = (Case(),)) -> Grade:
-    """Require progress in each case: a solution that does nothing satisfies every invariant."""
+    """Grade a solution by simulating each case once without faults, and requiring progress.
+
+    This catches a solution that does nothing, which would satisfy every invariant.
+    """
     stage = Simulated(name="", summary="", cases=cases, faults=no_faults, runs=len(cases))
     return stage.grade(file)
 

@@ -32,7 +32,7 @@ UNITS = ("_ms", "_ppm")
 
 
 class Action(enum.Enum):
-    """What to do after the moves of a run have been made."""
+    """The action that the page asks the playground to perform after replaying a run's moves."""
 
     SHOW = "show"
     ADVANCE = "advance"
@@ -124,7 +124,11 @@ class Playground:
         }
 
     def _admit(self, header: Header) -> None:
-        """Reject files other than the user's own, and worlds that would fill the memory."""
+        """Raise UsageError if the playground must not open the world that `header` describes.
+
+        This rejects unknown protocols, files that the user did not pass to `quorate play`, and
+        settings that are large enough to exhaust the memory.
+        """
         if header.protocol.endswith(".py"):
             if header.protocol not in self._protocols:
                 raise UsageError(

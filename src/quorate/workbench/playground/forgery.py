@@ -29,10 +29,11 @@ class Liar(Strategy, gc=False):
 
 
 class Forger:
-    """Changes one value wherever it occurs in a message, but not in what another node has signed.
+    """Forges a message by changing one of its values, in every place where that value occurs.
 
-    A text is replaced by one that means something in the protocol, if there is one: another value
-    of an actor's field with the same name, or another constant of a module of the actors.
+    Content that another node has signed is not changed. If possible, a string is replaced with one
+    that is meaningful in the protocol: either the value of an actor's field with the same name, or
+    a constant from one of the actors' modules.
     """
 
     def __init__(self, processes: Iterable[Actor]) -> None:

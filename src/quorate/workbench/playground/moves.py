@@ -57,7 +57,7 @@ class Fire(StepMove, frozen=True):
 
 
 class Pick(StepMove, frozen=True):
-    """Make a random choice."""
+    """A move that sets the outcome of a node's random choice to `value`."""
 
     role: NodeId
     key: str
@@ -84,7 +84,7 @@ class Duplicate(_Move, frozen=True):
 
 
 class Lie(_Move, frozen=True):
-    """Replace a message in flight by one of its forgeries. Its sender, `node`, is a traitor."""
+    """A move that replaces a message in flight with a forgery. The sender, `node`, is a traitor."""
 
     node: NodeId
     message: int

@@ -75,7 +75,10 @@ def log_table(session: Session, show: Notation) -> LogTable | None:
 
 
 class _PaxosLog:
-    """Reads the log of a Multi-Paxos replica. Truncated values come from its earlier steps."""
+    """Reads the log of a Multi-Paxos replica for display in the playground.
+
+    Values that the replica has already truncated are recovered from its earlier steps.
+    """
 
     def __init__(self, replica: multi_paxos.Replica, steps: list[Step], show: Notation) -> None:
         self.name = replica.me
@@ -113,7 +116,10 @@ class _PaxosLog:
 
 
 class _PbftLog:
-    """Reads the log of a PBFT replica. Truncated batches come from its earlier steps."""
+    """Reads the log of a PBFT replica for display in the playground.
+
+    Batches that the replica has already truncated are recovered from its earlier steps.
+    """
 
     def __init__(self, replica: pbft.Replica, steps: list[Step], show: Notation) -> None:
         self.name = replica.me
@@ -143,7 +149,10 @@ class _PbftLog:
         }
 
     def cell(self, slot: int) -> LogCell:
-        """Describe a sequence number. Of several votes, the one of the latest view is shown."""
+        """Return the status and the text that the playground shows for one sequence number.
+
+        If the replica has voted on it in several views, the vote of the latest view is shown.
+        """
         replica = self._replica
         if slot <= replica.stable_seq:
             return LogCell(SlotStatus.COMPACTED, self._text(self._decided.get(slot)))

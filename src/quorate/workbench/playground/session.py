@@ -166,7 +166,7 @@ class Session:
         return None
 
     def forgeries(self, number: int) -> list[Message]:
-        """Return the lies that the sender could tell in place of a message."""
+        """Return the forged messages that the sender of message `number` could send instead."""
         message = self.messages[number]
         if message.local or message.src in self.world.byzantine:
             return []

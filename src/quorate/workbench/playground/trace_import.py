@@ -1,4 +1,4 @@
-"""Turns the steps of the checker and the simulator into moves."""
+"""Converts traces from the model checker and the simulator into moves of the playground."""
 
 from __future__ import annotations
 
@@ -52,7 +52,10 @@ def run_of(trace: Trace, title: str = "") -> Playthrough:
 
 
 def follow(session: Session, records: Iterable[Record]) -> None:
-    """Make the moves that cause these steps. Raises UsageError if one is impossible."""
+    """Reproduce the steps of a trace by making the corresponding moves in `session`.
+
+    Raises UsageError if one of the moves is impossible.
+    """
     steps = tuple(records)
     unheard = unheard_steps(steps)
     crashing = {record.node for record in steps if isinstance(record.event, Crash)}

@@ -26,7 +26,7 @@ class Status(enum.Enum):
 
 
 class Verdict(msgspec.Struct, frozen=True):
-    """A property, its status, and the reason in words."""
+    """The status of one property in the playground's current run, with an explanation."""
 
     name: str
     kind: Kind

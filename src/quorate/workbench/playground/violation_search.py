@@ -29,7 +29,7 @@ HANDLER_CALLS_MAX = 10_000
 
 
 class SearchOutcome(msgspec.Struct, frozen=True):
-    """Whether a violation was found, and what the search covered, in words."""
+    """The result of a search for a violation: whether one was found, and a text to display."""
 
     found: bool
     text: str
@@ -109,7 +109,7 @@ def _coverage(model: Model, stats: SearchStats) -> str:
 
 
 class _SessionModel(Model):
-    """A world that begins in the state of a session."""
+    """A model for the checker whose initial state is the current state of a playground session."""
 
     def __init__(self, world: World, session: Session) -> None:
         self._session = session

@@ -36,11 +36,11 @@ NODES = ("participants", "nodes", "acceptors", "senders")
 
 
 class CostFigure(msgspec.Struct, frozen=True, kw_only=True):
-    """One quantity of one run, as measured and by the protocol's formula.
+    """One cost of a run, such as its number of messages, with the measured and predicted values.
 
-    `participants` is the number of nodes that take part, whatever the protocol calls them; `faults`
-    the number of acceptors that may stop without blocking it. `exception` is the correction of the
-    formula in sizes that are too small for it, nearly always 0.
+    `participants` is the number of nodes that take part, whatever the protocol calls them. `faults`
+    is the number of acceptors that may stop without blocking the protocol. `exception` corrects the
+    formula for systems that are too small for it to apply, and is nearly always 0.
     """
 
     protocol: str
@@ -193,7 +193,10 @@ def _summary(chosen: Sequence[Protocol], participants: int, faults: int) -> list
 
 
 def _shapes(protocol: Protocol, asked: dict[str, int]) -> Iterator[dict[str, Any]]:
-    """Yield the settings of one size, once for each combination of the boolean settings."""
+    """Yield a protocol's settings once for each combination of the booleans that affect its cost.
+
+    The other settings come from `asked`, or keep their defaults.
+    """
     defaults = {**settings_of(protocol.worlds["main"]), **protocol.failure_free, **asked}
     choices = [
         (False, True) if kind is bool else (defaults[name],)

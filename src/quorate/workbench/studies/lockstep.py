@@ -181,7 +181,9 @@ def as_traitor_run(
     traitors: frozenset[NodeId],
     header: Header,
 ) -> TraitorRun:
-    """Rebuild what some node copies saw as a run of `world`, whose other nodes are traitors.
+    """Convert part of a lock-step run into a run of `world` with traitors.
+
+    The node copies in `nodes` see the same events as before, and all other nodes become traitors.
 
     `nodes` maps the number of each such copy to its process in the world. The traitors send the
     messages that these copies received under the traitors' names. Raises UsageError if a traitor

@@ -66,7 +66,10 @@ def searches(protocols: Iterable[str], seeds: int) -> list[Search]:
 
 
 def trial_of(protocol: str, name: str) -> tuple[Task, World]:
-    """Return a mutant's task, and its world with only the property that it must violate."""
+    """Return the simulation task and the world for testing the mutant `name`.
+
+    The world checks only the property that the mutant is expected to violate.
+    """
     mutant = find_mutant(protocol, name)
     task = Task(protocol=protocol, mutant=name, settings=dict(mutant.at_large))
     world = task.build()
@@ -141,7 +144,7 @@ def find_all(work: Sequence[Search], executor: Executor | None, json: bool) -> i
 
 
 def show(found: Sequence[SearchResult]) -> None:
-    """Print the number of seeds that each mutant took."""
+    """Print a table that shows how many seeds were needed to catch each mutant."""
     rows = [
         (
             f"{result.protocol} {result.mutant}",

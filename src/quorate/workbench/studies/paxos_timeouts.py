@@ -138,7 +138,7 @@ def timeouts_command(
 
 
 def show(rows: Sequence[DecisionTimes]) -> None:
-    """Print the figures as a table."""
+    """Print a table of the time that Paxos takes to decide with each timeout."""
     terminal.table(
         ("timeout ms", "decided", "median ms", "10 %", "90 %", "deliveries"),
         [

@@ -93,11 +93,12 @@ FLAVOURS = (
 
 
 class DeliveryCost(msgspec.Struct, frozen=True, kw_only=True):
-    """The cost of one message with one flavour.
+    """The cost of delivering one message with one variant of totally ordered multicast.
 
-    `costs` are pairs of the measured figure and that of the formula. Latency is the time until the
-    sender knows the place of its message in the order. `busiest` is the number of messages that the
-    busiest node sends and receives, and `per_second` the rate that this allows.
+    `costs` maps each quantity to its measured value and the value that the formula predicts.
+    Latency is the time until the sender knows the position of its message in the order. `busiest`
+    is the number of messages that the busiest node sends and receives, and `per_second` is the
+    throughput that this load allows.
     """
 
     flavour: str
@@ -202,7 +203,7 @@ def uniformity_command(
 
 
 def show(figures: UniformityFigures) -> None:
-    """Print the figures as a table."""
+    """Print a table of the cost and the latency of each variant of ordered multicast."""
     terminal.table(
         ("", "uniform", "messages", "delays", "fsyncs", "p50 ms", "p99 ms", "/s"),
         [
@@ -238,7 +239,7 @@ def show(figures: UniformityFigures) -> None:
 
 
 def draw(rows: Sequence[DeliveryCost], path: Path) -> None:
-    """Draw the latency of each flavour."""
+    """Plot the median and 99th percentile latency of each multicast variant to `path`."""
     names = list(dict.fromkeys(row.flavour for row in rows))
     with picture(path, (7, 4)) as figure:
         axes = figure.add_subplot()

@@ -57,7 +57,7 @@ class CapFigures(msgspec.Struct, frozen=True):
 
 
 def cap(runs: int | None, live: bool, plot: Path | None, json: bool) -> int:
-    """Run the experiment, and report it."""
+    """Run the CAP experiment on each store, and print the results."""
     figures = measure(runs or (1 if live else RUNS), LIVE if live else Plan(), live)
     if plot is not None:
         draw(figures, plot)

@@ -43,11 +43,11 @@ Transcript = tuple[tuple[NodeId, Output], ...]
 
 
 class Partitioned(Output, frozen=True):
-    """The network is cut between the sides."""
+    """An output that marks the moment at which the network partition begins."""
 
 
 class Healed(Output, frozen=True):
-    """All links work again."""
+    """An output that marks the moment at which the network partition ends."""
 
 
 class Transcriber(Observer, frozen=True):
@@ -73,7 +73,7 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     pace_ms: int = 100
 
     def tasks(self, seed: int) -> tuple[tuple[Task, ...], ...]:
-        """Draw the calls of each client from the seed."""
+        """Return a random sequence of reads and writes for each client, determined by `seed`."""
         draw = random.Random(f"{seed}/cap")
         return tuple(self._tasks(draw, f"c{site}") for site in range(1, SITES + 1))
 
@@ -207,7 +207,7 @@ def _has_converged(operations: Iterable[RecordedOperation]) -> bool:
 
 
 def _moved(transcript: Transcript) -> int:
-    """Count the writes that some replica undid after the partition, to apply others first."""
+    """Count the writes that at least one replica reordered after the partition had healed."""
     held: dict[NodeId, tuple[Dot, ...]] = {}
     moved: set[Dot] = set()
     healed = False
@@ -247,10 +247,11 @@ def simulate_store(store: Store, plan: Plan, seed: int) -> Transcript:
 
 
 class StoreResult(msgspec.Struct, frozen=True, kw_only=True):
-    """All runs of one store.
+    """The combined results of all runs of one store in the CAP experiment.
 
-    `served` is the share of calls by side and phase, and `series` by side and number of the call.
-    `holds` counts the runs in which each guarantee held, and `unknown` those without a verdict.
+    `served` is the fraction of calls that were served, for each side of the partition and each
+    phase. `series` is the same fraction for each side and each call number. For each guarantee,
+    `holds` counts the runs in which it held, and `unknown` counts the runs without a verdict.
     """
 
     kind: str
@@ -277,7 +278,7 @@ class StoreResult(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def summed_up(store: Store, runs: Sequence[Transcript]) -> StoreResult:
-    """Sum up the runs of one store."""
+    """Summarize a store's runs: the share of calls served, and how often each guarantee held."""
     calls = [call for run in runs for call in calls_of(run)]
     found = [guarantees(run) for run in runs]
     counts = {

@@ -96,7 +96,7 @@ class ProcessGroup:
             pipe.send(None)
 
     def _receive(self, node: NodeId, pipe: Connection) -> None:
-        """Handle what a process sends: that it is ready, its address, or an output."""
+        """Handle one message from a child process: its ready signal, its address, or an output."""
         try:
             message = pipe.recv()
         except (EOFError, ConnectionError):

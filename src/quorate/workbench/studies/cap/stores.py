@@ -1,4 +1,7 @@
-"""The stores of the CAP experiment: consistent, available, or both until there is a partition.
+"""The three kinds of store that the CAP experiment compares.
+
+The CP store is consistent, and the AP store is available. The CA store is both, but only while
+there is no partition.
 
 Each site is a node with a replica and a client. The clients read and write keys at a steady pace,
 whether or not the last call was served, and output `Called` and `Returned`.
@@ -37,7 +40,7 @@ Task = tuple[str, str | None]
 
 
 def keep_pace(ctx: Context, timer: str, calls_left: int, pace_ms: int) -> None:
-    """Set the timer of the next call."""
+    """Schedule a client's next call in `pace_ms`, if its call timer fired and more calls remain."""
     if timer == "call" and calls_left > 1:
         ctx.set_timer("call", (pace_ms, pace_ms))
 
@@ -46,7 +49,7 @@ def keep_pace(ctx: Context, timer: str, calls_left: int, pace_ms: int) -> None:
 
 
 class Ask(Message, frozen=True):
-    """Client → machine: a call."""
+    """Client → state machine: write `value` to `key`, or read `key` if `value` is None."""
 
     number: int
     key: str
@@ -61,14 +64,14 @@ class Response(Message, frozen=True):
 
 
 class Command(msgspec.Struct, frozen=True):
-    """An entry of the log: a call. Reads go through the log, too."""
+    """A client's request as an entry of the replicated log. Both reads and writes are logged."""
 
     client: NodeId
     ask: Ask
 
 
 class Caller(Actor):
-    """A client of the machine on its node."""
+    """A client that sends reads and writes at a steady pace to the state machine on its node."""
 
     machine: NodeId
     tasks: tuple[Task, ...]
@@ -96,13 +99,13 @@ class Caller(Actor):
 
 
 class Machine(Actor):
-    """Applies the decisions of the log replica that it runs, and responds to the clients."""
+    """A key-value state machine that applies a Paxos log, and responds to clients."""
 
     replicas: tuple[NodeId, ...]
     items: Map[str, str] = Map()
 
     def on_ask(self, ctx: Context, src: NodeId, m: Ask) -> None:
-        """Propose a call to all replicas: the leader will accept it."""
+        """Propose a client's request to all replicas, so that it reaches the current leader."""
         command = msgspec.msgpack.encode(Command(src, m))
         ctx.broadcast(self.replicas, multi_paxos.Propose(command))
 

@@ -170,7 +170,7 @@ def broken(detector: Detector, model: Model, seed: int, judged: tuple[Property, 
 
 
 def strongest(lost: Collection[str]) -> str:
-    """Return the strongest classes that require none of the properties in `lost`."""
+    """Name the strongest classes possible for a detector that violates the `lost` properties."""
     left = [
         parts
         for parts in CLASSES

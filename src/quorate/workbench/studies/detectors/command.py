@@ -78,7 +78,7 @@ def measure(seeds: int) -> DetectorFigures:
 
 
 def show(figures: DetectorFigures) -> None:
-    """Print the figures as tables."""
+    """Print the quality metrics and the classes of the failure detectors as tables."""
     terminal.say(
         f"{figures.nodes} nodes watch each other; {figures.seeds} seeds, "
         f"{figures.watched_ms / 1000:.0f} s of virtual time each. T_D: detection time, from a "

@@ -84,7 +84,7 @@ FAULTS: Mapping[str, Faults] = {
 
 
 class Metric(msgspec.Struct, frozen=True, kw_only=True):
-    """One quantity of one detector under one kind of faults.
+    """One measurement of a failure detector, such as its detection time, under one fault model.
 
     `bound` is the largest value allowed or, for a mean, the expected value.
     """
@@ -175,7 +175,7 @@ def _detection_times(detector: Detector, faults: Faults, seeds: int) -> list[flo
 
 
 def grade(detector: Detector, kind: str, seeds: int = SEEDS) -> Iterator[Metric]:
-    """Measure one detector under one of FAULTS."""
+    """Yield a failure detector's quality metrics, measured under the faults `FAULTS[kind]`."""
     faults = FAULTS[kind]
     detections = _detection_times(detector, faults, seeds)
     durations, rate, messages = _mistakes(detector, faults, seeds)
@@ -248,7 +248,10 @@ COLUMNS = {
 
 
 def show_quality(metrics: Iterable[Metric]) -> None:
-    """Print a table for each of FAULTS, and one for `first_ask`."""
+    """Print a table of the failure detectors' metrics for each fault model.
+
+    A final table shows how many periods SWIM takes to ping a failed node.
+    """
     cells: dict[str, dict[str, dict[str, str]]] = {}
     asked = []
     for metric in metrics:

@@ -45,11 +45,12 @@ DETOURS_MAX = 400  # states explored in one stage
 
 
 class Stall(msgspec.Struct, frozen=True):
-    """A run in which nothing is decided.
+    """A run in which the adversary of the FLP proof has kept a protocol from deciding.
 
-    `turns` counts the stages of each process; `decisions` are those that were reachable at first,
-    and `possible` those that are still reachable at the end. There may be more of both.
-    `stuck` is the process whose stage could not be completed, if that ended the run.
+    `turns` counts the stages of each process. `decisions` lists the decisions that were reachable
+    at the start, and `possible` lists those that are still reachable at the end. Both lists may be
+    incomplete. If the run ended because a stage could not be completed, `stuck` names that stage's
+    process.
     """
 
     stages: int
@@ -60,7 +61,7 @@ class Stall(msgspec.Struct, frozen=True):
     trace: Trace
 
     def to_json(self) -> dict[str, Any]:
-        """Return the result without its run."""
+        """Return a dict for JSON output, with the number of steps instead of the trace."""
         data = msgspec.structs.asdict(self)
         return data | {"steps": len(data.pop("trace").records)}
 
@@ -176,9 +177,10 @@ class _Adversary:
         return known
 
     def _run(self, state: _State, slow: int | None, heard: bool) -> Hashable | None:
-        """Return the decision of a run in which one process takes no steps.
+        """Continue from `state` without the process `slow`, and return the decision, or None.
 
-        Its messages arrive only if `heard`; timers fire when there are no messages.
+        Messages that `slow` has already sent are delivered only if `heard` is true. Timers fire
+        only when no message can be delivered.
         """
         others = [process for process in range(len(state.locals)) if process != slow]
         if not heard:
@@ -198,7 +200,7 @@ class _Adversary:
         return None
 
     def stage(self, state: _State, process: int) -> tuple[_State, list[Step]] | None:
-        """Find steps that end with the first pending event of a process, in a bivalent state.
+        """Find steps that end with a process's first pending event and keep the decision open.
 
         Returns the new state and the steps, or None if the search finds no such steps.
         """

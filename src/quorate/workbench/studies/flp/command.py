@@ -99,7 +99,10 @@ def flp_command(
 
 
 def _advise(result: trilemma.FlpResult, protocol: str, world: str) -> None:
-    """Name the world that was searched and, if it showed nothing, where else to look."""
+    """Print which world was searched, and which other worlds the protocol has.
+
+    If the search reached a limit without finding a violation, also suggest --stages.
+    """
     print()
     others = ", ".join(name for name in worlds_of(protocol) if name != world)
     terminal.say(f"This is the world {world}." + (f" For --world: {others}." if others else ""))

@@ -62,7 +62,10 @@ class PointsOfNoReturn(msgspec.Struct, frozen=True):
     open: int
 
     def to_json(self) -> dict[str, Any]:
-        """Return the result without its runs; `after` is the length of the path to each point."""
+        """Return the points as a dict for JSON output, without their traces.
+
+        The key `after` of each point holds the number of steps that lead to the point.
+        """
         points = [
             {"decision": point.decision, "steps": point.steps, "after": len(point.trace.records)}
             for point in self.points

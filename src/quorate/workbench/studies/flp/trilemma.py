@@ -50,7 +50,7 @@ Decision = Callable[[Output], Hashable | None]
 
 
 def decision_of(output: Output) -> Hashable | None:
-    """Return the value, or the outcome of a transaction, in an output of `quorate.properties`."""
+    """Return the decided value or transaction outcome in `output`, or None if it is no decision."""
     if isinstance(output, consensus.Decided):
         return output.value
     return output.outcome.value if isinstance(output, commit.Decided) else None
@@ -109,7 +109,7 @@ class FlpResult(msgspec.Struct, frozen=True):
         return tuple(one.name for one in self.initials if len(one.decisions) > 1)
 
     def to_json(self) -> dict[str, Any]:
-        """Return the result without its runs."""
+        """Return the results of the search as a dict for JSON output, without the traces."""
         return {
             "gives_up": self.given_up.name if self.given_up else None,
             "violations": {violation.name: violation.result for violation in self.violations},
@@ -230,7 +230,10 @@ class _Search:
         return bool((self._deciders & state.actors.keys()) - self._decided(state).keys())
 
     def violations(self, header: Header) -> Iterator[tuple[str, Trace]]:
-        """Yield each of VIOLATIONS that occurs, with a run."""
+        """Yield the name and a trace for each kind of violation that the search has found.
+
+        The kinds are disagreement, blocking after a crash, and never deciding.
+        """
         if self._disagree.any():
             first = int(np.flatnonzero(self._disagree)[0])
             stem = tuple(self._runs.graph.path(first)[1])
@@ -277,7 +280,7 @@ class _Search:
 
 
 def _why_nothing(result: FlpResult) -> str | None:
-    """Return why the theorem does not promise a violation here, if that is known."""
+    """Explain why the FLP theorem promises no violation here, or return None if unknown."""
     decisions = {decision for one in result.initials for decision in one.decisions}
     if not decisions:
         return (

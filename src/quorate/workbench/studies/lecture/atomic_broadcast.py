@@ -43,10 +43,11 @@ def _price(protocol: str, what: str, expected: str) -> Finding:
 
 
 def _forgotten_withdrawal() -> Finding:
-    """Check the cash machine n1, which pays when it delivers its own message.
+    """Show that non-uniform broadcast can lose a withdrawal that a cash machine has paid out.
 
-    The shortest run needs no crash, because a slow n1 looks the same to n2. The run that is shown
-    has the lecture's crash, just before n2 excludes n1.
+    The cash machine n1 pays as soon as it delivers its own message. The shortest counterexample has
+    no crash, because n2 cannot tell a slow n1 from a crashed one. To match the lecture, a crash of
+    n1 is inserted just before n2 excludes n1.
     """
     what = "a machine that pays as soon as a cheap ABCAST allows"
     found = checked(what, SEQUENCER, "uniform agreement", "violated", world="cash")

@@ -71,9 +71,11 @@ class Claim(msgspec.Struct, frozen=True, kw_only=True):
     no_run: str = ""
 
     def findings(self) -> tuple[Finding, ...]:
-        """Check the claim. If no finding has a run to play, add the examples of the first ones.
+        """Check the claim, and return its findings.
 
-        Violations are preferred, because they show why an assumption or a rule is needed.
+        If no finding has a trace to open in the playground, example runs are generated for the
+        first few findings. Violations are preferred, because they show why an assumption or a rule
+        is needed.
         """
         found = list(self.show())
         if any(finding.trace for finding in found):

@@ -1,4 +1,4 @@
-"""Says who has decided at the end of a run of a commit protocol, and who waits."""
+"""Describes the end of a commit protocol's run: which participants decided, and which wait."""
 
 from __future__ import annotations
 

@@ -25,7 +25,10 @@ UNANIMOUS = Header(protocol=C, world="patient", settings={"votes": "bbb"}, execu
 def _decisions(
     what: str, expected: str, header: Header, *faults: Fault, shown: bool = False
 ) -> Finding:
-    """Run consensus once, and list what each node proposes and decides. `shown` keeps the trace."""
+    """Run consensus once, and report what each node proposes and decides.
+
+    If `shown` is true, the finding includes the trace of the run.
+    """
     run = run_scripted(world_of(header), faults, header=header)
     state = run.monitor.global_state()
     decisions = {node: decided.value for node, decided in state.outputs(Decided)}

@@ -100,9 +100,10 @@ def _with_only(world: World, judged: str) -> World:
 
 
 def _control(protocol: str, mutant: str, settings: Mapping[str, Any], built: World) -> World | None:
-    """Return the real protocol in the configuration of a mutant.
+    """Build a world that runs the correct protocol in a mutant's configuration, for comparison.
 
-    Returns None if the configuration is the mutant's only mistake.
+    Returns None if that world has the same processes as the mutant's world, `built`. In that case,
+    the mutant's only mistake is its configuration.
     """
     maker = find_mutant(protocol, mutant).control
     control = configured(maker, settings)

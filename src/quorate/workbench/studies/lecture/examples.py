@@ -1,6 +1,7 @@
-"""Runs that a reader can play, for findings that sum up many runs or measure one.
+"""Example runs for the playground, which illustrate findings that have no trace of their own.
 
-Each function returns a `Finding.example`. The run is produced only if the claim has no other.
+Each function returns a value for `Finding.example`. The example is run only if none of the claim's
+findings has a trace.
 """
 
 from __future__ import annotations

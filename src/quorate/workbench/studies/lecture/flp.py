@@ -36,7 +36,7 @@ def _bivalent(waits: int, expected: str) -> Finding:
 
 
 def _stalled(what: str, protocol: str, world: str, stages: int) -> Finding:
-    """Run the adversary of the proof against a protocol."""
+    """Report whether the FLP adversary can keep a protocol from deciding for `stages` stages."""
     header = Header(protocol=protocol, world=world, executor="check")
     run = stall(build_world(protocol, world), stages, header=header)
     turns = min(count for count in run.turns.values() if count)
@@ -52,12 +52,12 @@ def _stalled(what: str, protocol: str, world: str, stages: int) -> Finding:
 
 
 def _first(output: Output) -> str | None:
-    """Return the message that a member delivers first."""
+    """Return the delivered message if `output` is a member's first delivery, and otherwise None."""
     return output.message if isinstance(output, Delivered) and output.number == 1 else None
 
 
 def _unordered() -> Finding:
-    """Run the adversary of the proof against ordered multicast, so that nobody ever delivers."""
+    """Show that the FLP adversary can keep ordered multicast from delivering any message."""
     world = build_world(ABCAST, settings={"messages": 1, "senders": 2})
     run = stall(world, 30, decision=_first)
     return Finding(
@@ -69,7 +69,7 @@ def _unordered() -> Finding:
 
 
 def _looks_alike() -> Finding:
-    """Compare the steps of a node when both others are down with those when it is cut off."""
+    """Show that a node takes the same steps whether its peers have crashed or are unreachable."""
     world = build_world(HEARTBEAT, settings={"nodes": 3})
     down = [Crash(at=Moment(node=name, event="start"), sent=0) for name in ("n2", "n3")]
     cut = Partition(side=frozenset({"n1"}))

@@ -60,7 +60,7 @@ BUILTINS: list[Builtin] = []
 def builtin(
     name: str, shows: str, protocols: Iterable[str] = (), loses: bool = False
 ) -> Callable[[Callable[[Scenario, str, World], Scenario]], None]:
-    """Register a function that fills in the settings and acts of a scenario."""
+    """Return a decorator that registers a function as the builder of a built-in scenario."""
     return lambda make: BUILTINS.append(Builtin(name, shows, tuple(protocols), loses, make))
 
 

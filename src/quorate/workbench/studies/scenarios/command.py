@@ -136,7 +136,7 @@ def _tell(
 
 
 def _draw(trace: Trace) -> None:
-    """Draw the diagram, up to some steps after the last act."""
+    """Print the diagram of a scenario's run, cut off a few steps after the scripted actions."""
     times = [record.at_us for record in trace.records]
     ends = [bisect_right(times, note.at_us) for note in trace.notes]
     end = min(ends, default=0) + STEPS_AFTER

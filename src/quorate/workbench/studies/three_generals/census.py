@@ -16,7 +16,11 @@ Rule = tuple[int, ...]
 
 
 class ShortProtocol(msgspec.Struct, frozen=True):
-    """The rules of both lieutenants. The commander sends orders, then each relays and decides."""
+    """A two-round protocol for three generals, defined by the rules of its two lieutenants.
+
+    After the commander has sent its orders, `relays` determines what each lieutenant tells the
+    other, and `rules` determines what each lieutenant decides.
+    """
 
     relays: tuple[Relay, Relay]
     rules: tuple[Rule, Rule]

@@ -96,7 +96,7 @@ def _headers(
 
 
 def show_census(found: Census) -> None:
-    """Print the counts as a table."""
+    """Print a table of how many two-round protocols fail in each way."""
     terminal.say(
         "Deterministic protocols of two rounds for a commander and two lieutenants, one of whom "
         "may be a traitor, with orders of one bit:"
@@ -115,7 +115,7 @@ def show_census(found: Census) -> None:
 
 
 def show_scenes(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> None:
-    """Print the outcome of each scene, and the run of the first that violates a property."""
+    """Print the outcome for each pair of loyal generals, and the first run with a violation."""
     terminal.table(
         ("traitor", "loyal", "input", "outcome"),
         [

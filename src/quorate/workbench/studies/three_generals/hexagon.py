@@ -30,10 +30,12 @@ class Scene(msgspec.Struct, frozen=True):
 
 
 def hexagon(worlds: tuple[World, World], headers: tuple[Header, Header]) -> tuple[Scene, ...]:
-    """Run the ring, and check each pair of neighbours that begins with one of two inputs.
+    """Run two copies of each of three generals in a ring, and check the pairs of neighbours.
 
-    The worlds differ in the input only; `headers` are those of their traces. Raises UsageError
-    unless they have the same three processes, and for protocols that flip coins.
+    Each pair is checked as the loyal generals of a group whose third general is a traitor. The two
+    `worlds` must differ only in their input, and `headers` has the trace header for each world.
+    Raises UsageError if the worlds do not have the same three processes, or if the protocol makes
+    random choices.
     """
     for world in worlds:
         if len(world.processes) != SIZE:
