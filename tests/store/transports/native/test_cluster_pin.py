@@ -81,8 +81,7 @@ async def test_a_relay_to_another_cluster_is_not_used(world: World) -> None:
         with pytest.raises(Unavailable):
             await send_request(f"{follower}:7001", Status(), 5, relay=True)
         async with AsyncClient(f"{follower}:7001", timeout=5) as client:
-            with pytest.raises(Unavailable):
-                await client.get("owner")
+            assert await client.get("owner") is None  # from the real leader, one of the members
 
 
 @simulate(seeds=1)
