@@ -30,7 +30,7 @@ from quorate.store.api.messages import Compact
 from quorate.testing import World, run_seed
 from support.recipes.bank import Bank
 from support.recipes.object_faults import balance, deposit, store_snapshot
-from support.recipes.objects import copy_of
+from support.recipes.objects import KillableClient, copy_of
 from support.recipes.simulated_stores import ETCD_API, PACING_STORES, simulated_store
 from support.waiting import HANG_S, eventually
 
@@ -93,11 +93,15 @@ async def check_event(operator: Operator, event: LagEvent) -> None:
 
     async def other_writer(deposits: int, then: Callable[[Any], Any] | None = None) -> Any:
         async def work() -> Any:
-            async with AsyncClient(operator.root, timeout=HANG_S) as client:
+            # Closing an ordinary client may compact the log, which is an event of its own here.
+            client = KillableClient(operator.root, timeout=HANG_S)
+            try:
                 writer = client.replicated(event.value, Bank)
                 for _ in range(deposits):
                     await deposit(writer)
                 return await (then(writer) if then else writer.read(balance))
+            finally:
+                await client.close()
 
         return await operator.as_root(work)
 
