@@ -76,7 +76,7 @@ def test_a_replica_serves_although_the_disk_of_its_output_is_full(
     async def serve_at_once(
         _: Config, __: None, ready: Callable[[], None], *___: object, **options: object
     ) -> None:
-        ready()
+        ready(None)
         served.append(True)
 
     served: list[bool] = []
