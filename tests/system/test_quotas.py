@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from quorate import AsyncClient, Client, LocalCluster, QuotaExceeded
+from quorate.client import housekeeping
 from quorate.store.api.auth_tokens import new_token
 from quorate.store.replication import client_memory
 from quorate.store.replication.pbft import replicator
@@ -126,7 +127,12 @@ def test_one_user_cannot_take_all_places_for_clients_of_pbft(
 
 @pytest.mark.nightly("pbft")
 @each_protocol
-def test_an_operator_finds_and_frees_what_a_user_holds(protocol: str, tmp_path: Path) -> None:
+def test_an_operator_finds_and_frees_what_a_user_holds(
+    protocol: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # The user is above its quota, so its client would soon take another lease to reclaim space.
+    monkeypatch.setattr(housekeeping, "DELAY_S", 3_600)
+
     def quorate(*words: str, exit_code: int = 0) -> str:
         command = [sys.executable, "-m", "quorate", *words, "--timeout", str(HANG_S)]
         command += ["--endpoints", cluster.connection_string]
