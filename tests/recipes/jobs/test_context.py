@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import time
+from collections.abc import Iterator
+from contextlib import closing
 from unittest import mock
 
 import pytest
 
-from quorate import SingletonRun
+from quorate import LockLost, SingletonRun, Unavailable
+from quorate.recipes.jobs import context
 from quorate.recipes.jobs.context import StopReason, StopSignal
 from quorate.testing import World, simulate
 
@@ -39,3 +42,52 @@ async def test_a_sleep_ends_early_only_for_a_request_to_stop(
     type(lock).held = property(lambda _: time.monotonic() < lost_at)
     assert await asyncio.to_thread(SingletonRun(StopSignal(lock)).sleep, seconds) == is_complete
     assert world.now == pytest.approx(min(seconds, 2), abs=0.1)
+
+
+def publishing_run(loop: asyncio.AbstractEventLoop | None) -> tuple[SingletonRun, mock.Mock]:
+    """Return a run, and the stand-in for the holder of its lock."""
+    contender = mock.Mock(check_publication=bytes, publish=mock.AsyncMock())
+    return SingletonRun(StopSignal(contender), loop), contender
+
+
+def test_a_run_without_a_client_publishes_nothing() -> None:
+    run, contender = publishing_run(None)
+    run.publish(b"url")
+    asyncio.run(run.publish_async(b"url"))
+    contender.publish.assert_not_called()
+
+
+@pytest.fixture
+def client_loop() -> Iterator[asyncio.AbstractEventLoop]:
+    """An event loop that runs one iteration whenever the job's function sleeps."""
+
+    def iterate(_seconds: float) -> None:
+        assert clock.sleep.call_count < 100, "the wait does not end"
+        loop.stop()
+        loop.run_forever()
+
+    with closing(asyncio.new_event_loop()) as loop, mock.patch.object(context, "time") as clock:
+        clock.sleep.side_effect = iterate
+        yield loop
+
+
+def test_a_thread_waits_for_the_outcome_of_publishing(
+    client_loop: asyncio.AbstractEventLoop,
+) -> None:
+    run, contender = publishing_run(client_loop)
+    run.publish(b"url")
+    contender.publish.assert_awaited_once_with(b"url")
+
+    contender.publish.side_effect = Unavailable("scripted")
+    with pytest.raises(Unavailable):
+        run.publish(b"url")
+
+
+def test_a_thread_whose_publication_is_cancelled_waits_for_the_loss_of_the_lock(
+    client_loop: asyncio.AbstractEventLoop,
+) -> None:
+    run, contender = publishing_run(client_loop)
+    contender.publish.side_effect = asyncio.CancelledError
+    contender.check.side_effect = [*[None] * 10, LockLost("scripted")]
+    with pytest.raises(LockLost):
+        run.publish(b"url")

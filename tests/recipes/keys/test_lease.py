@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
+import weakref
 from collections import defaultdict
 from typing import Any
 from unittest import mock
@@ -568,3 +569,12 @@ async def test_a_loss_is_explained_by_sleep_only_until_the_next_renewal(world: W
         assert lease.explain_loss("lost") == "lost"
         time.sleep(2 * TTL_S)
         assert "blocked" in lease.explain_loss("lost")
+
+
+@simulate(seeds=1)
+async def test_a_stopped_renewal_leaves_no_callback_that_could_swallow_an_interrupt(
+    world: World,
+) -> None:
+    renewal = Renewal(scripted_core(), LEASE, 10, clock.now(), mock.Mock())
+    renewal.stop()
+    assert weakref.getweakrefs(renewal._batch) == []

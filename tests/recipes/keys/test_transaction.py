@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextvars
+import inspect
 import random
 from typing import Any
 from unittest import mock
@@ -22,6 +23,7 @@ from quorate.testing import World, simulate
 from quorate.workbench.history import Recorder, check_history, report
 from support.client.helpers import on_a_loop, spy
 from support.client.scripted import ScriptedClient
+from support.interrupts import TimeLimit
 from support.store.results import DONE
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
@@ -514,3 +516,19 @@ async def test_a_finished_transaction_restricts_no_task_and_stays_in_no_context(
     has_ended.set()
     assert await left_running == b"a"
     assert dict(contextvars.copy_context()) == context
+
+
+@on_a_loop
+async def test_an_interrupt_is_raised_even_if_the_reads_were_inconsistent() -> None:
+    def handle_signal(_number: int, _frame: object) -> None:
+        raise TimeLimit
+
+    async def function(t: AsyncTransaction) -> None:
+        await t.get("a", 0)
+        await t.get("b", 0)
+        if not core.commit.called:
+            handle_signal(0, inspect.currentframe())
+
+    core = store_with(commits=(False, True))
+    with pytest.raises(TimeLimit):
+        await run_atomically(core, function)

@@ -164,3 +164,10 @@ def test_the_claims_of_released_locks_do_not_accumulate() -> None:
             tracemalloc.stop()
 
     assert contextvars.Context().run(scenario) < 200_000
+
+
+def test_an_acquisition_can_be_discarded_again_after_an_interrupt() -> None:
+    holds = holds_of(acquired := hold(in_block=True))
+    for _ in range(2):
+        holds.discard(acquired)
+        assert holds.seen_by(HOLDER) is None

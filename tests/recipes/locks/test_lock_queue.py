@@ -500,3 +500,19 @@ async def test_a_grace_period_is_never_reported_as_another_holder(world: World) 
     core.grant_s = 60
     with pytest.raises(Unavailable, match="timed out"):
         await acquiring
+
+
+@simulate(seeds=1)
+async def test_a_lease_that_was_granted_too_late_is_revoked_before_the_next_attempt(
+    world: World,
+) -> None:
+    """Otherwise, the contender would take its own first key for that of another holder."""
+    core = scripted_core()
+    core.grant_s = 2 * TTL_S
+    grants_at_revocation = []
+    core.revoke.side_effect = lambda *_: grants_at_revocation.append(core.grants)
+    acquiring = asyncio.create_task(Contender(LockSpec(core, "a", TTL_S)).acquire())
+    await asyncio.sleep(TTL_S)
+    core.grant_s = 0
+    await acquiring
+    assert (grants_at_revocation, core.grants) == ([1], 2)

@@ -94,3 +94,16 @@ async def test_a_follower_forgets_the_holder_that_a_new_snapshot_lacks(site: Sit
     changes = site.client.lock("a").changes()
     site.patch(changes, "_stream", snapshots())
     assert [state.holder is None async for state in changes] == [False, True]
+
+
+@on_site
+async def test_a_follower_sees_each_holder_but_no_waiter_until_it_is_closed(site: Site) -> None:
+    lock = site.client.lock("a")
+    await lock.acquire()
+    async with asyncio.timeout(60), lock.changes() as changes:
+        assert (await anext(changes)).token == lock.token
+        assert not await site.new_client().lock("a", wait=0).acquire()
+        await lock.release()
+        assert await anext(changes) == LockState()
+        await changes.aclose()
+        assert [state async for state in changes] == []
