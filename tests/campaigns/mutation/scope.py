@@ -91,7 +91,7 @@ PARTS = {
     "jobs": Part(("recipes/jobs",), ("recipes/jobs",)),
     "postgres": Part(
         ("store/transports/postgres", "store/transports/native/loss_notice.py"),
-        ("store/transports/postgres",),
+        ("store/transports/postgres", "store/transports/native/test_loss_notice.py"),
     ),
     "two-phase": Part(("sql/two_phase",), ("sql/two_phase", "platforms/test_file_directory.py")),
     "outbox": Part(("sql/outbox",), ("sql/outbox",)),

@@ -1,7 +1,7 @@
 """Held changes are merged, are bounded, and precede the next message."""
 
 from quorate.store.api.messages import Changes, Progress, encode
-from quorate.store.replication.held_changes import HELD_BYTES_MAX, HeldChanges
+from quorate.store.replication.held_changes import EVENT_BYTES, HELD_BYTES_MAX, HeldChanges
 
 PROGRESS = Progress(9, 1)
 
@@ -24,3 +24,12 @@ def test_a_page_is_not_held_beyond_the_limit_or_with_another_store_id() -> None:
     for _ in range(2):
         assert [*map(held.add, [large, large, page(1, 4, store_id=2)])] == [True, False, False]
         assert held.encode_before(PROGRESS) == encode(large) + encode(PROGRESS)
+
+
+def test_the_previous_value_of_a_deleted_key_counts_towards_the_limit() -> None:
+    def deletion(size: int) -> Changes:
+        return Changes(1, 3, False, [(b"key", None, 3, (bytes(size), 1, 2, 1, 0))], False, 1)
+
+    room = HELD_BYTES_MAX - EVENT_BYTES - len(b"key")
+    assert HeldChanges().add(deletion(room))
+    assert not HeldChanges().add(deletion(room + 1))

@@ -778,3 +778,57 @@ async def test_consecutive_changes_share_one_progress_timer() -> None:
     leader.put(b"e")
     leader.put(b"f")
     assert count_timers(leader.watchers) == 1
+
+
+@in_virtual_time
+async def test_a_watch_that_resumes_after_another_gets_the_changes_in_between() -> None:
+    leader = PopulatedLeader(b"b")
+    leader.watch(all_keys(0))
+    leader.put(b"a")
+    assert leader.watch(all_keys(0)).keys() == [b"b", b"a"]
+
+
+class PacingClient(CongestedClient):
+    """A client with a paced watch of all keys. It records the held pages separately."""
+
+    def __init__(self, leader: PopulatedLeader) -> None:
+        super().__init__()
+        self.held: list[messages.Changes] = []
+        leader.watchers.add(self, all_keys(0))
+        self.received.clear()
+        leader.watchers.pace(self, messages.Pace(1, is_paced=True))
+
+    def hold(self, page: messages.Changes) -> None:
+        self.held.append(page)
+
+
+@in_virtual_time
+async def test_changes_are_held_until_the_pacing_of_their_watch_ends() -> None:
+    client = PacingClient(leader := PopulatedLeader())
+    leader.watchers.pace(client, messages.Pace(404, is_paced=False))
+    leader.put(b"a")
+    assert (len(client.held), client.received) == (1, [])
+
+    leader.watchers.pace(client, messages.Pace(1, is_paced=False))
+    assert client.received == [Progress(1, STORE_ID)]  # a connection sends the held pages first
+    leader.put(b"b")
+    assert (len(client.held), client.keys()) == (1, [b"b"])
+
+
+@in_virtual_time
+async def test_changes_are_not_held_back_from_their_writer() -> None:
+    leader = PopulatedLeader()
+    writer, other = PacingClient(leader), PacingClient(leader)
+    write(leader.store, 2, Put(b"a", b""))
+    leader.watchers.notify({writer})
+    assert (writer.keys(), other.keys()) == ([b"a"], [])
+
+
+@in_virtual_time
+async def test_the_notice_that_a_paced_watch_lags_is_not_held() -> None:
+    client = PacingClient(leader := PopulatedLeader())
+    client.room = 0
+    leader.put(b"a")
+    assert [page.more for page in client.received] == [True]
+    await client.read()
+    assert (client.held, client.keys()) == ([], [b"a"])

@@ -129,3 +129,21 @@ def test_space_is_described_only_for_readable_and_writable_keys(prefix: bytes, k
     bob = Permissions(Identity("bob", read=(b"a*", b"r*"), write=(b"a*", b"w*")))
     query = m.Query(1, [m.GetSpace(prefix, "root")])
     assert bob.personalize(query).reads == [m.GetSpace(kept, "bob")]
+
+
+def test_an_administrator_gets_the_space_of_any_prefix() -> None:
+    root = Permissions(Identity("root", admin=True))
+    assert root.personalize(m.Query(1, [m.GetSpace(b"a")])).reads == [m.GetSpace(b"a", "root")]
+
+
+def test_the_lock_permission_allows_a_put_only_if_the_key_already_has_its_lease() -> None:
+    locker, key = Identity("ada", lock=("a",)), m.LOCKS_PREFIX + b"a/0"
+    publish = m.replace_leased_value(key, 7, b"")
+    assert is_permitted(locker, publish)
+    assert not is_permitted(locker, m.Txn([], publish.success))
+    assert not is_permitted(locker, m.Txn(publish.compares, [m.Put(key, b"", lease=8)]))
+
+
+@pytest.mark.parametrize("user", [Identity("ada", read=(b"*",)), Identity("ada", write=(b"*",))])
+def test_publishing_needs_the_lock_permission(user: Identity) -> None:
+    assert not is_permitted(user, m.replace_leased_value(m.LOCKS_PREFIX + b"a/0", 7, b""))

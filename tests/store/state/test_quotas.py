@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 import random
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -362,3 +363,11 @@ def test_keys_belong_to_the_user_who_is_charged_most_and_then_to_administrators(
     assert list(filter(is_own, users)) == ["alice"]
     store.run("root", m.RemoveUser("alice"))
     assert list(filter(is_own, users[1:])) == ["root"]
+
+
+@pytest.mark.parametrize(("share", "key"), [(0.45, b"quorate/jobs/a"), (0.55, b"a")])
+def test_a_plain_put_that_has_room_needs_no_planning(share: float, key: bytes) -> None:
+    store = Store()
+    store.run("alice", m.Put(b"ballast", bytes(int(share * QUOTA))))
+    with mock.patch.object(state_machine, "TxnExecution", side_effect=AssertionError):
+        assert store.run("alice", m.Put(key, b"")).succeeded

@@ -138,3 +138,11 @@ def test_no_comparison_holds_for_the_value_of_an_absent_key() -> None:
     """As in etcd. Otherwise an absent key would pass for one with an empty value."""
     is_empty = Comparison(b"a", Target.VALUE, Relation.EQUAL, b"")
     assert not run(StateMachine(), Txn([is_empty], [])).succeeded
+
+
+def test_a_range_at_a_future_revision_rejects_its_whole_transaction() -> None:
+    store = store_of(1)
+    assert (
+        run(store, Txn([], [Put(b"a", b""), Range(b"", b"", revision=9)])) is Code.FUTURE_REVISION
+    )
+    assert keys(page(store)) == [b"0"]

@@ -36,3 +36,11 @@ def test_the_ids_of_leases_are_listed_up_to_a_limit(monkeypatch: pytest.MonkeyPa
     assert store.read(m.ListLeases()) == [2, 1]
     run(store, m.Grant(100))
     assert store.read(m.ListLeases()) is Code.TOO_MANY_KEYS
+
+
+def test_the_space_for_an_empty_prefix_describes_no_keys() -> None:
+    """A prefix that the user may not read is replaced by an empty one."""
+    store = with_users()
+    run(store, m.Put(b"a", b"secret"), user="alice")
+    space: Any = store.read(m.GetSpace(b"", "bob"))
+    assert (space.size_bytes, space.revision) == (0, 0)

@@ -23,7 +23,7 @@ class FakeNode:
     def __init__(self, actor: Any = None) -> None:
         self.actor = actor
         self.submitted: list[Message] = []
-        self.transport = mock.Mock(peers=set())
+        self.transport = mock.Mock(peers=set(), linked=set())
         self.storage = "a disk"
         self.disk_is_full = False
         self.room_bytes = 1 << 20

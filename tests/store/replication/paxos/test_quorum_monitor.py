@@ -3,19 +3,34 @@
 from __future__ import annotations
 
 import asyncio
+import re
 from collections.abc import Sequence
+from typing import Any
 from unittest import mock
 
 import pytest
 
 from quorate import AsyncClient, Unavailable
+from quorate.protocols.paxos import reconfigurable_paxos
+from quorate.protocols.paxos.reconfigurable_paxos import Member
+from quorate.store.api.store_format import FORMAT
 from quorate.store.config.files import Members
-from quorate.store.replication.paxos.quorum_monitor import QuorumMonitor
+from quorate.store.replication.paxos.member_probe import DiskState, HealthPing, HealthPong
+from quorate.store.replication.paxos.quorum_monitor import (
+    INTERVAL_S,
+    LOG_ROUNDS,
+    SILENT_ROUNDS,
+    SURVEY,
+    QuorumMonitor,
+)
 from quorate.store.transports.native.admin import status
 from quorate.testing import World, simulate
 from quorate.testing.service import run_replica
+from support.store.fakes import config_of, paxos_replicator
 from support.system.members import ADDRESSES
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
+from support.timers import count_timers
+from support.virtual_time import in_virtual_time
 
 
 async def error_at(endpoints: Sequence[str]) -> str:
@@ -104,3 +119,147 @@ async def test_a_wiped_replica_is_not_counted_and_is_no_first_start(
 
     world.host("n2").restart()
     await write()
+
+
+# One monitor, with the test in the place of the other replicas.
+
+ADMITTED_N1 = Member("n1", "a disk")
+
+
+def members_with(*members: Member) -> reconfigurable_paxos.Members:
+    return reconfigurable_paxos.Members(1, (*members, Member("n2"), Member("n3")))
+
+
+class Setup:
+    """The monitor of n1, which has no leader at first, and is connected to the `linked` peers."""
+
+    def __init__(self, *linked: str, **state: Any) -> None:
+        admitted = {"members": members_with(ADMITTED_N1), "disk": "a disk"}
+        self.node: Any = paxos_replicator(config_of("n2", "n3"), **admitted | state)[1]
+        self.node.transport.linked = set(linked)
+        self.has_leader = False
+        self.endpoints = {name: f"{name}:2" for name in NAMES}
+        self.events = mock.Mock()
+        self.monitor = QuorumMonitor(
+            self.node, self.events, lambda: self.has_leader, lambda: self.endpoints
+        )
+
+    async def start(self) -> None:
+        """Start the monitor, and wait until the middle of its first interval."""
+        self.monitor.start()
+        await asyncio.sleep(INTERVAL_S / 2)
+
+
+@pytest.mark.parametrize(
+    ("state", "disk"),
+    [
+        ({}, DiskState.ADMITTED),
+        ({"members": reconfigurable_paxos.Members()}, DiskState.EMPTY),
+        ({"members": members_with()}, DiskState.OUTDATED),
+        ({"members": members_with(Member("n1", "a disk", votes=False))}, DiskState.OUTDATED),
+        ({"disk": "another disk"}, DiskState.OUTDATED),
+        ({"storage": "old", "current_storage": "new"}, DiskState.COPIED),
+        ({"storage": "old", "current_storage": "new", "ready": True}, DiskState.ADMITTED),
+    ],
+)
+def test_a_response_has_the_state_of_the_disk(state: dict[str, Any], disk: DiskState) -> None:
+    setup = Setup(**state)
+    setup.monitor.on_message("n2", HealthPing(SURVEY))
+    assert setup.node.told == [("n2", HealthPong(SURVEY, FORMAT, disk))]
+
+
+@in_virtual_time
+async def test_copied_and_outdated_disks_do_not_count_towards_a_majority() -> None:
+    setup = Setup("n2", "n3", storage="old", current_storage="new")
+    copied = "n1 has a copy of its disk, and does not vote until it has caught up"
+    assert setup.monitor.problem() == f"n1 is waiting for the election of a leader; {copied}"
+
+    await asyncio.sleep(1.5 * INTERVAL_S)
+    setup.monitor.on_message("n2", HealthPong(SURVEY, FORMAT, DiskState.OUTDATED))
+    assert setup.monitor.problem() == (
+        f"no majority (2 of 3 replicas must vote): {copied}; "
+        "n2 has a new or outdated disk, and does not vote until it has caught up"
+    )
+
+
+@pytest.mark.parametrize(
+    ("may_bootstrap", "linked", "pattern"),
+    [
+        (False, ["n2", "n3"], "n1 has no data, and its settings forbid creating an empty store"),
+        (False, ["n2"], ".* forbid creating an empty store; n1 gets no response from n3 .*"),
+        (True, ["n2", "n3"], "n1 has no data, and is waiting for the store to be created"),
+        (True, ["n2"], "the first start of a cluster needs all 3 replicas, but .* from n3 .*"),
+    ],
+)
+@in_virtual_time
+async def test_a_replica_without_data_says_why_no_store_is_created(
+    may_bootstrap: bool, linked: list[str], pattern: str
+) -> None:
+    setup = Setup(*linked, members=reconfigurable_paxos.Members(), may_bootstrap=may_bootstrap)
+    assert re.fullmatch(pattern, setup.monitor.problem())
+
+
+@in_virtual_time
+async def test_a_removed_replica_does_not_report_a_lost_majority() -> None:
+    setup = Setup()
+    del setup.endpoints["n1"]
+    assert setup.monitor.problem() == "n1 is not a member of the cluster, and knows no leader"
+
+
+@in_virtual_time
+async def test_a_connected_replica_is_named_once_it_has_missed_several_pings() -> None:
+    setup = Setup("n2")
+    await setup.start()
+    await asyncio.sleep(SILENT_ROUNDS * INTERVAL_S)
+    assert setup.node.told == [("n2", HealthPing(SURVEY))] * SILENT_ROUNDS
+    assert "n2" not in setup.monitor.problem()
+    await asyncio.sleep(INTERVAL_S)
+    assert "no response from n2" in setup.monitor.problem()
+
+
+@in_virtual_time
+async def test_each_lasting_wait_is_logged_once() -> None:
+    setup = Setup()
+    for earlier in range(2):
+        setup.has_leader = False
+        await setup.start()
+        for rounds, warnings in (LOG_ROUNDS - 1, 0), (1, 1), (5, 1):
+            await asyncio.sleep(rounds * INTERVAL_S)
+            assert setup.events.warn.call_count == earlier + warnings
+        setup.has_leader = True
+        await asyncio.sleep(INTERVAL_S)
+
+
+@in_virtual_time
+async def test_the_responses_of_an_earlier_wait_do_not_count() -> None:
+    setup = Setup("n2")
+    await setup.start()
+    for has_leader in False, True:  # the second response is late
+        setup.has_leader = has_leader
+        await asyncio.sleep(INTERVAL_S)
+        setup.monitor.on_message("n2", HealthPong(SURVEY, FORMAT, DiskState.EMPTY))
+    setup.has_leader = False
+    assert "n2" not in setup.monitor.problem()
+
+
+@in_virtual_time
+async def test_one_timer_runs_from_the_loss_of_the_leader_until_the_stop() -> None:
+    setup = Setup()
+    monitor, setup.has_leader = setup.monitor, True
+    monitor.start()
+    assert (monitor.problem(), count_timers(monitor)) == ("", 0)
+
+    setup.has_leader = False
+    monitor.start()
+    monitor.start()
+    assert count_timers(monitor) == 1
+    monitor.stop()
+    assert count_timers(monitor) == 0
+
+
+@in_virtual_time
+async def test_a_stopped_monitor_does_not_start() -> None:
+    monitor = Setup().monitor
+    monitor.stop()
+    monitor.start()
+    assert count_timers(monitor) == 0

@@ -35,6 +35,7 @@ from quorate.store.replication.memory_limit import MemoryAnnouncement
 from quorate.store.replication.paxos.batching import DELAY_S_MAX, STALLED_S_MIN, STUCK_S
 from quorate.store.replication.paxos.divergence_check import COMPARE_EVERY, Digest
 from quorate.store.replication.paxos.member_probe import HealthPing, HealthPong
+from quorate.store.replication.paxos.quorum_monitor import INTERVAL_S, SURVEY
 from quorate.store.replication.paxos.replicator import (
     HISTORY_WORTH_DROPPING_BYTES,
     RELEASE_DELAY_S,
@@ -410,7 +411,7 @@ async def test_a_simulated_replica_checks_its_store_after_each_change(tmp_path: 
 async def test_background_work_runs_from_the_start_until_the_stop(tmp_path: Path) -> None:
     replicator = Replica(tmp_path).replicator
     names = "_compactor", "_scrubber", "_transfer", "_format_gate"
-    parts = {name: mock.Mock(stop=mock.AsyncMock()) for name in names}
+    parts = {name: mock.Mock(stop=mock.AsyncMock()) for name in names} | {"_quorum": mock.Mock()}
     with mock.patch.multiple(replicator, **parts):
         replicator.start()
         replicator.scrub()
@@ -420,6 +421,7 @@ async def test_background_work_runs_from_the_start_until_the_stop(tmp_path: Path
         "_scrubber": ["start", "request", "stop"],
         "_transfer": ["stop"],
         "_format_gate": ["stop"],
+        "_quorum": ["start", "stop"],
     }
 
 
@@ -465,6 +467,26 @@ def test_the_default_redirect_is_to_the_leader_in_the_status(
     tmp_path: Path, leader: str, address: str
 ) -> None:
     assert Replicator.leader_address(Replica(tmp_path, leader=leader).replicator) == address
+
+
+@pytest.mark.parametrize(
+    ("state", "leader", "loss"),
+    [
+        (ReplicaState.LEADER, "n1", multi_paxos.SteppedDown("")),
+        (ReplicaState.FOLLOWER, "n2", reconfigurable_paxos.Following("")),
+    ],
+)
+@in_virtual_time
+async def test_a_replica_that_loses_its_leader_pings_the_others(
+    tmp_path: Path, state: ReplicaState, leader: str, loss: object
+) -> None:
+    replica = Replica(tmp_path, state=state, leader=leader)
+    replica.node.transport.linked = {"n2"}
+    assert replica.replicator.quorum_problem() == ""
+    replica.set(state=ReplicaState.FOLLOWER, leader="")
+    replica.output(loss)
+    await asyncio.sleep(1.5 * INTERVAL_S)
+    assert replica.node.told == [("n2", HealthPing(SURVEY))]
 
 
 @in_virtual_time
@@ -797,6 +819,7 @@ async def test_a_stalled_leader_redirects_clients_and_then_offers_its_leadership
     assert [type(response) for response in client.received] == [messages.ErrorResponse]
     assert replica.rejection(request_) is Code.NOT_LEADER
     assert replica.replicator.status().leader == ""
+    assert bool(replica.replicator.quorum_problem()) == bool(others)
     assert replica.submitted(TransferLeadership) == []
     await asyncio.sleep(STUCK_S)
     assert len(replica.submitted(TransferLeadership)) == len(others)
@@ -880,6 +903,15 @@ async def test_the_members_of_a_snapshot_are_not_replaced_by_older_ones(tmp_path
 
 
 @in_virtual_time
+async def test_clients_are_told_of_each_new_version_of_the_members_once(tmp_path: Path) -> None:
+    replica = Replica(tmp_path)
+    replica.replicator.on_members_changed = changed = mock.Mock()
+    for version in 1, 1, 2:
+        replica.output(reconfigurable_paxos.MembersChanged(version, members(version, "n1", "n2")))
+        assert changed.call_count == version
+
+
+@in_virtual_time
 async def test_cached_permissions_are_dropped_when_users_may_have_changed(tmp_path: Path) -> None:
     replica = Replica(tmp_path)
     replica.replicator.on_users_changed = changed = mock.Mock()
@@ -903,6 +935,18 @@ async def test_a_watch_gets_each_change_until_a_snapshot_skips_some(tmp_path: Pa
     assert [len(page.events) for page in client.received] == [0, 1]
     replica.replicator._install(store_at(3))
     assert client.received[-1].code is Code.NOT_LEADER
+
+
+@in_virtual_time
+async def test_a_paced_watch_gets_only_the_writes_of_its_client_at_once(tmp_path: Path) -> None:
+    replica, client = Replica(tmp_path), mock.Mock(congested=False, unsent_bytes=0)
+    for request in WATCH, first_write(PUT, session=9):
+        replica.send(request, client)
+        await asyncio.sleep(2 * DELAY_S_MAX)
+        replica.complete()
+        replica.replicator.pace(client, messages.Pace(WATCH.id, is_paced=True))
+    replica.output(decided(2, PUT))
+    assert [call.args[0].revision for call in client.hold.call_args_list] == [2]
 
 
 @in_virtual_time

@@ -187,6 +187,22 @@ def test_a_range_is_charged_for_the_history_that_it_has_to_undo(
         assert codes(replica.request(Query(1, [read] * (count + 1)))) == [Code.OVERLOADED]
 
 
+@pytest.mark.parametrize(
+    ("prefix", "keys_max", "code"), [(b"a", 9, Code.OVERLOADED), (b"a", 3, None), (b"", 9, None)]
+)
+def test_a_query_for_space_is_charged_for_the_keys_that_it_describes(
+    replica: LoneReplica,
+    monkeypatch: pytest.MonkeyPatch,
+    prefix: bytes,
+    keys_max: int,
+    code: Code | None,
+) -> None:
+    replica.write(*(Put(b"a%d" % number, b"") for number in range(4)))
+    monkeypatch.setattr(work_limit, "ENTRY_WORK", 4)
+    monkeypatch.setattr(messages, "KEYS_MAX", keys_max)
+    assert codes(replica.request(Query(1, [messages.GetSpace(prefix)] * 2))) == [code]
+
+
 def test_a_query_that_only_gets_keys_needs_no_share_of_the_work(replica: LoneReplica) -> None:
     spent = WorkLimit()
     spent.charge(ENTRY_WORK)

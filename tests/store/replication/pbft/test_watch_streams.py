@@ -18,6 +18,7 @@ from quorate.store.api.messages import (
     ErrorResponse,
     FrameReader,
     FromServer,
+    Pace,
     Progress,
     Put,
     SetRole,
@@ -26,7 +27,7 @@ from quorate.store.api.messages import (
 )
 from quorate.store.api.pbft.watch_messages import FeedLost, Push, Received, Subscribe
 from quorate.store.api.users import Role
-from quorate.store.replication import client_memory
+from quorate.store.replication import client_memory, held_changes
 from quorate.store.replication.pbft import watch_streams
 from quorate.store.replication.pbft.watch_streams import SWEEP_S, Feed
 from support.store.lone_replica import ALICE, ROOT, LoneReplica, tree_of
@@ -45,7 +46,7 @@ class Client:
         self._name = name
         self._feed = feed
 
-    def send(self, request: Watch | Unwatch) -> None:
+    def send(self, request: Watch | Unwatch | Pace) -> None:
         subscription = Subscribe(self._feed, self.requests, request)
         self._replica.replicator.on_message(self._name, subscription)
         self.requests += 1
@@ -97,6 +98,20 @@ def keeps_nothing(replica: LoneReplica) -> bool:
 
 
 # The stream.
+
+
+@in_virtual_time
+async def test_the_changes_of_a_paced_watch_are_held_until_there_are_too_many(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(held_changes, "HELD_BYTES_MAX", 1_000)
+    replica, alice = with_alice()
+    alice.watch()
+    alice.send(Pace(1, is_paced=True))
+    replica.write(Put(b"a1", b""))
+    assert alice.news() == []
+    replica.write(Put(b"a2", bytes(1_000)))
+    assert alice.news() == [(1, b"a1"), (1, b"a2")]
 
 
 @in_virtual_time

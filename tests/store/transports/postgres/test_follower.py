@@ -474,3 +474,48 @@ async def test_a_paced_watch_causes_no_request_except_for_each_refresh(
 
     setup.follower.detach(setup.client)
     assert not setup.follower._service.paced
+
+
+@pytest.mark.parametrize("request_", [messages.Pace(WATCH.id, is_paced=False), WATCH])
+@simulate(seeds=1)
+async def test_behind_a_pooler_a_watch_that_is_no_longer_paced_polls_quickly(
+    world: World, request_: object
+) -> None:
+    setup = await started(can_listen=False)
+    setup.submit(WATCH)
+    setup.submit(messages.Pace(WATCH.id, is_paced=True))
+    await asyncio.sleep(5)
+    setup.submit(request_)
+    assert len(await setup.requests(0.1)) > 5
+    assert not setup.follower._service.paced
+
+
+@simulate(seeds=1)
+async def test_behind_a_pooler_a_refresh_does_not_speed_up_polling(world: World) -> None:
+    setup = await started(can_listen=False)
+    setup.submit(WATCH)
+    setup.submit(replace(WATCH, id=2))
+    setup.submit(messages.Pace(2, is_paced=True))
+    await asyncio.sleep(5)
+    setup.submit(messages.Pace(2, is_paced=True))
+    assert await setup.requests(0.1) == ["exchange"]
+
+
+@simulate(seeds=1)
+async def test_a_watch_that_is_not_paced_gets_the_writes_of_others_until_it_ends(
+    world: World,
+) -> None:
+    writer = await started()
+    setup = await started_command(writer.table.tables, StoreAccess.WATCH)
+    setup.submit(WATCH)
+    setup.submit(messages.Pace(WATCH.id, is_paced=False))
+    setup.submit(messages.Pace(404, is_paced=True))
+    await setup.responses()
+    writer.write(PUT)
+    await writer.responses()
+    setup.table.on_notification(EVERYONE, 1)
+    assert (await setup.responses())[0].events[0][0] == PUT.key
+
+    setup.submit(messages.Unwatch(WATCH.id))
+    setup.table.on_notification(EVERYONE, 2)
+    assert await setup.requests() == []

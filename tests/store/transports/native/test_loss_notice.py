@@ -1,0 +1,27 @@
+"""Which requests are told that the store has lost writes."""
+
+import asyncio
+from unittest import mock
+
+import pytest
+
+from quorate.store.api.messages import LOCKS_PREFIX, PROPOSALS_PREFIX, Get, Query
+from quorate.store.transports.native.loss_notice import LossNotice
+from support.virtual_time import in_virtual_time
+
+
+@pytest.mark.parametrize(
+    ("key", "is_told"),
+    [(b"a", True), (PROPOSALS_PREFIX + b"a", True), (LOCKS_PREFIX + b"a", False)],
+)
+@in_virtual_time
+async def test_a_recipe_that_recovers_by_itself_leaves_the_error_to_the_program(
+    key: bytes, is_told: bool
+) -> None:
+    def is_rejected(key: bytes) -> bool:
+        return notice.intercept(Query(1, [Get(key)]), asyncio.Event(), mock.Mock())
+
+    notice = LossNotice("the database has failed over")
+    assert not is_rejected(b"own")
+    notice.note_loss()
+    assert [is_rejected(key), is_rejected(b"own")] == [is_told, not is_told]
