@@ -72,3 +72,11 @@ async def test_warnings_and_errors_are_shortened(site: Site) -> None:
     (warning,) = (await check(site, bank_with(record("Item")))).warnings
     (error,) = (await check(site, migrated(Bank, fail))).errors
     assert max(len(warning), len(error)) <= MESSAGE_CHARACTERS_SHOWN
+
+
+@on_site
+async def test_a_new_field_without_a_default_fails(site: Site) -> None:
+    await (await site.open()).call(Bank.deposit, "ada", 1)
+    newer = make_dataclass("Bank", [("owner", str)], bases=(Bank,), kw_only=True)
+    (error,) = (await check(site, newer)).errors
+    assert "Bank.owner" in error

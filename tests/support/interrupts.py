@@ -8,10 +8,20 @@ import opcode
 import sys
 from collections.abc import Callable, Iterator
 from types import FrameType
+from typing import NoReturn
 
 
 class TimeLimit(TimeoutError, ValueError):
     """An interrupt. Its base classes are the ones that Quorate is most likely to catch."""
+
+
+def raise_time_limit(*_: object) -> NoReturn:
+    """Raise an interrupt here, from a function that looks like a signal handler."""
+
+    def handler(_frame: FrameType) -> NoReturn:
+        raise TimeLimit
+
+    handler(sys._getframe())
 
 
 def interrupt_everywhere(action: Callable[[], object]) -> Iterator[TimeLimit]:

@@ -79,10 +79,12 @@ PARTS = {
             "server/object_scan.py",
         ),
         (
+            "admin/test_field_removal.py",
             "admin/test_object_*.py",
             "recipes/codec/test_schema_changes.py",
             "client/test_object_handles.py",
             "recipes/objects/maintenance/test_examination.py",
+            "recipes/objects/test_blocking.py",
             "recipes/objects/test_mistakes.py",
             "server/test_object_scan.py",
             "cli/service/test_object*.py",

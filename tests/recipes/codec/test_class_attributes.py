@@ -64,6 +64,11 @@ class Validated:
     seats: int = 0
 
 
+@dataclass(frozen=True)
+class Limits:
+    seats: int = 100
+
+
 each_kind = pytest.mark.parametrize("base", [Data, Attrs, Struct, Model, Named, Validated])
 
 
@@ -112,6 +117,7 @@ def test_a_class_variable_and_the_attributes_of_libraries_are_accepted(
     [
         *map(mixin, [1, (1,), frozenset(), Named(), Data, re.compile("a"), logging.getLogger()]),
         *map(mixin, [None, object(), Path(), UUID(int=1), HTTPStatus.OK, list[int], len, re]),
+        mixin(Limits()),
         mixin({}, owners=Final[dict]),
         type("Defaults", (), {"seats": []}),
     ],
@@ -130,7 +136,8 @@ class FrozenSeatMap:
 
 
 @pytest.mark.parametrize(
-    "helper", [SeatMap(), (SeatMap(),), FrozenSeatMap({}), SimpleNamespace(), queue.Queue()]
+    "helper",
+    [SeatMap(), (SeatMap(),), FrozenSeatMap({}), SimpleNamespace(), queue.Queue(), Validated()],
 )
 def test_a_mutable_helper_must_be_a_class_variable(helper: object) -> None:
     with pytest.raises(InvalidType, match=r"Hall\.owners"):

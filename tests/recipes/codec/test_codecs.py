@@ -35,6 +35,7 @@ from quorate.recipes.codec import (
 )
 from quorate.recipes.codec.converter import DEPTH_MAX, Unrepresentable
 from quorate.recipes.codec.leaves import CheckedText
+from support.interrupts import interrupt_everywhere
 from support.recipes.releases import recursive
 
 T = TypeVar("T")
@@ -601,3 +602,16 @@ def test_a_dollar_sign_is_doubled_even_if_all_keys_are_strings() -> None:
     assert [keys.encode(key) for key in ("$é", "$a", "a$")] == ["$$é", "$$a", "a$"]
     with pytest.raises(BadMessage, match=r"stored as \$\$"):
         keys.decode("$7")
+
+
+def test_an_interrupt_is_not_taken_for_an_invalid_value() -> None:
+    codec = Codec(list[int], "numbers")
+    for _ in interrupt_everywhere(lambda: codec.decode(codec.encode([1]))):
+        assert codec.decode(b"[1]") == [1]
+
+
+def test_json_follows_a_dollar_sign_only_in_a_key_that_may_be_a_string() -> None:
+    codec, value = Codec(dict[Decimal | str, int], "prices"), {Decimal(1): 1, "1": 2}
+    assert codec.decode(codec.encode(value)) == value
+    with pytest.raises(BadMessage, match="int"):
+        Codec(dict[int, int], "prices").decode(b'{"$1":1}')

@@ -91,6 +91,8 @@ CONFLICTS = [
     (TypedDict("Row", {"a": int}), TypedDict("Row", {}), "[*].a", "int"),
     (TypedDict("Row", {"a": int}), TypedDict("Row", {"a": NotRequired[int]}), ".a", "NotRequired"),
     (recursive(lambda it: int | list[it]), int | list[None], "...", "None"),
+    (recursive(lambda it: list[set[it]]), list[recursive(lambda it: set[it])], "[*][*][*]", "..."),
+    (int, Deposit, "int", "Deposit"),
 ]
 
 
@@ -124,6 +126,7 @@ WIDENINGS = [
     (Decimal, Decimal | None, Decimal("1.50"), None),
     (Deposit, Deposit | None, Deposit(1), None),
     (Deposit, Deposit | Withdrawal, Deposit(1), Withdrawal(1)),
+    (Fee, Deposit | Fee, Fee(1), Deposit(1)),
     (Deposit | Decimal, Deposit | Decimal | Fee, Decimal(1), Fee(1)),
     (Deposit | Fee, Deposit | Fee | Withdrawal, Fee(1), Withdrawal(1)),
     (Any | Deposit, Any | Deposit | Fee, Deposit(1), Fee(1)),
@@ -246,6 +249,56 @@ def test_a_field_cannot_be_replaced_without_a_declaration(history: list[str]) ->
     items = [record("Item", **dict.fromkeys(names, (int, 0))) for names in history]
     advice = r"Item\.a .*Item\.b .*renamed_fields.*removed_fields"
     assert_only_the_last_is_rejected(*map(holding, items), match=advice)
+
+
+def test_an_earlier_addition_to_a_record_does_not_hide_a_rename() -> None:
+    fees = list[record("Fee", cents=int, tax=(int, 0))], list
+    second, third = (record("Shop", value=fees, **{name: (int, 0)}) for name in "ab")
+    assert_only_the_last_is_rejected(holding(Fee), second, third, match=r"Shop\.a .*Shop\.b")
+
+
+def test_a_rollback_can_skip_several_releases_that_have_added_fields() -> None:
+    first, *later = (record("Item", **dict.fromkeys(names, (int, 0))) for names in ("", "a", "ab"))
+    assert SharedObject(holding(first, first()), *map(holding, later)).read(holding(first)) == [
+        first()
+    ]
+
+
+def test_a_discarded_field_is_protected_again_once_a_release_declares_it() -> None:
+    taxed = record("Fee", cents=int, tax=(int, 0))
+    old, new = holding(Fee), holding(taxed, taxed(1, 1))
+    shared = SharedObject(new)
+    shared.discard("Fee", "tax")
+    shared.update(old, lambda _: [Fee(2)])
+    shared.update(new, lambda _: [taxed(3, 3)])
+    with pytest.raises(IncompatibleVersion, match=r"would lose.*Fee\.tax"):
+        shared.update(old, lambda _: [Fee(4)])
+
+
+def test_none_is_not_taken_for_a_renamed_member() -> None:
+    assert SharedObject(holding(int | str, 1)).read(holding(int | None)) == [1]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "match"),
+    [
+        (int, str, r"declared as str\W+undo that change"),
+        (Fee, record("Fee", price=int), "no constant default.*renamed_fields={'cents'.*otherwise"),
+        (dict[Seat, int], dict[WiderSeat, int], r"part of a key\W+undo that change"),
+    ],
+)
+def test_a_conflict_advises_only_a_declaration_that_can_help(
+    old: Any, new: Any, match: str
+) -> None:
+    assert_only_the_last_is_rejected(holding(old), holding(new), match=match)
+
+
+def test_a_record_that_lacks_a_required_field_is_reported_as_such() -> None:
+    release = shop(MutableMapping[int, Fee], {0: Fee(1)})
+    shared = SharedObject(release)
+    shared.document.table("value")["0"] = b"{}"
+    with pytest.raises(IncompatibleVersion, match="cents has neither a stored value nor a default"):
+        shared.read(release)
 
 
 def test_an_old_release_opens_an_object_whose_creator_has_replaced_a_field() -> None:

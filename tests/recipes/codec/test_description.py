@@ -27,7 +27,11 @@ import pydantic
 import pytest
 
 from quorate.errors import BadMessage
+from quorate.recipes.codec import Codec
+from quorate.recipes.codec.record_classes import Declaration
+from quorate.recipes.codec.records import constant_json
 from quorate.recipes.objects.schema.stored_schema import decode_schema
+from support.interrupts import TimeLimit, raise_time_limit
 from support.recipes.releases import (
     SharedObject,
     change_nothing,
@@ -157,6 +161,23 @@ class ConstructedId:
         self.id = uuid4().hex
 
 
+@dataclass
+class AssignedId:
+    id: str = ""
+
+    def __post_init__(self) -> None:
+        self.id = uuid4().hex
+
+
+@dataclass
+class PlainId:
+    id: str = ""
+
+
+def default_size() -> int:
+    return 1
+
+
 @pytest.mark.parametrize(
     ("annotation", "default", "is_constant"),
     [
@@ -173,6 +194,14 @@ class ConstructedId:
         (PlainModel, PlainModel, True),
         (ValidatedId, ValidatedId, False),
         (ConstructedId, ConstructedId, False),
+        (AssignedId, AssignedId, False),
+        (PlainId, PlainId, True),
+        (int, default_size, False),
+        (list[UUID], lambda: [uuid4()], False),
+        (tuple[UUID, ...], lambda: tuple(uuid4() for _ in "ab"), False),
+        (UUID, lambda make=uuid4: make(), False),
+        (str, lambda: str(object()), False),
+        (str, lambda: {"a", "b"}.pop(), False),
         (list[date], lambda: [date.today()], False),
         (str, lambda: date.today().isoformat(), False),
         (time, lambda: time(12), True),
@@ -200,12 +229,21 @@ class AttrsUser:
     login: str = attrs.Factory(lambda user: getattr(user, "name", ""), takes_self=True)
 
 
+@attrs.define
+class PrintedUser:
+    name: str
+    login: str = attrs.Factory(str, takes_self=True)
+
+    def __str__(self) -> str:
+        return getattr(self, "name", "")
+
+
 class ModelUser(pydantic.BaseModel):
     name: str
     login: str = pydantic.Field(default_factory=lambda user: user.get("name", ""))
 
 
-@pytest.mark.parametrize("kind", [AttrsUser, ModelUser])
+@pytest.mark.parametrize("kind", [AttrsUser, PrintedUser, ModelUser])
 def test_a_default_that_depends_on_other_fields_is_not_stored(kind: type) -> None:
     assert types_of(kind)["classes"][kind.__name__]["fields"]["login"] == {"type": ["str"]}
 
@@ -224,3 +262,8 @@ def test_an_invalid_schema_is_rejected(members: list[Any], names: list[str], mat
     types = {"fields": {}, "classes": {"A": {"names": names, "fields": {"a": {"type": members}}}}}
     with pytest.raises(BadMessage, match=match):
         decode_schema(json.dumps([{"class_names": [], "migrations": [], "types": types}]).encode())
+
+
+def test_an_interrupt_is_not_taken_for_a_default_that_cannot_be_stored() -> None:
+    with pytest.raises(TimeLimit):
+        constant_json(Declaration("id", raise_time_limit), Codec(int, "id").converter)

@@ -30,6 +30,8 @@ from support.recipes.releases import (
         ({"removed_fields": "note"}, InvalidType, "removed_fields"),
         ({"renamed_fields": ["a"]}, InvalidType, "renamed_fields"),
         ({"converts": {change_nothing: ["a"]}}, InvalidValue, "converts"),
+        ({"renamed_fields": {1: "a"}}, InvalidType, "renamed_fields"),
+        ({"migrations": [dict.clear], "converts": {dict.clear: "a"}}, InvalidType, "converts"),
         ({"former_names": [int]}, InvalidType, "former_names"),
     ],
 )

@@ -122,6 +122,12 @@ async def test_a_later_field_without_a_default_needs_a_migration_that_sets_it(si
 
 
 @on_site
+async def test_an_object_without_calls_fits_a_class_that_needs_an_initial_state(site: Site) -> None:
+    await site.open(make_dataclass("Room", []))
+    assert await errors_of_check(site, Room) == []
+
+
+@on_site
 async def test_an_imported_object_needs_no_initial_state(site: Site) -> None:
     await site.open(Room, initial=Room("ada"))
     export = await export_object(site.log)

@@ -12,9 +12,10 @@ import quorate
 from quorate.recipes.codec.schema_changes import Migration
 from quorate.recipes.objects.calls.runner import Runner, WriteNeeded
 from quorate.recipes.objects.commit.document import Document
-from quorate.recipes.objects.commit.transactions import ObjectTransaction, new_version
+from quorate.recipes.objects.commit.transactions import ObjectTransaction, SetValue, new_version
 from quorate.recipes.objects.commit.workspace import Workspace
 from quorate.recipes.objects.schema.definition import definition_of
+from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD, decode_schema
 from support.recipes.documents import commit
 
 
@@ -80,6 +81,13 @@ class SharedObject:
             return self._runner(kind).read(self.document, function, (), {})
         except WriteNeeded:
             return self.call(kind, function)
+
+    def discard(self, class_id: str, name: str) -> None:
+        """Mark a field of a record as removed, as `quorate objects remove-fields` does."""
+        schema = decode_schema(self.document.json(SCHEMA_FIELD) or b"")
+        schema.types.classes[class_id].discarded.append(name)
+        write = SetValue(schema.encode())
+        assert commit(self.document, ObjectTransaction(new_version(), {}, {SCHEMA_FIELD: write}))
 
     def contents(self) -> dict[str, bytes | None]:
         """Return the JSON of all fields, including the schema."""

@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from quorate import InvalidType
+from support.interrupts import TimeLimit, raise_time_limit
 from support.recipes.boards import COUNT, Process, warm
 from support.recipes.releases import shop
 
@@ -39,3 +40,25 @@ def test_a_read_that_has_changed_no_cached_item_runs_once() -> None:
     process, runs = Process(shop(defaultdict[str, int], defaultdict(int))), []
     process.read(lambda it: runs.append(it.value["nobody"]))
     assert runs == [0]
+
+
+def test_a_read_does_not_change_its_callers_arguments() -> None:
+    process, names = Process(shop(int, 0)), ["ada"]
+    for arguments in ((names,), {}), ((), {"names": names}):
+        assert (
+            process.runner.read(process.document, lambda _, names: names.pop(), *arguments) == "ada"
+        )
+    assert names == ["ada"]
+
+
+def test_an_interrupt_is_not_lost_while_an_error_is_copied() -> None:
+    class Detail:
+        __deepcopy__ = raise_time_limit
+
+    with pytest.raises(TimeLimit):
+        Process(shop(int, 0)).call(lambda _: {}[Detail()])
+
+
+def test_an_interrupt_is_not_replaced_by_the_error_about_a_changed_state() -> None:
+    with pytest.raises(TimeLimit):
+        Process(shop(list[int], [1])).read(lambda it: raise_time_limit(it.value.pop()))

@@ -17,6 +17,7 @@ from quorate.recipes.objects.commit import document
 from quorate.recipes.objects.fields.decoded_items import DecodedItem
 from quorate.testing import temporary_store
 from support.client.helpers import spy
+from support.interrupts import TimeLimit, raise_time_limit
 from support.recipes.boards import (
     CONTAINERS,
     COUNT,
@@ -179,6 +180,17 @@ def test_an_interrupted_read_discards_the_cache_and_releases_it() -> None:
     assert load.call_count == COUNT
 
 
+def test_an_interrupt_ends_a_read_and_spares_the_caches_that_it_has_not_used() -> None:
+    process = warm(MutableMapping)
+    reader = ThreadReader(process.runner, process.document)
+    reader.read(count_notes, (), {})
+    with pytest.raises(TimeLimit):
+        reader.read(raise_time_limit, (), {})
+    with spy(RecordConverter, "load") as load:
+        assert reader.read(count_notes, (), {}).unwrap() == COUNT
+    assert load.call_count == 0
+
+
 def test_a_read_waits_for_the_end_of_a_commit(monkeypatch: pytest.MonkeyPatch) -> None:
     def finish_commit(_seconds: float) -> None:
         process.document.sequence += 1
@@ -220,6 +232,9 @@ def test_a_thread_gives_up_behind_a_stalled_one_but_takes_a_free_lock(
     stalled = Event()
     assert shared.lock(stalled)
     assert not shared.lock(Event())
+    latecomer = mock.Mock(**{"wait.return_value": False})
+    assert not shared.lock(latecomer)
+    latecomer.wait.assert_not_called()
     shared.unlock(stalled)
     assert shared.lock(Event())
 

@@ -563,3 +563,14 @@ def test_a_few_large_items_of_a_mapping_are_cached(columns: int, cards: int) -> 
     for decoded in 1000, 0:
         with converting(decoded=decoded, encoded=0):
             assert process.read(lambda board: sum(map(len, board.columns.values()))) == 1000
+
+
+def test_a_change_between_two_scans_of_a_mapping_is_undone() -> None:
+    def change_and_scan(board: Any) -> None:
+        next(iter(board.tasks.values())).notes.clear()
+        next(iter(board.tasks))
+
+    process = warm(MutableMapping)
+    with pytest.raises(UsageError, match=r"Board\.tasks"):
+        process.read(change_and_scan)
+    assert process.read(count_notes) == COUNT

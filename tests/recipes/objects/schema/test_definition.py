@@ -5,6 +5,7 @@ from collections.abc import MutableMapping
 from dataclasses import dataclass, field, make_dataclass
 from typing import Annotated, Any, NamedTuple
 
+import attrs
 import pytest
 from typing_extensions import TypeAliasType
 
@@ -101,3 +102,23 @@ def test_one_error_lists_all_unsupported_fields() -> None:
         definition_of(make_dataclass("Hall", fields, namespace={"seats": [], "rows": []}))
     named = " ".join(line.split()[0] for line in str(raised.value).splitlines())
     assert named == "Hall.full Hall.empty Door.closed Door.opened Hall.seats Hall.rows"
+
+
+def test_a_class_that_needs_arguments_has_only_its_independent_defaults() -> None:
+    @attrs.define
+    class Room:
+        host: str
+        seats: int = 4
+        title: str = attrs.Factory(lambda room: room.host, takes_self=True)
+
+    assert definition_of(Room).defaults() == {"seats": b"4"}
+    assert "'host'" in definition_of(Room).constructor_error
+
+
+def test_the_error_of_a_constructor_is_forgotten_once_it_succeeds() -> None:
+    setting = ""
+    seats = field(default_factory=lambda: int(setting))
+    definition = definition_of(make_dataclass("Room", [("seats", int, seats)]))
+    assert definition.constructor_error is not None
+    setting = "4"
+    assert (definition.defaults(), definition.constructor_error) == ({"seats": b"4"}, None)
