@@ -3,6 +3,7 @@
 import asyncio
 import re
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -12,22 +13,24 @@ from quorate.client.async_client import core_of
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.objects.maintenance import reclamation, sweep_lease
 from quorate.recipes.objects.maintenance.sweep_lease import SweepLease
+from quorate.testing import World, simulate
 from support.client.helpers import spy
 from support.recipes.objects import Site, on_site
+from support.recipes.simulated_stores import PACING_STORES, simulated_store
 from support.waiting import HANG_S
 
 
-async def used_bytes(site: Site) -> int:
-    return (await site.client.info()).used_bytes
+async def used_bytes(client: quorate.AsyncClient) -> int:
+    return (await client.info()).used_bytes
 
 
-async def leave_keys(site: Site, used_share: float) -> int:
+async def leave_keys(admin: quorate.AsyncClient, used_share: float, where: Any = None) -> int:
     """Leave keys that expire within four seconds, and return the usage of the store."""
-    async with quorate.AsyncClient() as client:
+    async with quorate.AsyncClient(where) as client:
         cart = client.replicated("cart", Cart, key_retention=2)
         await asyncio.gather(*(cart.call_idempotent(str(key), Cart.add) for key in range(10)))
-    used = await used_bytes(site)
-    await site.client.set_limits(quota_bytes=int(used / used_share))
+    used = await used_bytes(admin)
+    await admin.set_limits(quota_bytes=int(used / used_share))
     return used
 
 
@@ -40,26 +43,35 @@ async def test_closed_carts_never_fill_the_store(site: Site) -> None:
 
 @on_site
 async def test_a_store_with_enough_room_costs_no_request(site: Site) -> None:
-    await leave_keys(site, 0.45)
+    await leave_keys(site.client, 0.45)
     with spy(ClientCore, "read") as read, spy(ClientCore, "write") as write:
         await site.client.put("key", "value")
         await asyncio.sleep(10)
     assert (read.call_count, write.call_count) == (0, 1)
 
 
-@on_site
-async def test_one_put_has_keys_reclaimed_once_they_expire(site: Site) -> None:
-    used = await leave_keys(site, 0.6)
-    await site.client.put("key", "value")
-    await asyncio.sleep(1.5)
-    assert await used_bytes(site) >= used
-    await asyncio.sleep(5)
-    assert await used_bytes(site) < RECEIPT_BYTES
+@pytest.mark.slow("paxos", "pbft")
+@pytest.mark.parametrize("name", PACING_STORES)
+def test_one_put_has_keys_reclaimed_once_they_expire(name: str) -> None:
+    async def program(where: Any) -> None:
+        async with quorate.AsyncClient(where) as client:
+            used = await leave_keys(client, 0.6, where)
+            await client.put("key", "value")
+            await asyncio.sleep(1.5)
+            assert await used_bytes(client) >= used
+            await asyncio.sleep(5)
+            assert await used_bytes(client) < RECEIPT_BYTES
+
+    async def scenario(world: World) -> None:
+        with simulated_store(world, name) as store:
+            await world.host("app").run(program, store.where)
+
+    simulate(scenario, seeds=1)
 
 
 @on_site
 async def test_a_rejected_put_starts_a_sweep(site: Site) -> None:
-    await leave_keys(site, 1.5)
+    await leave_keys(site.client, 1.5)
     with pytest.raises(quorate.StoreFull):
         await site.client.put("key", "value")
     await asyncio.sleep(7)
@@ -68,22 +80,22 @@ async def test_a_rejected_put_starts_a_sweep(site: Site) -> None:
 
 @on_site
 async def test_a_sweep_waits_until_another_sweeping_process_has_died(site: Site) -> None:
-    used = await leave_keys(site, 0.6)
+    used = await leave_keys(site.client, 0.6)
     lease = SweepLease(core_of(site.new_client()), "")
     assert await lease.acquire()
     await site.client.put("key", "value")
     with pytest.raises(TimeoutError):
         await asyncio.wait_for(lease.keep_alive(), 2 * sweep_lease.TTL_S)
-    assert await used_bytes(site) >= used
+    assert await used_bytes(site.client) >= used
     await asyncio.sleep(2 * sweep_lease.TTL_S)
-    assert await used_bytes(site) < RECEIPT_BYTES
+    assert await used_bytes(site.client) < RECEIPT_BYTES
 
 
 @on_site
 async def test_live_data_is_swept_rarely_and_loaded_once(site: Site) -> None:
     site.patch(reclamation, "REVISIT_S", 10)
     await site.client.put("ballast", bytes(500_000))
-    await leave_keys(site, 0.7)
+    await leave_keys(site.client, 0.7)
     await asyncio.sleep(5)
     with spy(reclamation, "_compact") as load, spy(SweepLease, "acquire") as sweep:
         for _ in range(9):
@@ -94,11 +106,11 @@ async def test_live_data_is_swept_rarely_and_loaded_once(site: Site) -> None:
 
 @on_site
 async def test_a_short_program_sweeps_when_it_closes_its_client(site: Site) -> None:
-    await leave_keys(site, 0.6)
+    await leave_keys(site.client, 0.6)
     await asyncio.sleep(5)
     async with quorate.AsyncClient() as client:
         await client.replicated("other", Cart).call(Cart.add)
-    assert await used_bytes(site) < 2 * RECEIPT_BYTES
+    assert await used_bytes(site.client) < 2 * RECEIPT_BYTES
 
 
 @on_site
