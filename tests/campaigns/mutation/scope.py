@@ -62,6 +62,7 @@ PARTS = {
             "recipes/state_machines",
             "recipes/codec",
             "recipes/keys/test_consensus.py",
+            "client/test_housekeeping.py",
         ),
     ),
     # What programs and operators use to reach replicated objects.

@@ -202,7 +202,7 @@ async def test_a_stream_that_is_closed_or_dropped_stops_listening(site: Site) ->
     await changes.aclose()
     del dropped
     gc.collect()
-    assert (await waiting, len(listeners)) == ("ended", 0)
+    assert (await asyncio.wait_for(waiting, 0.1), len(listeners)) == ("ended", 0)
 
 
 @on_site
@@ -286,3 +286,17 @@ async def test_no_state_is_read_from_a_copy_that_is_loading_or_has_stopped(site:
     waiters.fail(quorate.Diverged("stopped"))
     with pytest.raises(quorate.Diverged):
         await state
+
+
+@on_site
+async def test_an_object_that_an_older_release_creates_is_migrated_for_the_stream(
+    site: Site,
+) -> None:
+    def to_cents(data: Any) -> None:
+        data["balances"]["a"] *= 100
+
+    newer = quorate.schema_changes(migrations=[to_cents])(dataclass(type("Bank", (Bank,), {})))
+    changes = (await site.open(newer)).changes()
+    await anext(changes)
+    await deposit(await site.open())
+    assert balance((await anext(changes)).state) == 100

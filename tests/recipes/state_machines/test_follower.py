@@ -183,6 +183,13 @@ async def test_a_copy_compares_its_state_with_a_snapshot_that_its_watch_has_miss
         await odd.read_local(repr)
 
 
+@on_site
+async def test_the_entry_of_another_process_does_not_settle_one_in_flight(site: Site) -> None:
+    slow, other = await site.open_machine(Counter()), await site.open_machine(Counter())
+    site.intercept_once(copy_of(slow).log, "append", delayed(0.1))
+    assert await asyncio.gather(slow.submit(b"1"), other.submit(b"10")) == [b"11", b"10"]
+
+
 # Another store.
 
 
@@ -343,6 +350,31 @@ async def test_a_command_that_hangs_is_a_problem_of_health(site: Site) -> None:
     await site.open_machine(Counter(), site.client)
     assert [problem.reason for problem in problems] == ["stalled"]
     assert site.client.health().ok
+
+
+@on_site
+async def test_each_command_is_watched_for_a_stall_but_no_snapshot_or_idle_time(site: Site) -> None:
+    class Slow(Counter):
+        def apply(self, command: bytes) -> bytes:
+            take_long()
+            return super().apply(command)
+
+    def take_long() -> None:
+        time.sleep(11)
+        is_stalled.append("stalled" in [it.reason for it in site.client.health().problems])
+
+    async def slow_checkpoint(begin_checkpoint: Any) -> None:
+        take_long()
+        await begin_checkpoint()
+
+    is_stalled: list[bool] = []
+    counter = await site.open_machine(Slow(), site.client)
+    await counter.submit(b"1")
+    site.intercept_once(MachineFollower, "_begin_checkpoint", slow_checkpoint)
+    await store_snapshot(counter)
+    await counter.read(repr)
+    take_long()
+    assert is_stalled == [True, False, False]
 
 
 @on_site

@@ -143,3 +143,17 @@ async def test_only_small_objects_are_listed_several_at_a_time(site: Site) -> No
         with spy(type(site.log.core), "page") as page:
             assert await names_with_keys(site.log.core, "", None, 4) == names
         assert page.call_count == requests
+
+
+@on_site
+async def test_a_page_with_several_keys_of_an_object_names_it_once(site: Site) -> None:
+    for name in "ab":
+        await deposit(site.client.replicated(name, Bank))
+    assert await _names(site.log.core, b"quorate/objects/", None, 4) == ["a", "b"]
+
+
+@on_site
+async def test_a_stray_key_at_the_start_of_a_page_is_passed(site: Site) -> None:
+    await site.open()
+    await site.client.put("quorate/objects/bank0", "the first key after those of the object")
+    assert await site.client.list_objects() == ["bank"]

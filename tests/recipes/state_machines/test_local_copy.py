@@ -20,6 +20,7 @@ from quorate.recipes.state_machines.appender import Command
 from quorate.recipes.state_machines.follower import MachineFollower, _Resynchronize
 from quorate.recipes.state_machines.local_copy import LocalCopy
 from quorate.recipes.state_machines.log import MachineLog
+from quorate.recipes.state_machines.machine import CommandOutcome
 from quorate.store.api import messages
 from support.recipes.bank import Bank, Counter
 from support.recipes.object_faults import (
@@ -29,6 +30,7 @@ from support.recipes.object_faults import (
     deposit,
     deposit_and_snapshot,
     offline,
+    raising,
     store_snapshot,
     with_directory,
     without_watch,
@@ -445,3 +447,23 @@ async def test_only_an_open_copy_of_a_program_reclaims_space_to_create_its_log(s
         await copy.close()
         assert not await copy._reclaim(math.inf)
     assert reclaim.call_count == 1
+
+
+@on_site
+async def test_the_error_of_a_full_store_says_why_deleting_may_not_help(site: Site) -> None:
+    async def message_of(handle: Any, *, frees_space: bool = False) -> str:
+        copy = copy_of(handle)
+        site.patch(copy, "_append_or_compact", mock.AsyncMock(return_value=rejection))
+        return str((await copy.submit(Command(b"", 0, frees_space=frees_space))).error)
+
+    rejection = CommandOutcome(error=quorate.StoreFull("full"))
+    async with site.client.state_machine("counter", Counter()) as counter:
+        assert "no commands of a state machine" in await message_of(counter)
+    bank = await site.open()
+    assert "no room to log the deletion" in await message_of(bank, frees_space=True)
+
+    for error, has_advice in (Unavailable("no leader"), False), (quorate.StoreFull("full"), True):
+        site.intercept_once(MachineLog, "write_snapshot", raising(error))
+        with pytest.raises(type(error)):
+            await store_snapshot(bank)
+        assert ("no room for its next snapshot" in await message_of(bank)) == has_advice

@@ -10,6 +10,7 @@ from unittest import mock
 import pytest
 
 from quorate import AsyncClient, InvalidValue
+from quorate.recipes.objects.change_feed import ChangeFeed
 from quorate.recipes.state_machines import pacer, snapshotter
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.store.replication.watchers import Watchers
@@ -20,6 +21,7 @@ from support.recipes.object_faults import balance, delayed, deposit, store_snaps
 from support.recipes.objects import Site, copy_of, on_site
 from support.recipes.simulated_stores import PACING_STORES, SimulatedStore, simulated_store
 from support.system.simulated_pbft import SimulatedCluster
+from support.timers import count_timers
 
 INTERVAL_S = 0.5
 PROMPT_S = 0.06
@@ -270,6 +272,64 @@ async def test_a_congested_client_is_told_that_its_paced_watch_lags(site: Site) 
     assert copy_of(idle).follower._watch.is_catching_up
     connection.congested = False
     assert await idle.read(balance) == total
+
+
+@on_site
+async def test_a_paced_copy_has_one_timer_and_other_copies_have_none(site: Site) -> None:
+    writer, idle = await site.open(), await site.open()
+    own = copy_of(idle).follower.pacer
+    await keep_busy(writer, pacer.BUSY_ENTRIES - 1)
+    assert (own.is_paced, count_timers(own)) == (False, 0)
+    for _ in range(3):
+        await deposit(writer)
+        await idle.read(balance)
+    assert (own.is_paced, count_timers(own)) == (True, 1)
+    await idle.close()
+    assert (own.is_paced, count_timers(own)) == (False, 0)
+
+
+@on_site
+async def test_a_stream_of_changes_prevents_pacing_until_it_is_closed(site: Site) -> None:
+    writer, idle = await site.open(), await site.open()
+    requests = counted(copy_of(idle).log.core, "pace_watch")
+    feed = ChangeFeed(copy_of(idle), has_gap=False)
+    await keep_busy(writer, pacer.BUSY_ENTRIES)
+    requests.assert_not_called()
+    feed.close()
+    await keep_busy(writer, pacer.BUSY_ENTRIES)
+    assert is_paced(idle)
+
+
+@on_site
+async def test_a_copy_whose_own_calls_keep_it_current_needs_no_refresh(site: Site) -> None:
+    writer, bank = await site.open(), await site.open()
+    await keep_busy(writer, pacer.BUSY_ENTRIES)
+    requests = counted(copy_of(bank).log.core, "pace_watch")
+    for _ in range(2):
+        await asyncio.sleep(INTERVAL_S / 2)
+        await deposit(bank)
+    assert is_paced(bank)
+    requests.assert_not_called()
+
+
+@on_site
+async def test_a_postponement_causes_one_early_refresh(site: Site) -> None:
+    copy = copy_of(await site.open())
+    requests = counted(copy.log.core, "pace_watch")
+    with copy.follower.pacer.postponed(0.1):
+        assert (copy.follower.pacer.is_paced, requests.call_count) == (True, 1)
+        await asyncio.sleep(0.2)
+    assert requests.call_count == 2
+
+
+@on_site
+async def test_a_postponement_that_has_ended_does_not_hasten_later_refreshes(site: Site) -> None:
+    copy = copy_of(bank := await site.open())
+    with copy.follower.pacer.postponed(0.1):
+        requests = counted(copy.log.core, "pace_watch")
+    await deposit(bank)
+    await asyncio.sleep(0.2)
+    requests.assert_not_called()
 
 
 def take_turns(name: str, interval_s: float) -> tuple[float, float, float]:

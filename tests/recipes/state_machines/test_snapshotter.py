@@ -504,3 +504,23 @@ async def test_an_outdated_size_causes_no_snapshot_of_an_empty_log(site: Site) -
     copy = copy_of(await site.open())
     copy.follower.size_at_snapshot = 1000
     assert not await copy.compact(is_full=False)
+
+
+@on_site
+async def test_a_little_garbage_is_worth_a_snapshot_only_in_a_full_store(site: Site) -> None:
+    bank = await site.open()
+    await bank.call(Bank.deposit, "long" * 10_000, 1)
+    await store_snapshot(bank)
+    await deposit(bank)
+    assert [await copy_of(bank).compact(is_full=it) for it in (False, True)] == [False, True]
+    assert await site.count("log/entries/") == 0
+    assert not (await site.manifest()).trimmed_at  # only a trim delays the next trim
+
+
+@on_site
+async def test_a_copy_that_has_stopped_sends_no_checkpoint(site: Site) -> None:
+    bank = await site.open()
+    copy_of(bank).follower.stop(quorate.Diverged("stopped"))
+    with pytest.raises(quorate.Diverged):
+        await store_snapshot(bank)
+    assert await site.count("log/entries/") == 0

@@ -562,3 +562,62 @@ async def test_a_single_call_takes_no_place_in_advance(site: Site) -> None:
     site.patch(committer.Turns, "should_queue_again", lambda _: True)
     await start(script)
     assert not copy_of(script).document.queue
+
+
+@on_site
+async def test_a_fast_call_needs_one_more_entry_after_a_conflict(site: Site) -> None:
+    script = await site.open(Script)
+    await conflict_once(site)
+    assert await start(script) == 2
+    assert await site.count("log/entries/") == 3
+
+
+@on_site
+async def test_a_transaction_that_is_sent_as_a_single_part_commits_once(site: Site) -> None:
+    await start(script := await site.open(Script))
+    site.patch(log, "VALUE_BYTES", 300)
+    # The transaction fits into one entry, but its request with these writers does not.
+    site.patch(committer.Turns, "abandoned_places", lambda _: list(range(300)))
+    with spy(committer.Committer, "_send_parts") as send_parts:
+        assert await start(script) == 2
+    assert (send_parts.call_count, await site.count("log/entries/")) == (1, 2)
+
+
+@on_site
+async def test_a_call_is_not_sent_if_its_preparation_fails(site: Site) -> None:
+    copy, error = copy_of(await site.open(Script)), quorate.StorageError("the disk is full")
+    work = methodcaller("set_field", "count", b"1")
+    outcome = await copy._committer.submit(work, before_send=mock.AsyncMock(side_effect=error))
+    assert (outcome.error, await site.count("log/entries/")) == (error, 0)
+
+
+@on_site
+async def test_only_a_large_deletion_with_little_space_compacts_first(site: Site) -> None:
+    copy = copy_of(await site.open(Script))
+    site.patch(log, "VALUE_BYTES", 300)
+    site.patch(copy, "compact", compact := mock.AsyncMock())
+    for value, is_low, compactions in (
+        (b"1" * 600, True, 0),
+        (b"2" * 500, False, 0),
+        (b"3" * 400, True, 1),
+    ):
+        copy.log.core.is_space_low = is_low
+        (await copy._committer.submit(methodcaller("set_field", "count", value))).unwrap()
+        assert compact.await_count == compactions
+
+
+@on_site
+async def test_parts_are_discarded_at_once_only_if_the_store_is_full(site: Site) -> None:
+    async def reject_next_part(submit: Any) -> Any:
+        site.intercept_once(LocalCopy, "submit", raising(error))
+        return await submit()
+
+    script = await site.open(Script)
+    site.patch(log, "VALUE_BYTES", 300)
+    site.patch(committer, "NEXT_CALL_S", 60)  # the writer keeps its place for its next call
+    for error, places in (quorate.StoreFull("full"), 0), (Unavailable("no leader"), 1):
+        site.intercept_once(LocalCopy, "submit", reject_next_part)
+        with pytest.raises(type(error)):
+            await start(script, fill)
+        await asyncio.sleep(0.1)
+        assert len(copy_of(script).document.queue) == places

@@ -124,6 +124,16 @@ def new_turns(state: Document) -> turns.Turns:
     return turns.Turns(state, waiters, mock.MagicMock(), 5)
 
 
+def behind_others(state: Document, count: int) -> turns.Turns:
+    """Return a writer that waits behind the writers 1 to `count`, whose timeouts are 1 s."""
+    mine = new_turns(state)
+    others = [Request(writer, None, {"count": None}, 1000) for writer in range(1, count + 1)]
+    for request in (*others, mine.request(None, {"count": FieldRead(0)})):
+        state.apply(msgpack.encode(request))
+    assert mine.contested_field({"count": None}) == "count"
+    return mine
+
+
 def test_a_writer_that_has_lost_its_place_asks_for_more_time_until_it_commits() -> None:
     mine, timeouts = new_turns(state := Document()), []
     for _ in range(3):
@@ -204,11 +214,8 @@ def test_only_a_near_writer_takes_its_next_place_in_advance() -> None:
 
 
 def test_a_writer_takes_no_place_in_advance_if_its_only_competitor_is_dead() -> None:
-    state = Document()
-    state.apply(msgpack.encode(Request(1, None, claim={"count": None})))
-    mine = new_turns(state)
-    mine.contested_field({"count": None})
-    state.apply(msgpack.encode(mine.request(None, {"count": FieldRead(0)})))
+    mine = behind_others(Document(), 1)
+    assert mine.should_queue_again()
     asyncio.run(mine.wait(lambda: True))
     assert not mine.should_queue_again()
 
@@ -371,6 +378,35 @@ async def test_the_next_writer_of_a_busy_object_is_woken_at_once(site: Site) -> 
     assert await asyncio.wait_for(call, 0.02) == 11
 
 
+def test_a_writer_sleeps_once_it_knows_the_pace_of_the_queue_and_until_it_is_near() -> None:
+    async def next_request(has_moved: Callable[[], bool], _deadline: float) -> bool:
+        clock.return_value += 0.01
+        state.apply(msgpack.encode(requests.pop(0)))
+        return has_moved()
+
+    mine, clock = behind_others(state := Document(), 8), mock.Mock(return_value=0.0)
+    mine._waiters.configure_mock(wait=next_request, clock=clock)
+    mine.note_response(0.01)
+    renewal = Request(1, None, {"count": None}, 1000)
+    requests = [renewal, *(Request(writer, None) for writer in range(1, 9))]
+    asyncio.run(mine.wait(lambda: True))
+    waits = [name for name, _, _ in mine._pacer.method_calls]
+    assert waits == 2 * ["demand"] + 4 * ["postponed"] + 3 * ["demand"]
+
+
+def test_a_writer_that_loses_its_place_stops_waiting_and_expires_nobody() -> None:
+    async def lose_place(has_moved: Callable[[], bool], _deadline: float) -> bool:
+        del state.queue[mine._writer]
+        return has_moved()
+
+    mine = behind_others(state := Document(), 1)
+    mine._waiters.wait = lose_place
+    asyncio.run(mine.wait(lambda: True))
+    assert mine.request(None, None).expired == []
+    state.queue.clear()
+    assert not mine.is_first
+
+
 @on_site
 async def test_a_sleeping_writer_keeps_its_place_if_all_ahead_leave_at_once(site: Site) -> None:
     bank, other = await site.open(), await site.open()
@@ -435,6 +471,30 @@ async def test_a_slow_writer_that_has_lost_its_place_reserves_nothing_until_its_
     await append_request(other, Request(2, None))
     await call
     assert work.call_count == 2
+
+
+@pytest.mark.parametrize(("event", "reservations"), [("cancelled", 0), ("expired", 1)])
+def test_a_slow_writer_reserves_time_exactly_if_it_will_run_again(
+    monkeypatch: pytest.MonkeyPatch, event: str, reservations: int
+) -> None:
+    async def work(site: Site) -> None:
+        slow, other = await site.open(Script), await site.open(Script)
+        await add_dead_writer(other, 1, 60)
+        call = asyncio.create_task(slow.call(Script.run, count_slowly))
+        await asyncio.sleep(3)
+        hand_over = Request(1, None)
+        if event == "cancelled":
+            call.cancel()
+        else:
+            hand_over.expired = [copy_of(slow)._committer._turns._writer]
+
+        with spy(turns.Turns, "request") as request:
+            await append_request(other, hand_over)
+            await asyncio.sleep(3)
+        assert sum(it.kwargs.get("reserves", 0) for it in request.call_args_list) == reservations
+        assert (call.done(), own_place(slow)) == (True, None)
+
+    on_site(work)(monkeypatch)
 
 
 @on_site

@@ -97,6 +97,20 @@ def test_a_replaced_field_is_logged_as_its_smallest_change_with_its_growth(
     assert (document.json(name), document.size) == (json, size + growth)
 
 
+@pytest.mark.parametrize(
+    ("deleted", "kept"), [(["long" * 100], b"1"), (["a", "b"], b"1" * 400)], ids=["few", "small"]
+)
+def test_a_table_is_patched_if_the_deleted_keys_are_few_or_small(
+    deleted: list[str], kept: bytes
+) -> None:
+    table = UpdateTable(dict.fromkeys([*deleted, "kept"], kept))
+    document = Document()
+    assert commit(document, ObjectTransaction(1, {}, {"table": table}))
+    workspace = Workspace(document)
+    workspace.set_field("table", {"kept": kept})
+    assert workspace.writes()[0] == {"table": UpdateTable({}, deleted)}
+
+
 def test_listing_the_fields_conflicts_with_a_new_one() -> None:
     workspace = Workspace(state := Document())
     assert workspace.names() == []

@@ -1,9 +1,12 @@
 """The store holds the state of its objects, and little else."""
 
 import asyncio
+import math
 import time
 from pathlib import Path
+from typing import Any
 
+import msgspec
 import pytest
 
 import quorate
@@ -14,13 +17,16 @@ from quorate.recipes.objects.commit import turns
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.transactions import Request, TransactionPart
 from quorate.recipes.objects.maintenance import reclamation
+from quorate.recipes.objects.maintenance.sweep_lease import SweepLease
 from quorate.recipes.state_machines import appender
+from quorate.recipes.state_machines.follower import MachineFollower
 from quorate.recipes.state_machines.local_copy import LocalCopy
 from quorate.recipes.state_machines.log import MachineLog
+from quorate.store.api.results import Space
 from quorate.store.transports.postgres.snapshots import QUOTA_BYTES
 from support.client.helpers import spy
 from support.recipes.bank import Bank, Counter
-from support.recipes.object_faults import delayed, deposit, store_snapshot
+from support.recipes.object_faults import delayed, deposit, raising, store_snapshot
 from support.recipes.objects import Site, append_request, copy_of, on_site
 
 
@@ -175,6 +181,198 @@ async def test_an_object_that_does_not_load_in_time_is_skipped(site: Site) -> No
     with spy(LocalCopy, "compact") as compact:
         assert not await reclamation.reclaim_space(site.log.core, 1)
     assert compact.call_count == 0
+
+
+class Sweeps:
+    """A background sweeper that runs only on request, in a store whose usage the test chooses.
+
+    Attributes:
+        reported: The attributes of `Space` that replace those in the store's responses.
+        is_closing: Whether the sweeper's client is being closed.
+        loads: How many objects the latest run has loaded; None if that run did not try to sweep.
+    """
+
+    def __init__(self, site: Site) -> None:
+        self.reported: dict[str, Any] = {"used_share": 0.7}
+        self.is_closing = False
+        self.loads: int | None = None
+        self._core = site.log.core
+        self._sweeper = reclamation.BackgroundSweeper()
+        site.patch(self._core, "space", self._space)
+
+    async def _space(self, prefix: bytes = b"") -> Space:
+        space = msgspec.structs.replace(await ClientCore.space(self._core, prefix), **self.reported)
+        self._core.is_space_low = space.used_share > 0.5
+        return space
+
+    async def run(self, after_s: float = 2 * reclamation.DELAY_MIN_S, **reported: Any) -> float:
+        """Sweep if that is due, and return the seconds after which the sweeper wants to run."""
+        await asyncio.sleep(after_s)
+        self.reported |= reported
+        with spy(SweepLease, "acquire") as acquire, spy(reclamation, "_compact") as load:
+            delay_s = await self._sweeper.sweep_if_due(self._core, lambda: self.is_closing)
+        self.loads = load.call_count if acquire.called else None
+        return delay_s
+
+
+async def make_calls(site: Site, names: str) -> None:
+    """Make one call of each object. Each letter is a name."""
+    for name in names:
+        async with site.client.replicated(name, Bank) as bank:
+            await deposit(bank)
+
+
+@on_site
+async def test_a_sweep_is_due_if_the_usage_has_grown_or_the_store_is_full(site: Site) -> None:
+    sweeps, swept_at = Sweeps(site), []
+    for share in (0.4, 0.75, 0.76, 0.75 + reclamation.GROWTH_SHARE, 0.6, 0.7, 0.99, 1.01):
+        await sweeps.run(used_share=share)
+        if sweeps.loads is not None:
+            swept_at.append(share)
+    assert swept_at == [0.75, 0.75 + reclamation.GROWTH_SHARE, 0.7, 0.99, 1.01]
+
+
+@on_site
+async def test_an_object_is_loaded_again_only_after_a_call_or_in_a_full_store(site: Site) -> None:
+    site.patch(reclamation, "REVISIT_S", 0)
+    sweeps = Sweeps(site)
+    for names, share, loads in (
+        ("ab", 0.7, 2),
+        ("", 0.7, 0),
+        ("a", 0.7, 1),
+        ("", 1.1, 2),
+        ("", 1.1, 0),
+    ):
+        await make_calls(site, names)
+        assert await sweeps.run(used_share=share) == math.inf
+        assert sweeps.loads == loads
+
+
+@on_site
+async def test_a_state_machine_is_not_tried_again_in_each_sweep(site: Site) -> None:
+    await site.open_machine(Counter())
+    sweeps = Sweeps(site)
+    for loads in (1, 0):
+        await sweeps.run(used_share=1.1)
+        assert sweeps.loads == loads
+
+
+@on_site
+async def test_a_sweeper_returns_for_abandoned_parts_until_their_object_is_deleted(
+    site: Site,
+) -> None:
+    await leave_parts(site)
+    sweeps = Sweeps(site)
+    assert await sweeps.run(0) == pytest.approx(reclamation.REVISIT_S, abs=1)
+    await site.client.delete_object("bank")
+    assert await sweeps.run(used_share=0.9) == math.inf
+
+
+@on_site
+async def test_a_sweeper_returns_to_an_object_whose_snapshot_has_failed(site: Site) -> None:
+    site.patch(reclamation, "REVISIT_S", 3)
+    await make_calls(site, "a")
+    site.intercept_once(MachineLog, "append", raising(quorate.Unavailable("no store")))
+    sweeps = Sweeps(site)
+    assert await sweeps.run(0) == pytest.approx(3, abs=1)
+    assert await sweeps.run(3) == math.inf
+    assert await site.client.count(prefix="quorate/objects/a/log/entries/") == 0
+
+
+@on_site
+async def test_only_a_sweep_that_frees_little_delays_all_processes_for_long(site: Site) -> None:
+    await make_calls(site, "a")
+    sweeps, other = Sweeps(site), SweepLease(site.log.core, "")
+    for share, delay_s in (0.7, reclamation.DELAY_MIN_S), (1.1, reclamation.DELAY_FACTOR):
+        site.intercept_once(MachineLog, "read_snapshot", delayed(1))
+        await sweeps.run(used_share=share)
+        assert await sweeps.run(0) == pytest.approx(delay_s, abs=0.5)
+    await asyncio.sleep(delay_s - 1)
+    assert not await other.acquire()
+    await asyncio.sleep(2)
+    assert await other.acquire()
+
+
+@on_site
+async def test_a_sweeper_does_not_ask_for_a_taken_lease_after_each_write(site: Site) -> None:
+    assert await SweepLease(site.log.core, "").acquire()
+    sweeps = Sweeps(site)
+    assert await sweeps.run(0) == reclamation.LEASE_RETRY_S
+    assert await sweeps.run(1) == pytest.approx(reclamation.LEASE_RETRY_S - 1, abs=0.1)
+    assert sweeps.loads is None
+
+
+@on_site
+async def test_a_sweep_leaves_no_task_behind(site: Site) -> None:
+    await make_calls(site, "a")
+    tasks = asyncio.all_tasks()
+    await Sweeps(site).run(0)
+    assert asyncio.all_tasks() <= tasks
+
+
+@on_site
+async def test_a_slow_sweep_is_cut_short_only_if_its_client_is_closing(site: Site) -> None:
+    site.patch(reclamation, "CONCURRENT_VISITS", 1)
+    sweeps = Sweeps(site)
+    for is_closing, loads in (False, 2), (True, 1):
+        await make_calls(site, "ab")
+        site.intercept_once(MachineLog, "read_snapshot", delayed(2 * reclamation.SWEEP_S))
+        sweeps.is_closing = is_closing
+        await sweeps.run(used_share=1.1)
+        assert sweeps.loads == loads
+
+
+@on_site
+async def test_short_programs_do_not_all_sweep_the_same_object(site: Site) -> None:
+    async def visit_slowly(_sweeper: object, log: MachineLog) -> bool:
+        visited.add(log.name)
+        await asyncio.sleep(2 * reclamation.SWEEP_S)
+        return True
+
+    visited: set[str] = set()
+    site.patch(reclamation, "CONCURRENT_VISITS", 1)
+    site.patch(reclamation.BackgroundSweeper, "_visit", visit_slowly)
+    for name in range(20):
+        await site.client.put(f"quorate/objects/{name}/id", "id")
+    for _ in range(4):
+        sweeps = Sweeps(site)
+        sweeps.is_closing = True
+        await sweeps.run()
+    assert 1 < len(visited) <= 4
+
+
+@on_site
+async def test_large_objects_are_loaded_one_at_a_time(site: Site) -> None:
+    sweeps, large = Sweeps(site), reclamation.LARGE_OBJECT_BYTES
+    for size, concurrent_loads in (large - 1, 2), (large, 1):
+        await make_calls(site, "ab")
+        site.intercept_once(MachineLog, "read_snapshot", delayed(1))
+        with spy(MachineFollower, "_load") as load:
+            sweep = asyncio.create_task(sweeps.run(2, used_share=1.1, size_bytes=size))
+            await asyncio.sleep(2.5)
+            assert load.call_count == concurrent_loads
+            await sweep
+
+
+@on_site
+async def test_no_sweep_loads_the_objects_of_another_user(site: Site) -> None:
+    await make_calls(site, "a")
+    sweeps = Sweeps(site)
+    await sweeps.run(0, is_own=False)
+    assert sweeps.loads == 0
+    assert not await reclamation.reclaim_space(site.log.core, 5)
+
+
+@on_site
+async def test_a_call_learns_that_another_process_has_freed_space(site: Site) -> None:
+    async def free_space(list_names: Any) -> Any:
+        await site.client.delete("ballast")
+        return await list_names()
+
+    await site.client.put("ballast", bytes(50_000))
+    await lower_quota(site, 5000)
+    site.intercept_once(ClientCore, "page", free_space)
+    assert await reclamation.reclaim_space(site.log.core, 5)
 
 
 @on_site
