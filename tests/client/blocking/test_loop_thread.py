@@ -1,14 +1,30 @@
-"""The thread of a blocking client, in programs that fork, end or freeze the clock."""
+"""The thread of a blocking client, in programs that fork, end, are interrupted or freeze time."""
 
 from __future__ import annotations
 
+import asyncio
+import contextlib
+import gc
+import inspect
 import re
 import subprocess
 import sys
+import threading
+import time
+from collections.abc import Iterator
+from typing import Any
+from unittest import mock
 
 import pytest
 
+from quorate import AsyncClient, OutcomeUnknown, Unavailable, UsageError
+from quorate._util.threads import start_thread
+from quorate.client.async_client import core_of
+from quorate.client.blocking import loop_thread
+from quorate.client.blocking.loop_thread import LoopFuture, LoopThread
 from quorate.store.transports.native.dispatcher import TIMED_OUT
+from support.interrupts import TimeLimit
+from support.waiting import HANG_S, wait_until
 
 FORKING = """
 import asyncio, os, quorate, sys, threading
@@ -138,3 +154,186 @@ except quorate.Unavailable as error:
 def test_calls_time_out_while_a_test_has_frozen_the_clock() -> None:
     ran = subprocess.run([sys.executable, "-c", FROZEN], capture_output=True, text=True)
     assert ran.stdout.count(TIMED_OUT) == 1
+
+
+@pytest.fixture
+def client() -> AsyncClient:
+    return AsyncClient("127.0.0.1:1")
+
+
+@pytest.fixture
+def thread(client: AsyncClient) -> Iterator[LoopThread]:
+    with contextlib.closing(LoopThread(client)) as thread:
+        yield thread
+
+
+async def current_thread() -> threading.Thread:
+    return threading.current_thread()
+
+
+async def wait_forever(cleanups: list[threading.Thread]) -> None:
+    """Wait for a cancellation, and record the thread in which the slow cleanup ends."""
+    try:
+        await asyncio.Event().wait()
+    finally:
+        for _ in range(5):
+            await asyncio.sleep(0)
+        cleanups.append(threading.current_thread())
+
+
+def test_closing_ends_the_calls_the_client_and_the_thread(
+    thread: LoopThread, client: AsyncClient
+) -> None:
+    cleanups: list[threading.Thread] = []
+    call = thread.submit(wait_forever(cleanups))
+    loop, native = thread.start(), thread.call(current_thread())
+    close = loop.close
+    with mock.patch.object(loop, "close", side_effect=lambda: (time.sleep(0.02), close())):
+        thread.close()
+    assert (native.is_alive(), loop.is_closed(), core_of(client).closed) == (False, True, True)
+    assert cleanups == [native]
+    with pytest.raises(Unavailable, match="closed"):
+        call.result()
+
+
+def test_a_call_that_the_client_fails_on_closing_keeps_its_error(
+    thread: LoopThread, client: AsyncClient
+) -> None:
+    async def write() -> None:
+        await closed.wait()
+        raise OutcomeUnknown("the write was sent")
+
+    closed = asyncio.Event()
+    call = thread.submit(write())
+    with mock.patch.object(client, "close", side_effect=closed.set):
+        thread.close()
+    with pytest.raises(OutcomeUnknown):
+        call.result()
+
+
+def test_closing_raises_the_error_of_the_client(thread: LoopThread, client: AsyncClient) -> None:
+    thread.start()
+    with mock.patch.object(client, "close", side_effect=KeyError), pytest.raises(KeyError):
+        thread.close()
+
+
+@pytest.mark.parametrize("progress", ["none", "scheduled", "finished"])
+def test_an_interrupted_close_still_ends_the_thread(
+    thread: LoopThread, client: AsyncClient, monkeypatch: pytest.MonkeyPatch, progress: str
+) -> None:
+    def interrupt(shutdown: LoopFuture[None], loop: asyncio.AbstractEventLoop) -> None:
+        monkeypatch.undo()
+        if progress != "none":
+            shutdown.start(loop)
+        if progress == "finished":
+            native.join()
+        raise TimeLimit
+
+    native = thread.call(current_thread())
+    monkeypatch.setattr(LoopFuture, "start", interrupt)
+    with pytest.raises(TimeLimit):
+        thread.close()
+    native.join(HANG_S)
+    assert (native.is_alive(), thread.is_closed, core_of(client).closed) == (False, True, True)
+
+
+def test_a_coroutine_that_is_started_twice_runs_once(thread: LoopThread) -> None:
+    call = thread.submit(current_thread())
+    call.start(thread.start())
+    assert thread.call(current_thread()) is call.result()
+
+
+@pytest.mark.parametrize("method", [LoopThread.call, LoopThread.submit, LoopThread.finish])
+def test_a_client_that_is_closed_unused_detaches_and_discards_later_calls(
+    thread: LoopThread, client: AsyncClient, method: Any
+) -> None:
+    with mock.patch.object(core_of(client).target, "detach") as detach:
+        thread.close()
+    detach.assert_called_once()
+    with pytest.raises(Unavailable, match="closed"):
+        method(thread, work := asyncio.sleep(0))
+    assert inspect.getcoroutinestate(work) == inspect.CORO_CLOSED
+
+
+def test_only_a_closed_client_is_reopened(thread: LoopThread, client: AsyncClient) -> None:
+    first = thread.call(current_thread())
+    thread.reopen()
+    assert thread.call(current_thread()) is first
+    thread.close()
+    thread.reopen()
+    assert thread.call(current_thread()) is not first
+    assert not core_of(client).closed
+
+
+def test_an_interrupted_call_is_cancelled_in_the_thread_of_the_loop(thread: LoopThread) -> None:
+    def interrupt(_call: object) -> None:
+        wait_until(lambda: inspect.getcoroutinestate(work) == inspect.CORO_SUSPENDED)
+        raise TimeLimit
+
+    cleanups: list[threading.Thread] = []
+    work = wait_forever(cleanups)
+    with mock.patch.object(LoopFuture, "wait", interrupt), pytest.raises(TimeLimit):
+        thread.call(work)
+    assert wait_until(lambda: cleanups) == [thread.call(current_thread())]
+
+
+def test_an_error_that_nobody_waits_for_is_not_logged(thread: LoopThread) -> None:
+    async def fail() -> None:
+        raise OSError
+
+    thread.start().set_exception_handler(handler := mock.Mock())
+    thread.finish_in_background(fail())
+    thread.close()
+    gc.collect(1)
+    handler.assert_not_called()
+
+
+def test_the_loop_may_close_its_client_but_not_wait_for_a_call(thread: LoopThread) -> None:
+    async def use() -> None:
+        with pytest.raises(UsageError, match="deadlock"):
+            thread.call(asyncio.sleep(0))
+        thread.close()
+
+    assert not thread.is_current
+    loop = thread.start()
+    thread.call(use())
+    wait_until(loop.is_closed)
+
+
+def test_the_thread_ends_with_its_last_reference(client: AsyncClient) -> None:
+    wait_until(LoopThread(client).start().is_closed)
+    assert core_of(client).closed
+
+
+def test_a_closed_or_unused_client_is_finalized_silently(client: AsyncClient) -> None:
+    with mock.patch.object(sys, "unraisablehook") as report:
+        LoopThread(client)
+        with contextlib.closing(LoopThread(client)) as thread:
+            thread.start()
+        del thread
+    report.assert_not_called()
+
+
+def test_nothing_waits_for_the_thread_during_interpreter_shutdown(thread: LoopThread) -> None:
+    loop = thread.start()
+    with (
+        mock.patch.object(loop_thread, "sys", is_finalizing=lambda: True),
+        mock.patch.object(LoopThread, "mutex", None),  # a thread that no longer runs may hold it
+    ):
+        with pytest.raises(Unavailable, match="shutdown"):
+            thread.call(asyncio.sleep(0))
+        thread.close()
+    assert not loop.is_closed()
+    loop.call_soon_threadsafe(loop.stop)
+
+
+@pytest.mark.parametrize("is_patched", [False, True])
+def test_gevent_is_bypassed_only_if_it_has_patched_the_program(
+    thread: LoopThread, is_patched: bool
+) -> None:
+    with mock.patch.object(loop_thread, "greenlets", is_patched=lambda: is_patched) as greenlets:
+        greenlets.start_native_thread.side_effect = start_thread
+        loop = thread.start()
+        thread.close()
+    assert loop.is_closed()
+    assert greenlets.start_native_thread.called == greenlets.note_main_hub.called == is_patched

@@ -213,7 +213,8 @@ class LoopThread:
                 self._closed = True
                 shutdown.start(thread.loop)
             except BaseException:  # a client that counts as closed must not keep renewing leases
-                shutdown.start(thread.loop)
+                with contextlib.suppress(RuntimeError):  # the shutdown has already closed the loop
+                    shutdown.start(thread.loop)
                 raise
         if not self.is_current:
             shutdown.wait()
