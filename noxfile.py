@@ -58,6 +58,8 @@ MUTATED = {
     "postgres": "the store on PostgreSQL",
     "two-phase": "two-phase commit",
     "outbox": "the outbox",
+    "embedded": "embedded replicas or connection strings",
+    "client": "the blocking client or a client's housekeeping",
     "rest": "the rest of the service",
 }
 """The parts of tests/campaigns/mutation/scope.py."""

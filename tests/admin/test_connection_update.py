@@ -9,14 +9,16 @@ from unittest import mock
 import pytest
 
 from quorate.admin import connection_update
+from quorate.admin.connection_update import ConnectionUpdate
 from quorate.admin.doctor.collect import examine_replicas
 from quorate.admin.doctor.findings import FindingCode
 from quorate.cli import run
 from quorate.cli.service import members
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import MemberAction, Report
+from quorate.store.api.messages import MemberAction, Reconfigure, Report
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.transports.native import admin
+from quorate.store.transports.replica_status import ReplicaStatus
 from quorate.testing import World, simulate
 from support.system.members import add, change
 from support.system.simulated import ENDPOINTS, start_replicas
@@ -106,3 +108,23 @@ async def test_the_doctor_reports_a_string_that_lacks_a_voter(world: World) -> N
     assert await outdated(*ENDPOINTS) == [(True, False)]
     assert await outdated("n1", cluster="") == [(True, True)]
     assert await outdated(*ENDPOINTS, "n4") == []
+
+
+@pytest.mark.parametrize("ca", "ab", ids=["same CA", "another CA"])
+def test_a_file_with_only_former_hosts_is_recognized_by_its_ca(tmp_path: Path, ca: str) -> None:
+    report = Report("n1", "orders", "leader", "n1", "", 1, 1, 1, 1, 0, {"n1": "host1:7001"})
+    update = ConnectionUpdate(
+        ConnectionString.parse(f"quorate://host1:7001?ca=sha256:{'a' * 64}"),
+        Reconfigure(action=MemberAction.REMOVE, node="n2"),
+        [ReplicaStatus("host1:7001", report)],
+    )
+    file = tmp_path / "connection"
+    file.write_text(f"quorate://host2:7001/orders?ca=sha256:{ca * 64}")
+    assert update.save(file) == ("host1" in file.read_text()) == (ca == "a")
+    assert not update.save(file)
+
+
+def test_root_does_not_write_through_the_link_of_another_user(file: Path) -> None:
+    with mock.patch.object(connection_update, "check_links", side_effect=PermissionError):
+        assert run(ADD) == 0
+    assert file.read_text() == OLD

@@ -1,15 +1,22 @@
 """Clients reclaim space in the background, and finish their copies when they close."""
 
 import asyncio
+import itertools
+import math
 import re
+import time
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 
 import quorate
 from campaigns.objects.space import RECEIPT_BYTES, Cart, carts
+from quorate.client import housekeeping
 from quorate.client.async_client import core_of
+from quorate.client.housekeeping import DELAY_S, RETRY_S
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.objects.maintenance import reclamation, sweep_lease
 from quorate.recipes.objects.maintenance.sweep_lease import SweepLease
@@ -17,6 +24,7 @@ from quorate.testing import World, simulate
 from support.client.helpers import spy
 from support.recipes.objects import Site, on_site
 from support.recipes.simulated_stores import PACING_STORES, simulated_store
+from support.timers import count_timers
 from support.waiting import HANG_S
 
 
@@ -171,3 +179,133 @@ def test_a_user_reclaims_only_its_own_objects(tmp_path: Path) -> None:
 
     with quorate.LocalCluster(tmp_path, nodes=1, port=0, secure=True) as cluster:
         asyncio.run(run(cluster.connection_string))
+
+
+# The schedule, with a stub for the sweeps.
+
+SWEEP_S = 3
+
+
+class Sweeps:
+    """Replaces the sweeps of a client that has written objects. Each takes SWEEP_S.
+
+    Attributes:
+        began_at: When each sweep has begun, in seconds since this object was created.
+        were_short: For each sweep that has ended, whether the client was closing.
+    """
+
+    def __init__(self, site: Site, *outcomes: float | Exception) -> None:
+        self.began_at: list[float] = []
+        self.were_short: list[bool] = []
+        self.client = quorate.AsyncClient()
+        self._outcome = mock.Mock(side_effect=itertools.chain(outcomes, itertools.repeat(math.inf)))
+        self._created_at = time.monotonic()
+        site.stack.push_async_callback(self.client.close)
+        site.patch(reclamation.BackgroundSweeper, "sweep_if_due", self._sweep)
+
+    async def request(self, then_wait_s: float = 0) -> None:
+        core = core_of(self.client)
+        housekeeping.note_low_space(core)
+        core.has_written_objects = True
+        await asyncio.sleep(then_wait_s)
+
+    async def _sweep(self, _core: ClientCore, is_closing: Callable[[], bool]) -> float:
+        self.began_at.append(round(time.monotonic() - self._created_at, 1))
+        await asyncio.sleep(SWEEP_S)
+        self.were_short.append(is_closing())
+        return self._outcome()
+
+
+@on_site
+async def test_further_requests_neither_postpone_nor_overlap_a_sweep(site: Site) -> None:
+    sweeps = Sweeps(site)
+    for _ in range(4):
+        await sweeps.request(0.7 * DELAY_S)
+    await asyncio.sleep(4 * SWEEP_S)
+    assert sweeps.began_at == [DELAY_S, 2 * DELAY_S + SWEEP_S]
+
+
+@on_site
+async def test_only_an_outage_makes_a_failed_sweep_run_again(site: Site) -> None:
+    sweeps = Sweeps(site, quorate.Unavailable("no leader"), quorate.StoreFull("no room"))
+    await sweeps.request(3 * RETRY_S)
+    assert sweeps.began_at == [DELAY_S, DELAY_S + SWEEP_S + RETRY_S]
+
+
+@on_site
+async def test_a_schedule_has_at_most_one_timer_and_none_after_closing(site: Site) -> None:
+    sweeps = Sweeps(site, 100, 100)
+    await sweeps.request(2 * SWEEP_S)
+    schedule = housekeeping._schedules[core_of(sweeps.client).when_closed()]
+    await sweeps.request(2 * DELAY_S)
+    assert count_timers(schedule) == 0
+    await asyncio.sleep(SWEEP_S)
+    assert count_timers(schedule) == 1
+
+    await sweeps.client.get("key")
+    await sweeps.client.close()
+    await asyncio.sleep(0)
+    assert (count_timers(schedule), len(sweeps.began_at)) == (0, 2)
+
+
+@on_site
+async def test_closing_shortens_the_running_sweep_and_starts_no_second_one(site: Site) -> None:
+    sweeps = Sweeps(site)
+    await sweeps.client.get("key")
+    await sweeps.request(2 * DELAY_S)
+    await sweeps.request()
+    await housekeeping.finish(core_of(sweeps.client))
+    assert (len(sweeps.began_at), sweeps.were_short) == (1, [True])
+    await asyncio.sleep(2 * SWEEP_S)  # another task has kept the client open
+    assert sweeps.were_short == [True, False]
+
+
+@on_site
+async def test_closing_cancels_the_sweep_of_a_client_without_a_connection(site: Site) -> None:
+    sweeps = Sweeps(site)
+    await sweeps.request(2 * DELAY_S)
+    await sweeps.client.close()
+    await asyncio.sleep(2 * SWEEP_S)
+    assert (sweeps.began_at, sweeps.were_short) == ([DELAY_S], [])
+
+
+@on_site
+async def test_a_client_that_has_written_no_object_closes_without_a_sweep(site: Site) -> None:
+    sweeps = Sweeps(site)
+    await sweeps.client.get("key")
+    housekeeping.note_low_space(core_of(sweeps.client))
+    await sweeps.client.close()
+    assert sweeps.began_at == []
+
+
+def test_the_copies_of_another_event_loop_are_left_alone() -> None:
+    async def close_in_another_thread() -> None:
+        await client.__aenter__()
+        core_of(client).has_written_objects = True
+        core_of(client).open_copies[finish_copy] = None
+        await asyncio.to_thread(asyncio.run, client.close())
+        await client.close()
+
+    client, finish_copy = quorate.AsyncClient("127.0.0.1:1"), mock.AsyncMock()
+    asyncio.run(close_in_another_thread())
+    finish_copy.assert_not_called()
+
+
+@on_site
+async def test_a_sweep_that_fails_because_its_client_is_closed_is_not_retried(site: Site) -> None:
+    sweeps = Sweeps(site, quorate.Unavailable("the client is closed"))
+    await sweeps.request(2 * DELAY_S)
+    core_of(sweeps.client).closed = True  # as by another event loop, which cannot stop the sweep
+    await asyncio.sleep(2 * RETRY_S)
+    assert sweeps.began_at == [DELAY_S]
+
+
+@on_site
+async def test_a_requested_sweep_does_not_outlive_a_forgotten_client(site: Site) -> None:
+    class Core:
+        when_closed = asyncio.Future
+
+    sweeps = Sweeps(site)
+    housekeeping.note_low_space(Core())
+    await asyncio.sleep(2 * DELAY_S)
+    assert sweeps.began_at == []

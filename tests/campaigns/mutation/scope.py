@@ -98,6 +98,38 @@ PARTS = {
     ),
     "two-phase": Part(("sql/two_phase",), ("sql/two_phase", "platforms/test_file_directory.py")),
     "outbox": Part(("sql/outbox",), ("sql/outbox",)),
+    # Embedded replicas, and how a client finds the members of its cluster.
+    "embedded": Part(
+        (
+            "admin/connection_update.py",
+            "server/attached_programs.py",
+            "server/embedded_replica.py",
+            "store/config/connection_string.py",
+            "store/config/embedded.py",
+            "store/transports/native/embedded.py",
+            "store/transports/native/member_addresses.py",
+        ),
+        # A mutant does not reach other processes, so tests that start replicas are left out.
+        (
+            "admin/test_connection_update.py",
+            "server/test_embedded_replica_decisions.py",
+            "store/config/test_cluster_secret.py",
+            "store/config/test_connection_string.py",
+            "store/transports/native/test_local_replicas.py",
+            "store/transports/native/test_member_addresses.py",
+        ),
+    ),
+    # How the blocking client deals with interrupts and forks, and when a client reclaims space.
+    "client": Part(
+        (
+            "client/blocking/lock.py",
+            "client/blocking/loop_block.py",
+            "client/blocking/loop_thread.py",
+            "client/blocking/with_statement.py",
+            "client/housekeeping.py",
+        ),
+        ("client/blocking", "client/test_housekeeping.py"),
+    ),
     # The client's side of sessions, authentication, and the fences.
     "rest": Part(
         (

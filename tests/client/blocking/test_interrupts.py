@@ -34,6 +34,12 @@ def client() -> Iterator[quorate.Client]:
         yield client
 
 
+@pytest.fixture(autouse=True)
+def _collect_garbage() -> Iterator[None]:
+    yield
+    gc.collect()  # or else a later test would get the warnings about interrupted coroutines
+
+
 def interrupt() -> None:
     def handler(*_: object) -> None:
         signal.signal(signal.SIGINT, former)

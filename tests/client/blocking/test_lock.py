@@ -3,23 +3,34 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import contextvars
+import itertools
 import signal
 import subprocess
 import sys
 import threading
-from collections.abc import Iterator
+import uuid
+from collections.abc import Coroutine, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
+from typing import Any
+from unittest import mock
 
 import pytest
 
 from quorate.client.async_client import AsyncClient
-from quorate.client.blocking.client import Client
+from quorate.client.blocking import lock as lock_module
+from quorate.client.blocking.client import Client, loop_of
+from quorate.client.blocking.lock import Lock, set_lock_scope
+from quorate.client.blocking.loop_thread import LoopFuture
 from quorate.errors import UsageError
+from quorate.recipes.locks.lock_ownership import Hold
 from quorate.store.api.errors import LockLost
-from support.waiting import wait_until
+from support.client.helpers import spy
+from support.interrupts import TimeLimit
+from support.waiting import HANG_S, wait_until
 
 
 @pytest.fixture(scope="module")
@@ -196,6 +207,8 @@ def test_a_lock_decorates_only_functions_that_run_when_they_are_called(client: C
         return number, lock.held
 
     assert (work(number=1), lock.locked(), work.__name__) == ((1, True), False, "work")
+    with pytest.raises(TypeError, match="function"):
+        lock("work")
     for function in (generator, asyncio.sleep):
         with pytest.raises(TypeError, match="Lock"):
             lock(function)
@@ -240,3 +253,142 @@ def test_an_interrupted_wait_for_a_lock_leaves_the_queue(
 def alarm_when_two_are_there(client: Client) -> None:
     wait_until(lambda: len(client.locks()) >= 2)
     signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGALRM)
+
+
+def test_a_block_that_has_released_its_lock_raises_unless_it_has_another_error(
+    client: Client,
+) -> None:
+    def work(error: Exception | None) -> None:
+        with ExitStack() as stack:
+            stack.enter_context(lock).publish("ready")
+            assert lock.state().value == b"ready"
+            lock.release()
+            assert not lock.locked()
+            if error is not None:
+                raise error
+
+    lock = client.lock("early")
+    with pytest.raises(LockLost):
+        work(None)
+    with pytest.raises(KeyError):
+        work(KeyError())
+
+
+def test_a_block_may_be_left_and_entered_again_by_hand(client: Client) -> None:
+    lock = client.lock("paused")
+    with lock:
+        lock.__exit__(None, None, None)
+        lock.__enter__()
+    assert not lock.locked()
+
+
+def test_a_lock_has_no_token_after_a_release_through_a_closed_client(folder: Path) -> None:
+    client = Client(folder, timeout=30, namespace=uuid.uuid4().hex)  # the lock stays behind
+    with contextlib.suppress(LockLost), client.lock("closed") as lock:
+        client.close()
+    assert lock.token == 0
+
+
+@pytest.mark.parametrize("is_interrupted", [False, True])
+def test_a_released_lock_keeps_nothing_of_its_owner(client: Client, is_interrupted: bool) -> None:
+    lock = client.lock("forgotten")
+    assert lock.acquire()
+    errors = itertools.chain([TimeLimit] * is_interrupted, itertools.repeat(mock.DEFAULT))
+    with (
+        mock.patch.object(lock._holds, "discard", wraps=lock._holds.discard, side_effect=errors),
+        contextlib.suppress(TimeLimit),
+    ):
+        lock.release()
+    assert lock.lineage is None
+    assert not lock_module._acquired[loop_of(client)]
+    wait_until(lambda: not lock.locked())
+
+
+def test_only_an_interrupted_release_returns_before_the_store_has_responded(client: Client) -> None:
+    def interrupt(cleanup: Coroutine[Any, Any, None]) -> None:
+        cleanup.close()
+        raise TimeLimit
+
+    lock = client.lock("hurried", ttl=10 * HANG_S)
+    with mock.patch.object(loop_of(client), "finish", interrupt), pytest.raises(TimeLimit), lock:
+        pass
+    wait_until(lambda: not lock.locked())
+
+
+@pytest.fixture
+def scope() -> Iterator[mock.Mock]:
+    """A scope that defers every release, as a transaction of Django does."""
+    former, scope = Lock._scope, mock.Mock()
+    scope.reclaim.return_value = False
+    set_lock_scope(scope)
+    yield scope
+    set_lock_scope(former)
+
+
+def test_a_scope_keeps_a_lock_and_hands_it_back(client: Client, scope: mock.Mock) -> None:
+    def reclaim(hold: Hold) -> bool:
+        hold.contender = contender
+        return True
+
+    lock = client.lock(uuid.uuid4().hex, wait=0)
+    with lock:
+        token = lock.token
+    assert not lock.acquire()
+    ((contender, release),) = [call.args for call in scope.defer.call_args_list]
+
+    scope.reclaim = reclaim
+    with lock:
+        assert lock.token == token
+    release()
+    assert not lock.locked()
+
+
+def test_an_interrupted_release_is_deferred_only_once(client: Client, scope: mock.Mock) -> None:
+    scope.defer.side_effect = [TimeLimit, True, True]
+    with pytest.raises(TimeLimit), client.lock(uuid.uuid4().hex):
+        pass
+    assert scope.defer.call_count == 2
+    _, release = scope.defer.call_args.args
+    release()
+
+
+def test_the_exit_of_a_program_releases_only_locks_that_nobody_can_still_use(
+    client: Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(lock_module, "_acquired", {})
+    own, of_thread, of_block = (client.lock(uuid.uuid4().hex) for _ in range(3))
+    with ThreadPoolExecutor(1) as pool, of_block:
+        assert own.acquire()
+        assert pool.submit(of_thread.acquire).result()
+        with spy(LoopFuture, "wait") as wait:
+            lock_module._release_at_exit()
+            lock_module._release_at_exit()  # a lock that is no longer held causes no wait
+        assert wait.call_count == 1
+        assert [lock.locked() for lock in (own, of_thread, of_block)] == [False, True, True]
+        pool.submit(of_thread.release).result()
+
+
+def test_a_lock_needs_no_django(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delitem(sys.modules, "django.db.backends.base.base", raising=False)
+    monkeypatch.setitem(sys.modules, "django.conf", None)
+    monkeypatch.setattr(Lock, "_scope", lock_module._BlockScope())
+    with client.lock("plain") as lock:
+        pass
+    assert not lock.locked()
+
+
+def test_only_the_first_release_inside_a_django_transaction_is_logged(
+    client: Client, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    django = mock.Mock()
+    for module in ("django.conf", "django.db", "django.db.backends.base.base"):
+        monkeypatch.setitem(sys.modules, module, django)
+    monkeypatch.setattr(Lock, "_scope", lock_module._BlockScope())
+
+    for name in ("unconfigured", "outside", "inside", "again"):
+        django.settings.configured = name != "unconfigured"
+        blocks = [] if name == "outside" else [mock.Mock(_from_testcase=False)]
+        django.connections.all.return_value = [mock.Mock(atomic_blocks=blocks)]
+        with client.lock(name):
+            pass
+    assert ["'inside'" in line for line in caplog.messages if "INSTALLED_APPS" in line] == [True]

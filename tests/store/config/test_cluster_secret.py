@@ -6,6 +6,7 @@ import pickle
 import socket
 import sys
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -38,6 +39,7 @@ def test_a_string_survives_a_file_and_a_pickle_and_shows_no_secret(tmp_path: Pat
     (tmp_path / "connection").write_text(f"{STRING}?bootstrap=false\n")
     connection = pickle.loads(pickle.dumps(resolve(tmp_path / "connection")))
     assert connection.reveal() == f"{STRING}?bootstrap=false"
+    assert resolve(STRING).reveal() == STRING
     assert SECRET[:16] not in f"{connection} {connection!r} {connection.__rich_repr__()}"
 
 
@@ -113,3 +115,11 @@ def test_the_data_never_depends_on_the_working_directory(monkeypatch: pytest.Mon
     monkeypatch.setenv("QUORATE_DIRECTORY", "data")
     with pytest.raises(UsageError, match="QUORATE_DIRECTORY"):
         embedded.replica_folder("shop", "a")
+
+
+def test_a_machine_owns_only_the_address_from_which_it_would_send() -> None:
+    connection = init_embedded(["192.0.2.1", "192.0.2.2", "192.0.2.3"])
+    with mock.patch.object(socket, "socket") as create:
+        probe = create.return_value.__enter__.return_value
+        probe.getsockname = lambda: ("192.0.2.2" if probe.connect.called else "0.0.0.0", 0)
+        assert embedded.own_nodes(connection) == ["192.0.2.2"]

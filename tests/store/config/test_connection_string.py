@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import os
 import pickle
+from urllib.parse import quote
 
 import pytest
 
@@ -54,3 +56,38 @@ def test_a_token_on_the_command_line_gets_a_warning(capsys: pytest.CaptureFixtur
     errors = capsys.readouterr().err
     assert "QUORATE" in errors
     assert "s3cret" not in errors
+
+
+FILE = quote(os.path.abspath("a file.pem"))
+OPERATOR = f"3:{'b' * 64}"
+
+
+@pytest.mark.parametrize(
+    "rest",
+    ["", "/orders?insecure", f"?operator={OPERATOR}", f"?ca_file={FILE}&cert={FILE}&key={FILE}"],
+)
+def test_each_option_is_written_as_it_was_read(rest: str) -> None:
+    text = f"quorate://host1:7001{rest}"
+    assert ConnectionString.parse(text).reveal() == text
+
+
+@pytest.mark.parametrize(
+    "option",
+    [
+        "insecure=false",
+        "secure",
+        "ca_file=",
+        "ca_file=%00",
+        "operator=3",
+        f"owner={OPERATOR}",
+        f"pin=sha256:{'a' * 64}",
+    ],
+)
+def test_an_invalid_option_is_not_taken_for_another(option: str) -> None:
+    with pytest.raises(UsageError, match="invalid option"):
+        ConnectionString.parse(f"quorate://host1?{option}")
+
+
+def test_an_invalid_port_is_rejected() -> None:
+    with pytest.raises(UsageError, match="host2:port"):
+        ConnectionString.parse("quorate://host1,host2:port")

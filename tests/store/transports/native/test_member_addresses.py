@@ -95,3 +95,11 @@ async def test_hidden_members_do_not_keep_a_client_from_the_given_address(world:
         for _ in range(5):
             await search.connect(mock.Mock())
     assert tried == ["gateway", "n2", "gateway", "n3", "gateway"]
+
+
+def test_a_hello_without_news_leaves_the_members_alone() -> None:
+    members = MemberAddresses()
+    members.learn(GIVEN, hello(1, "n1"))
+    members.learn(GIVEN, hello(1, "n2"))
+    members.learn(GIVEN, hello(0, leads=True))
+    assert hosts(members) == ["gateway", "n1"]
