@@ -3,6 +3,7 @@
 import asyncio
 
 from quorate.runtime.timers import Timers
+from quorate.testing import World, simulate
 from support.waiting import eventually
 
 
@@ -20,3 +21,13 @@ def test_postponed_and_extended_timers_keep_their_order_after_a_pause() -> None:
     fired: list[str] = []
     asyncio.run(pause())
     assert fired == list("abcd")
+
+
+@simulate(seeds=1)
+async def test_a_postponed_timer_waits_for_its_new_deadline(world: World) -> None:
+    fired = asyncio.Event()
+    timers = Timers(lambda *_: fired.set())
+    for after_ms in (1000, 5000):
+        timers.set("node", "a", (after_ms, after_ms))
+    await fired.wait()
+    assert round(world.now) == 5

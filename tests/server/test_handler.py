@@ -86,3 +86,15 @@ def test_an_address_that_cannot_be_parsed_is_an_invalid_argument(tmp_path: Path)
     replicator, _ = paxos_leader(tmp_path)
     request = messages.Reconfigure(MemberAction.ADD, "n2", "n2:no", "n2:port")
     assert answer(Handler(replicator, mock.Mock()), request).code is Code.INVALID_ARGUMENT
+
+
+@pytest.mark.parametrize("version", [0, 1])
+def test_a_greeting_lists_members_only_if_the_cluster_has_agreed_on_them(
+    tmp_path: Path, version: int
+) -> None:
+    async def greet() -> messages.Hello:
+        replicator, _ = paxos_leader(tmp_path)
+        with mock.patch.object(type(replicator), "members_version", version):
+            return Handler(replicator, mock.Mock()).greeting()
+
+    assert bool(asyncio.run(greet()).members) == bool(version)

@@ -7,18 +7,23 @@ import gc
 import pickle
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 
-from quorate.client.async_client import AsyncClient
+from quorate.client.async_client import AsyncClient, core_of
 from quorate.recipes.keys.transaction import AsyncTransaction
-from quorate.store.api.errors import OutcomeUnknown, Unavailable
+from quorate.store.api.errors import OutcomeUnknown, StoreFull, Unavailable
 from quorate.store.api.messages import (
     CloseSession,
+    Put,
     ReadResponse,
     Written,
 )
-from quorate.store.transports.native.dispatcher import TIMED_OUT
+from quorate.store.api.results import LOW_SPACE_SHARE, WriteResult
+from quorate.store.transports.native.dispatcher import TIMED_OUT, Dispatcher
+from quorate.store.transports.watch import WatchSpec
+from quorate.testing import World, simulate
 from support.client.scripted import ScriptedClient, ScriptedReplica
 from support.store.results import applied
 
@@ -236,3 +241,66 @@ def test_waiting_calls_fail_when_another_event_loop_takes_over_their_client() ->
         for call in calls:
             with pytest.raises((Unavailable, OutcomeUnknown), match="loop"):
                 one.run(asyncio.wait_for(call, 10))
+
+
+@simulate(seeds=1)
+async def test_low_space_is_reported_only_for_the_current_connection(world: World) -> None:
+    def write() -> asyncio.Future[WriteResult]:
+        with mock.patch.object(Dispatcher, "write", return_value=asyncio.Future()):
+            return core.write(Put(b"key", b""))
+
+    async def reports() -> tuple[int, bool]:
+        await asyncio.sleep(0)
+        return core.on_low_space.call_count, core.is_space_low
+
+    core = core_of(ScriptedClient())
+    core.on_low_space = mock.Mock()
+    asyncio.get_running_loop().set_exception_handler(on_error := mock.Mock())
+    async with core:
+        write().cancel()
+        assert await reports() == (0, False)
+        write().set_result(WriteResult(succeeded=True, revision=1))
+        assert await reports() == (0, False)
+        for _ in range(2):  # one of the concurrent writes is examined
+            write().set_result(WriteResult(succeeded=True, revision=2, is_space_low=True))
+        assert await reports() == (1, True)
+
+        write().set_exception(StoreFull("no room"))
+        with mock.patch.object(core, "closed", True):  # as by another event loop
+            assert await reports() == (1, True)
+        late = write()
+
+    core.reset()
+    late.set_exception(StoreFull("no room"))
+    assert await reports() == (1, True)
+    async with core:
+        assert not core.is_space_low
+    on_error.assert_not_called()
+
+
+@simulate(seeds=1)
+async def test_low_space_ends_when_the_store_reports_enough_room(world: World) -> None:
+    core = core_of(ScriptedClient())
+    for used_share, is_low in [(0.99, True), (LOW_SPACE_SHARE, False)]:
+        with mock.patch.object(core, "read", mock.AsyncMock(return_value=["", used_share])):
+            await core.space()
+        assert core.is_space_low == is_low
+
+
+@simulate(seeds=1)
+async def test_only_the_last_block_of_a_client_finishes_its_copies(world: World) -> None:
+    async with ScriptedClient() as client:
+        core, finish_copy = core_of(client), mock.AsyncMock()
+        core.has_written_objects, core.open_copies = True, {finish_copy: None}
+        async with client:
+            pass
+        finish_copy.assert_not_called()
+    finish_copy.assert_called_once()
+
+
+@simulate(seeds=1)
+async def test_a_watch_of_a_closed_client_is_not_paced(world: World) -> None:
+    async with core_of(ScriptedClient()) as core:
+        watch = core.begin_watch(WatchSpec(b"k", b"l"))
+    core.pace_watch(watch, is_paced=True)
+    assert not watch.is_paced

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import itertools
 from unittest import mock
 
 import pytest
@@ -17,9 +18,16 @@ from quorate.store.api.messages import (
     RequestKind,
 )
 from quorate.store.state import history
+from quorate.store.transports import watch as watch_module
 from quorate.store.transports.native.admin import status
 from quorate.store.transports.native.dispatcher import Dispatcher
-from quorate.store.transports.watch import AsyncChangeStream, WatchBuffer, WatchSpec
+from quorate.store.transports.watch import (
+    EVENT_BYTES,
+    AsyncChangeStream,
+    WatchBuffer,
+    WatchSpec,
+    WatchTable,
+)
 from quorate.testing import World, simulate
 from support.client.helpers import spy
 from support.client.scripted import ScriptedClient
@@ -180,3 +188,27 @@ def test_a_watch_continued_in_another_event_loop_says_what_to_do() -> None:
         asyncio.run(wait())
     with pytest.raises(Unavailable, match="since="):
         asyncio.run(wait())
+
+
+def test_the_unread_bytes_include_keys_values_and_replaced_values() -> None:
+    watch, item = WatchBuffer(1, WatchSpec(b"k", b"l")), (b"value", 1, 1, 1, 0)
+    events = [(b"k", item, revision, item) for revision in (1, 2, 3)]
+    size = EVENT_BYTES + len(b"k") + 2 * len(b"value")
+    with mock.patch.object(watch_module, "UNREAD_BYTES_MAX", 3 * size - 1):
+        watch.take(messages.Changes(1, 3, False, events, False, 0))
+        assert watch.is_full
+        watch.pop(1)
+        assert not watch.is_full
+
+
+def test_a_watch_is_paced_only_while_the_store_knows_it() -> None:
+    table, other = (WatchTable(itertools.count(1), mock.Mock()) for _ in range(2))
+    watch = table.begin(WatchSpec(b"k", b"l"))
+    table.pace(watch, is_paced=True)
+    table.on_changes(messages.Changes(watch.id, 1, False, [], False, 0))
+    other.pace(watch, is_paced=True)
+    assert not watch.is_paced
+    table.pace(watch, is_paced=True)
+    assert watch.is_paced
+    table.on_connected()
+    assert not watch.is_paced

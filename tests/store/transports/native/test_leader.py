@@ -11,8 +11,9 @@ import pytest
 
 from quorate import IncompatibleVersion
 from quorate.client.async_client import AsyncClient, core_of
-from quorate.store.api.errors import Unavailable
+from quorate.store.api.errors import TlsError, Unavailable
 from quorate.store.api.messages import VERSION, Hello, encode
+from quorate.store.transports.native import leader
 from quorate.store.transports.native.admin import status
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import connect
@@ -195,3 +196,79 @@ async def test_a_timeout_names_the_addresses_until_one_of_them_responds(world: W
         start_replicas(world)
         await client.get("a")
         assert core_of(client).timeout_message == timeout_message()
+
+
+class ScriptedSearch(LeaderSearch):
+    """A search in which the test decides the outcome of each attempt."""
+
+    def __init__(self, *hosts: str, port: int = 7001) -> None:
+        super().__init__([(host, port) for host in hosts], ClusterPin())
+
+    async def attempt(self, outcome: Hello | Exception) -> str:
+        """Make an attempt without following a redirect, and return the host that was tried."""
+        await asyncio.sleep(1)
+        self.hint = None
+        result = mock.Mock(hello=outcome) if isinstance(outcome, Hello) else outcome
+        with mock.patch.object(leader, "connect", side_effect=[result]) as tried:
+            await self.connect(mock.Mock())
+        return tried.call_args.args[1][0]
+
+
+DOWN = ConnectionRefusedError()
+
+
+def hello_with(*members: str) -> Hello:
+    return Hello(members={name: f"{name}:7001" for name in members}, members_version=1)
+
+
+@simulate(seeds=1)
+async def test_the_search_fails_only_if_most_members_have_a_bad_certificate(world: World) -> None:
+    search = ScriptedSearch("n1")
+    await search.attempt(hello_with("n1", "n2", "n3", "n4"))
+    for _ in range(2):
+        await search.attempt(TlsError("expired"))
+    assert search.problem == "expired"
+    with pytest.raises(TlsError):
+        await search.attempt(TlsError("expired"))
+
+
+@simulate(seeds=1)
+async def test_the_search_tries_all_members_unless_a_reported_one_is_hidden(world: World) -> None:
+    search, up = ScriptedSearch("n1", "n2"), hello_with("n1", "n2", "n3", "n4", "n5", "n6")
+    tried = [await search.attempt(outcome) for outcome in (up, DOWN, up, DOWN, DOWN, DOWN, DOWN)]
+    assert tried == ["n1", "n2", "n3", "n4", "n1", "n5", "n6"]
+
+
+@simulate(seeds=1)
+async def test_the_search_for_a_folder_ignores_the_members(world: World) -> None:
+    search = ScriptedSearch("/folder", port=0)
+    await search.attempt(hello_with("n1"))
+    assert await search.attempt(TimeoutError()) == "/folder"
+    assert search.problem == "cannot connect to /folder"
+
+
+@simulate(seeds=1)
+async def test_the_search_reports_only_problems_that_still_exist(world: World) -> None:
+    search, alone = ScriptedSearch("n1", "n2"), Hello(problem="no majority")
+    for host, outcome, problem in [
+        ("n1", DOWN, None),
+        ("n2", Hello(leader="n1:7001"), "the leader at n1:7001 does not respond"),
+        ("n1", alone, "no majority"),
+        ("n2", Hello(leader="n1:7001"), "no majority"),
+        ("n1", OSError("no route"), "no route"),
+        ("n2", DOWN, "no route"),
+        ("n1", alone, "no majority"),
+        ("n2", Hello(leads=True), None),
+    ]:
+        assert (await search.attempt(outcome), search.problem) == (host, problem)
+
+
+@pytest.mark.parametrize("earlier", [Hello(problem="no majority"), OSError("no route")])
+@simulate(seeds=1)
+async def test_the_search_forgets_its_problems_when_it_finds_a_leader(
+    world: World, earlier: Hello | OSError
+) -> None:
+    search = ScriptedSearch("n1", "n2", "n3")
+    for outcome in (earlier, Hello(leads=True), DOWN):
+        await search.attempt(outcome)
+    assert search.problem is None

@@ -15,10 +15,12 @@ import pytest
 
 import quorate
 from quorate import AsyncClient, Unavailable
+from quorate.client.async_client import core_of
 from quorate.store.transports.native import dispatcher, folder_launcher
 from quorate.store.transports.native.leader import LeaderSearch
 from quorate.store.transports.native.server_start import AFTER_START_S, START_MAX_S
 from quorate.testing import World, simulate
+from support.client.scripted import ScriptedClient, ScriptedConnector
 from support.system.simulated import ENDPOINTS, start_replicas
 
 
@@ -116,3 +118,39 @@ def test_a_blocking_client_waits_for_the_server_of_its_folder(
     monkeypatch.setattr(dispatcher, "waits_for_start", lambda _: True)
     with quorate.Client(tmp_path / "folder") as client:
         assert client.put("key", "value", timeout=0.5) == 1
+
+
+@pytest.mark.parametrize("start_s", [4.5, 20])
+@simulate(seeds=1)
+async def test_a_started_server_gets_time_to_respond(world: World, start_s: float) -> None:
+    connect = ScriptedConnector.connect
+
+    async def start_and_connect(connector: ScriptedConnector, receiver: Any) -> Any:
+        with connector.server_start.running():
+            await asyncio.sleep(start_s)
+        return await connect(connector, receiver)
+
+    with mock.patch.object(ScriptedConnector, "connect", start_and_connect):
+        async with ScriptedClient(timeout=AFTER_START_S) as client:
+            for _ in range(2):  # the limit for the first start does not apply to a later one
+                began = world.now
+                with pytest.raises(Unavailable):
+                    await client.get("key")
+                assert world.now - began == pytest.approx(start_s + AFTER_START_S, abs=0.1)
+                await asyncio.sleep(START_MAX_S)
+                (await client.next_replica()).close()
+                await asyncio.sleep(0.01)
+
+
+@simulate(seeds=1)
+async def test_a_time_limit_works_without_a_connection_and_ends_with_its_block(
+    world: World,
+) -> None:
+    core = core_of(AsyncClient("n1"))
+    with pytest.raises(Unavailable):
+        async with core.unavailable_after(AFTER_START_S):
+            await asyncio.Event().wait()
+    async with core:
+        async with core.time_limit(AFTER_START_S):
+            pass
+        await asyncio.sleep(AFTER_START_S)  # an error in a remaining timer would fail the run

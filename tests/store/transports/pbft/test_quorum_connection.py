@@ -1,10 +1,16 @@
-"""What a client of a Byzantine cluster sends when it is closed."""
+"""What a client of a Byzantine cluster sends when it is closed, and says without a quorum."""
 
 from __future__ import annotations
 
 import asyncio
+from unittest import mock
 
-from quorate import AsyncClient
+import pytest
+
+from quorate import AsyncClient, Unavailable
+from quorate.client.async_client import core_of
+from quorate.store.transports.pbft.client_auth import ClientAuth
+from quorate.store.transports.pbft.quorum_connection import PbftConnector, QuorumConnection
 from quorate.testing import World
 from support.system.simulated_pbft import WAIT_S, SimulatedCluster, beside_cluster
 
@@ -31,5 +37,37 @@ def test_closing_the_client_frees_the_results_of_its_session() -> None:
         await asyncio.sleep(1)
         [(_, session)] = cluster.replicator("n1").machine.sessions.snapshot()
         assert not session.results
+
+    beside_cluster(work)
+
+
+def test_a_timeout_names_the_missing_replicas_only_if_the_others_are_too_few() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await client.put("k", "v")
+        world.host("n4").crash()
+        await asyncio.sleep(1)
+        assert "no quorum" not in core_of(client).timeout_message
+        world.host("n3").crash()
+        with pytest.raises(Unavailable, match=r"no response from \w3 \S+ or \w4 "):
+            await client.get("k", timeout=1)
+
+    beside_cluster(work)
+
+
+def test_a_connector_reports_a_problem_only_while_it_lasts() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        connector = PbftConnector(cluster.members)
+        assert connector.problem is None
+        with mock.patch.object(ClientAuth, "renew", side_effect=Unavailable("no members")):
+            await connector.connect(mock.Mock())
+        assert "no members" in connector.problem
+
+        link = await connector.connect(mock.Mock())
+        assert connector.problem is None
+        with mock.patch.object(QuorumConnection, "is_stuck", True):
+            assert "no quorum" in connector.problem
+            link.abort()
+            assert connector.problem is None
+        await connector.close()
 
     beside_cluster(work)

@@ -208,3 +208,23 @@ def test_a_mirror_follows_beside_a_faulty_replica() -> None:
         assert mirror.value == {"colour": "blue"}
 
     on_cluster(work, liar="invents_events")
+
+
+def test_a_watch_stays_paced_when_a_feed_is_opened_again() -> None:
+    def tell(replica: str, message: Any) -> None:
+        if replica == "r1":
+            sent.append(type(message.request))
+
+    async def pace() -> None:
+        group = group_of(4, False, 2, 4, 0, True)
+        client = watches.QuorumWatches(group, lambda _: None, tell, lambda _: None)
+        client.begin(messages.Watch(id=7, start=b"k", end=b"l", since=1))
+        client.on_response(messages.Changes(1, 1, False, [], True, 0))
+        for id in (7, 8):  # there is no watch 8
+            client.pace(messages.Pace(id, is_paced=True))
+        client._open("r1")
+        client.stop()
+
+    sent: list[type] = []
+    asyncio.run(pace())
+    assert sent == [messages.Watch, messages.Pace] * 2
