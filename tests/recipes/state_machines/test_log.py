@@ -2,11 +2,12 @@
 
 import asyncio
 from typing import Any
+from unittest import mock
 
 import pytest
 from msgspec import msgpack
 
-from quorate import IncompatibleVersion, Unavailable
+from quorate import IncompatibleVersion, OutcomeUnknown, Unavailable
 from quorate.errors import BadMessage
 from quorate.recipes.state_machines import appender, log
 from quorate.recipes.state_machines.log import (
@@ -28,6 +29,7 @@ from support.recipes.object_faults import (
     balance,
     deposit,
     deposit_and_snapshot,
+    raising,
     store_snapshot,
     without_watch,
 )
@@ -75,6 +77,28 @@ async def test_entries_that_a_writer_has_left_behind_are_not_applied_again(site:
     assert await site.count("log/entries/") == 2
     assert await (await site.open()).read(balance) == 1
     assert await site.state() == {"balances": {"a": 1}}
+
+
+@on_site
+async def test_a_deletion_repeats_a_step_whose_outcome_is_unknown(site: Site) -> None:
+    await deposit(await site.open())
+    site.intercept_once(MachineLog, "_delete_segments", raising(OutcomeUnknown("no response")))
+    assert await site.log.delete()
+    assert await site.count() == 0
+
+
+@on_site
+async def test_a_deletion_warns_if_it_leaves_keys_behind(site: Site) -> None:
+    site.patch(log, "logger", logger := mock.Mock())
+    for error, attempts in (
+        (OutcomeUnknown("lost"), log.DELETION_ATTEMPTS),
+        (Unavailable("down"), 1),
+    ):
+        site.patch(site.log, "finish_deletion", finish := mock.AsyncMock(side_effect=error))
+        assert not await site.log.delete()
+        assert finish.await_count == attempts
+        logger.warning.assert_called_once_with(mock.ANY, site.log, error)
+        logger.reset_mock()
 
 
 @on_site

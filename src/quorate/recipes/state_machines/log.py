@@ -20,6 +20,7 @@ import asyncio
 import contextlib
 import enum
 import hashlib
+import logging
 import secrets
 from collections.abc import Iterable, Iterator, Sequence
 from operator import attrgetter
@@ -33,7 +34,7 @@ from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix
-from quorate.store.api.errors import ServiceError
+from quorate.store.api.errors import OutcomeUnknown, ServiceError
 from quorate.store.api.items import Change, Item
 from quorate.store.api.messages import (
     IMPORT_MARKER_PATH,
@@ -52,6 +53,8 @@ from quorate.store.api.values import prefix_end
 from quorate.store.health.registry import HealthIndicator
 from quorate.store.transports.watch import WatchBuffer
 
+logger = logging.getLogger("quorate")
+
 T = TypeVar("T")
 
 OBJECT_FORMAT = 1
@@ -64,6 +67,8 @@ ENTRY_OVERHEAD_BYTES = 400
 """The approximate memory of an entry in the store, besides its value."""
 PUTS_MAX = 100
 """How many keys one transaction writes. By default, etcd accepts 128."""
+DELETION_ATTEMPTS = 3
+"""How often the removal of a deleted machine's keys is tried while its outcome is unknown."""
 TIMESTAMP_MAX = 1 << 34
 """The latest valid timestamp, which is in the year 2514. Some systems cannot convert much later
 timestamps to a `datetime`."""
@@ -580,11 +585,21 @@ class MachineLog(MachineKeys):
         exists = Comparison(self.head_key, Target.VERSION, Relation.GREATER, 0)
         existed = await self._write_if(exists, *writes)
         self.opening_health().recover()
+        await self._try_to_finish_deletion()
+        return existed
+
+    async def _try_to_finish_deletion(self) -> None:
         # The object is gone, so the caller must not be told that the request had no effect. The
         # next deletion or creation of this name removes the keys that are left.
-        with contextlib.suppress(ServiceError):
-            await self.finish_deletion()
-        return existed
+        for attempt in range(1, DELETION_ATTEMPTS + 1):
+            try:
+                return await self.finish_deletion()
+            except ServiceError as error:
+                # A request to etcd has an unknown outcome whenever its connection breaks. Without a
+                # retry, a failover would leave data in the store that no list of objects shows.
+                if not isinstance(error, OutcomeUnknown) or attempt == DELETION_ATTEMPTS:
+                    message = "%s is deleted, but may still use space: %s; delete it again"
+                    return logger.warning(message, self, error)
 
     async def finish_deletion(self) -> None:
         """Delete the remaining keys of a machine whose `head_key` has been deleted."""
