@@ -194,7 +194,10 @@ async def send_request(
     try:
         link = await connect(received, client_address(endpoint), timeout_s, False, pin, credentials)
     except CONNECT_ERRORS as error:
-        raise Unavailable(f"cannot connect to {endpoint} ({str(error) or 'timeout'})") from error
+        # For a refused connection, asyncio's message only repeats the address.
+        is_refused = isinstance(error, ConnectionRefusedError)
+        reason = "connection refused" if is_refused else str(error) or "timeout"
+        raise Unavailable(f"cannot connect to {endpoint} ({reason})") from error
     try:
         if relay and not await link.request_relay(timeout_s):
             raise Unavailable(f"{endpoint} cannot reach the leader")
