@@ -64,6 +64,8 @@ PARTS = {
             "recipes/keys/test_consensus.py",
             "client/test_housekeeping.py",
         ),
+        # About 600 tests reach the main loop of a copy, and few of them observe its pacing.
+        budget_s=60.0,
     ),
     # What programs and operators use to reach replicated objects.
     "object-tools": Part(
