@@ -133,7 +133,7 @@ async def a_lease_outlasts_the_leader_and_its_keys_end_together(stage: Stage) ->
 
 async def read_modify_write_keeps_the_lease_of_a_key(stage: Stage) -> None:
     client = stage.client
-    lease = client.lease(HANG_S)
+    lease = client.lease(10 * HANG_S)  # it is not renewed, and must outlast all steps
     await lease.grant()
     kept = [stage.prefix + letter for letter in "abcd"]
     replaced = [stage.prefix + letter for letter in "efg"]
