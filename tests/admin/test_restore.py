@@ -13,8 +13,9 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient, Client, Identity, OutcomeUnknown, PermissionDenied, UsageError
+from quorate.admin import restore
 from quorate.admin.backup import save_store
-from quorate.admin.cluster_init import init_cluster
+from quorate.admin.cluster_init import init_cluster, init_embedded
 from quorate.admin.restore import ClusterRestore
 from quorate.admin.store_admin import admin_of
 from quorate.cli import BAD_ARGUMENTS
@@ -24,6 +25,7 @@ from quorate.server import data_directory
 from quorate.server.generation_check import generation_in
 from quorate.server.replica import Server
 from quorate.store.api import messages
+from quorate.store.api.auth_tokens import hash_token, new_token
 from quorate.store.api.pbft.credentials import node_credentials
 from quorate.store.api.pbft.signed_config import encode_config
 from quorate.store.config.files import load_config, load_members, read_config
@@ -262,3 +264,17 @@ def test_keep_deletes_only_the_oldest_dated_backups_and_only_after_a_success(
     other, new, future = sorted(tmp_path.iterdir())
     assert (other.name, future.name) == ("monday.backup", names[-1])
     assert read_backup(new)[0].keys == 1
+
+
+def test_a_restore_to_embedded_replicas_revokes_the_former_token_of_root(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Otherwise, the string of the backed-up cluster would also control the new one."""
+    store = StateMachine()
+    store.users.apply(messages.AdoptRootToken(hash_token(new_token())))
+    assert store.users.tokens
+    monkeypatch.setenv("QUORATE_DIRECTORY", str(tmp_path))
+    monkeypatch.setattr(restore, "read_backup", mock.Mock(return_value=(None, store)))
+    monkeypatch.setattr(restore, "write_data_directory", written := mock.AsyncMock())
+    asyncio.run(restore.restore_embedded(tmp_path / "backup", init_embedded(["localhost:7001"])))
+    assert not written.call_args.args[0].users.tokens

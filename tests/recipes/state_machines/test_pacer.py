@@ -13,6 +13,7 @@ from quorate import AsyncClient, InvalidValue
 from quorate.recipes.objects.change_feed import ChangeFeed
 from quorate.recipes.state_machines import pacer, snapshotter
 from quorate.recipes.state_machines.log import MachineLog
+from quorate.store.replication.held_changes import HELD_BYTES_MAX
 from quorate.store.replication.watchers import Watchers
 from quorate.testing import World, simulate
 from support.client.helpers import spy
@@ -272,6 +273,18 @@ async def test_a_congested_client_is_told_that_its_paced_watch_lags(site: Site) 
     assert copy_of(idle).follower._watch.is_catching_up
     connection.congested = False
     assert await idle.read(balance) == total
+
+
+@on_site
+async def test_changes_that_are_too_large_to_hold_arrive_at_once(site: Site) -> None:
+    writer, idle = await site.open(), await site.open()
+    await keep_busy(writer)
+    await idle.read(balance)  # the next refresh is now a whole interval away
+    assert is_paced(idle)
+    account = "x" * HELD_BYTES_MAX
+    await writer.call(Bank.deposit, account, 7)
+    await asyncio.sleep(PROMPT_S)
+    assert await idle.read_local(Bank.balance, account) == 7
 
 
 @on_site
