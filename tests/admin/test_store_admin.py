@@ -43,7 +43,8 @@ async def test_pbft_does_not_rely_on_what_a_replica_has_once_announced(format: i
 @pytest.mark.parametrize("has_time", [False, True])
 async def test_pbft_waits_for_a_missing_announcement_until_the_timeout(has_time: bool) -> None:
     target = store_with(IncompatibleVersion("not announced"), WriteResult(True))
-    with contextlib.nullcontext() if has_time else pytest.raises(IncompatibleVersion):
+    gives_up = pytest.raises(IncompatibleVersion, match="all members can apply format")
+    with contextlib.nullcontext() if has_time else gives_up:
         assert await PbftAdmin(target).raise_format(NEWER, 600 if has_time else RETRY_S / 2)
 
 

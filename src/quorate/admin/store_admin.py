@@ -190,9 +190,14 @@ class PbftAdmin(NativeAdmin):
         while True:
             try:
                 return await super().raise_format(format, timeout_s)
-            except IncompatibleVersion:
+            except IncompatibleVersion as error:
                 if time.monotonic() + RETRY_S >= deadline:
-                    raise
+                    # The replicas' own error would ask for an upgrade that has been done already.
+                    raise IncompatibleVersion(
+                        f"all members can apply format {format}, but not all have announced that"
+                        " through the log yet",
+                        "retry, or run `quorate doctor` to find a member that is behind",
+                    ) from error
             await asyncio.sleep(RETRY_S)
 
 

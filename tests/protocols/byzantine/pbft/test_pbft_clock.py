@@ -200,6 +200,20 @@ def test_a_backup_forwards_a_request_again_before_it_suspects_the_primary() -> N
     assert Send("r1", Request(sealed())) in table.ring("r2", "status")
 
 
+def test_the_tick_of_a_replica_that_has_left_the_view_alone_is_ordered() -> None:
+    """r2 is the primary of the view for which it waits, so it has nobody to send the tick to."""
+    table = TimedCast()
+    table.say("c1", "r2", Request(sealed()))
+    table.ring("r2", "view")
+    table.say("r2", "r2", Tick(b"format"))
+    table.run()
+    table.ring("r2", "status")
+    table.run()
+    assert [table.actors[name].view for name in GROUP.nodes] == [0, 1, 0, 0]
+    served = {name for name, done in table.outputs(Performed) if done.client == "r2"}
+    assert served >= {"r1", "r3", "r4"}
+
+
 @pytest.mark.parametrize(("ahead", "view"), [(("r1",), 1), (("r1", "r3"), 0)])
 def test_a_replica_that_is_behind_does_not_suspect_the_primary(
     ahead: tuple[NodeId, ...], view: int

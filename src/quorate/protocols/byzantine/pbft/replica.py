@@ -226,6 +226,7 @@ class Replica(Actor):
         if timer == "status":
             if self.leaving:
                 ctx.broadcast(self.others, self.leaving)
+                self.broadcast_tick(ctx)
             return self.send_status(ctx)
         if timer == "throughput":
             return self.check_throughput(ctx)
@@ -476,6 +477,14 @@ class Replica(Actor):
             return
         if self.pending.waited_ms(self.now_ms(ctx)) > self.adapted(clock).delay_ms // 2:
             ctx.send(self.group.primary(self.view), Request(self.queue()[0]))
+
+    def broadcast_tick(self, ctx: Context) -> None:
+        """Send this replica's pending tick, if it has one, to all other replicas."""
+        # If r2 leaves view 0 alone, the others may stay in that view for months, and r2 takes
+        # itself for the next primary. Unless r2 sent its tick to all, as a client sends a retry,
+        # nobody would order the tick. A host uses ticks to announce that it has been upgraded.
+        if (tick := self.pending.requests.get(self.me)) is not None:
+            ctx.broadcast(self.others, Request(tick))
 
     def on_tick(self, ctx: Context, src: NodeId, m: Tick) -> None:
         if src != self.me or self.me in self.pending.requests:
