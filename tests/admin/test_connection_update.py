@@ -10,12 +10,13 @@ import pytest
 
 from quorate.admin import connection_update
 from quorate.admin.connection_update import ConnectionUpdate
+from quorate.admin.doctor.cluster import diagnose_connection
 from quorate.admin.doctor.collect import examine_replicas
 from quorate.admin.doctor.findings import FindingCode
 from quorate.cli import run
 from quorate.cli.service import members
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import MemberAction, Reconfigure, Report
+from quorate.store.api.messages import MemberAction, MemberRole, Reconfigure, ReplicaRole, Report
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.transports.native import admin
 from quorate.store.transports.replica_status import ReplicaStatus
@@ -108,6 +109,28 @@ async def test_the_doctor_reports_a_string_that_lacks_a_voter(world: World) -> N
     assert await outdated(*ENDPOINTS) == [(True, False)]
     assert await outdated("n1", cluster="") == [(True, True)]
     assert await outdated(*ENDPOINTS, "n4") == []
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "role", "other", "warnings"),
+    [
+        ("host1:7001", ReplicaRole.LEADER, MemberRole.VOTER, [False]),
+        ("balancer:7001", ReplicaRole.LEADER, MemberRole.VOTER, [True]),
+        ("host1:7001", ReplicaRole.LEADER, MemberRole.LEARNER, []),
+        ("host1:7001", ReplicaRole.FOLLOWER, MemberRole.VOTER, []),
+        ("/store/socket", ReplicaRole.LEADER, MemberRole.VOTER, []),
+    ],
+    ids=["incomplete", "load balancer", "learner", "no leader", "local socket"],
+)
+def test_the_doctor_calls_a_string_incomplete_only_if_it_is_sure(
+    endpoint: str, role: ReplicaRole, other: MemberRole, warnings: list[bool]
+) -> None:
+    endpoints = {"n1": "host1:7001", "n2": "host2:7001"}
+    members = {"n1": MemberRole.VOTER, "n2": other}
+    report = Report("n1", "orders", role, "n1", "", 1, 1, 1, 1, 0, endpoints, members=members)
+    connection = ConnectionString((endpoint,), "orders")
+    findings = diagnose_connection(connection, [ReplicaStatus(endpoint, report)])
+    assert [finding.is_warning for finding in findings] == warnings
 
 
 @pytest.mark.parametrize("ca", "ab", ids=["same CA", "another CA"])

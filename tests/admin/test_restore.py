@@ -266,6 +266,21 @@ def test_keep_deletes_only_the_oldest_dated_backups_and_only_after_a_success(
     assert read_backup(new)[0].keys == 1
 
 
+@pytest.mark.parametrize("is_rotated", [False, True])
+def test_a_restore_revokes_a_token_of_root_that_was_replaced_after_the_backup(
+    is_rotated: bool, tmp_path: Path
+) -> None:
+    init_cluster(tmp_path, ["a", "b", "c"], name="orders")
+    auth = read_config(tmp_path / "n1.toml").auth
+    assert auth is not None
+    backed_up = hash_token(new_token()) if is_rotated else auth.root_token_hash
+    store = StateMachine()
+    store.users.apply(messages.AdoptRootToken(backed_up))
+    ClusterRestore(tmp_path).write(store)
+    _, restored = read_backup(tmp_path / "n1.restore")
+    assert bool(restored.users.tokens) != is_rotated
+
+
 def test_a_restore_to_embedded_replicas_revokes_the_former_token_of_root(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -184,6 +184,10 @@ def test_only_a_folders_server_makes_way_and_only_for_a_newer_release(
     callback = make_way if is_folder else None
     connection = NativeConnection(port.handler, port.connections, make_way=callback)
     transport = port.accept(connection)
+    # A client tries to replace a server whose greeting names an older release.
+    (greeting,) = messages.FrameReader().feed(transport.write.call_args.args[0])
+    announced = msgspec.msgpack.decode(greeting, type=messages.Hello).release
+    assert announced == (RELEASE if is_folder else ())
     connection.data_received(messages.encode(messages.Hello(release=release)))
     assert (make_way.called, transport.close.called) == (makes_way, not makes_way)
 

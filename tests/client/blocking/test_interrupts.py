@@ -94,6 +94,16 @@ def test_a_lock_can_be_requested_before_its_interrupted_release_has_begun(
         assert lock.held
 
 
+def test_an_exit_stack_revokes_a_lease_and_leaves_a_group(client: quorate.Client) -> None:
+    # While these names exist, garbage collection cannot end the blocks instead.
+    lease, group = client.lease(TTL_S), client.join_group("stacked", "ada", ttl=TTL_S)
+    with contextlib.ExitStack() as stack:
+        client.put("leased", "", lease=stack.enter_context(lease))
+        stack.enter_context(group)
+    assert client.get("leased") is None
+    assert not client.members("stacked")
+
+
 def test_a_lease_is_revoked_wherever_it_is_interrupted(client: quorate.Client) -> None:
     def use() -> None:
         leases.append(client.lease(TTL_S))

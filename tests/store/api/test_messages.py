@@ -48,3 +48,19 @@ def test_an_invalid_command_is_rejected_with_the_reason(
 def test_valid_commands_pass() -> None:
     messages.validate(messages.Put(b"k", b"v"))
     messages.validate(messages.OpenSession())
+
+
+def test_the_parts_of_a_transaction_include_both_branches_at_any_depth() -> None:
+    exists = messages.Comparison(b"k", messages.Target.VERSION, messages.Relation.GREATER, 0)
+    put, delete = messages.Put(b"k", b"v"), messages.Delete(b"k")
+    inner = messages.Txn([exists], [put])
+    outer = messages.Txn([], [delete], [inner])
+    assert messages.parts_of(outer) == [outer, delete, inner, exists, put]
+
+
+@pytest.mark.parametrize(
+    ("path", "is_shrinking"),
+    [(b"log/entries/1/2-", True), (b"log/entries/1/2", False), (b"snapshots/1-", False)],
+)
+def test_only_a_marked_entry_of_a_log_counts_as_shrinking(path: bytes, is_shrinking: bool) -> None:
+    assert messages.is_shrinking_entry(messages.OBJECTS_PREFIX + b"cart/" + path) == is_shrinking
