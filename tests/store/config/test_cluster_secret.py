@@ -15,6 +15,7 @@ from quorate.admin.cluster_init import init_embedded
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.store.config import embedded
+from quorate.store.config.certificates import Authority
 from quorate.store.config.location import resolve
 
 STRING = (
@@ -33,6 +34,12 @@ def test_every_release_derives_the_same_credentials() -> None:
     assert connection.secret.peer_secret().endswith("17580aa92e0f3023")
     assert connection.secret.was_generated_for(["host3", "host1:7001", "host2"])
     assert not connection.secret.was_generated_for(["host1", "host2"])
+
+
+def test_only_a_derived_certificate_has_a_constant_serial_number() -> None:
+    """Some clients reject two certificates with the same issuer and serial number."""
+    one, other = (Authority.create("orders")._certificate for _ in range(2))
+    assert one.serial_number != other.serial_number
 
 
 def test_a_string_survives_a_file_and_a_pickle_and_shows_no_secret(tmp_path: Path) -> None:

@@ -143,6 +143,7 @@ def test_an_address_may_be_ipv6() -> None:
     for text in ("[::1]:7001", "::1:7001"):
         assert address(text) == ("::1", 7001)
     assert address("[fe80::1%br-lan.5]:7001") == ("fe80::1%br-lan.5", 7001)
+    assert Replica.at("[::1]:7001") == Replica("[::1]:7101", "[::1]:7001")
 
 
 @pytest.mark.parametrize(

@@ -201,6 +201,17 @@ def test_the_unread_bytes_include_keys_values_and_replaced_values() -> None:
         assert not watch.is_full
 
 
+def test_a_suspended_watch_resumes_only_when_all_changes_have_been_read() -> None:
+    watch = WatchBuffer(1, WatchSpec(b"k", b"l"))
+    events = [(b"k", None, revision, None) for revision in (1, 2)]
+    watch.take(messages.Changes(1, 2, False, events, False, 0))
+    watch.resume = resume = mock.Mock()
+    watch.pop(1)
+    resume.assert_not_called()
+    watch.pop(1)
+    resume.assert_called_once_with(watch)
+
+
 def test_a_watch_is_paced_only_while_the_store_knows_it() -> None:
     table, other = (WatchTable(itertools.count(1), mock.Mock()) for _ in range(2))
     watch = table.begin(WatchSpec(b"k", b"l"))

@@ -18,10 +18,11 @@ from quorate import AsyncClient, Unavailable
 from quorate.client.async_client import core_of
 from quorate.store.transports.native import dispatcher, folder_launcher
 from quorate.store.transports.native.leader import LeaderSearch
-from quorate.store.transports.native.server_start import AFTER_START_S, START_MAX_S
+from quorate.store.transports.native.server_start import AFTER_START_S, START_MAX_S, ServerStart
 from quorate.testing import World, simulate
 from support.client.scripted import ScriptedClient, ScriptedConnector
 from support.system.simulated import ENDPOINTS, start_replicas
+from support.virtual_time import in_virtual_time
 
 
 @dataclasses.dataclass
@@ -154,3 +155,9 @@ async def test_a_time_limit_works_without_a_connection_and_ends_with_its_block(
         async with core.time_limit(AFTER_START_S):
             pass
         await asyncio.sleep(AFTER_START_S)  # an error in a remaining timer would fail the run
+
+
+@in_virtual_time
+async def test_the_error_of_a_start_reaches_the_caller() -> None:
+    with pytest.raises(OSError, match="damaged"), ServerStart().running():
+        raise OSError("damaged disk")
