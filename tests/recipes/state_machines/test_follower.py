@@ -436,7 +436,9 @@ async def test_only_an_empty_entry_marks_a_checkpoint_and_each_attempt_is_counte
 ) -> None:
     async def append(entry: MachineEntry) -> Any:
         segment = follower.position.segment
-        await site.log.append(segment, new_id(), entry, follower.origin, 1, follower.revision)
+        await site.log.append(
+            segment, new_id(), entry, follower.origin, 1, seen_revision=follower.revision
+        )
         await counter.read(repr)
         checkpoint = follower.checkpoint
         return checkpoint and (checkpoint.attempt, checkpoint.did_not_fit)

@@ -58,9 +58,9 @@ def test_the_parts_of_a_transaction_include_both_branches_at_any_depth() -> None
     assert messages.parts_of(outer) == [outer, delete, inner, exists, put]
 
 
-@pytest.mark.parametrize(
-    ("path", "is_shrinking"),
-    [(b"log/entries/1/2-", True), (b"log/entries/1/2", False), (b"snapshots/1-", False)],
-)
-def test_only_a_marked_entry_of_a_log_counts_as_shrinking(path: bytes, is_shrinking: bool) -> None:
-    assert messages.is_shrinking_entry(messages.OBJECTS_PREFIX + b"cart/" + path) == is_shrinking
+@pytest.mark.parametrize("key", [b"a/writer", b"quorate/proposals/a/writer"])
+@pytest.mark.parametrize("reserve", [messages.Reserve.SHRINKING, messages.Reserve.COMPACTION])
+def test_only_the_keys_of_objects_may_use_a_reserve(key: bytes, reserve: messages.Reserve) -> None:
+    messages.validate(messages.Put(messages.OBJECTS_PREFIX + key, b"", reserve=reserve))
+    with pytest.raises(InvalidArgument, match="a/writer"):
+        messages.validate(messages.Txn([], [messages.Put(key, b"", reserve=reserve)]))

@@ -285,37 +285,24 @@ def limited_store(user: str) -> tuple[Store, Code]:
 
 
 @pytest.mark.parametrize("user", ["root", "alice"])
-@pytest.mark.parametrize(
-    ("key", "value", "is_accepted"),
-    [
-        (b"quorate/objects/a/snapshots/01/02", b"x", True),
-        (b"quorate/objects/a/snapshots/manifest", b"x", True),
-        (b"quorate/objects/a/log/manifest", b"x", True),
-        (b"quorate/objects/a/log/head", b"x", True),
-        (b"quorate/objects/a/writer", b"x", True),
-        (b"quorate/objects/a/log/entries/01/ab-", b"x", True),
-        (b"quorate/objects/a/log/entries/01/ab", b"", True),
-        (b"quorate/objects/a/log/entries/01/ab", b"x", False),
-        (b"quorate/objects/a/id", b"", False),
-        (b"quorate/objects/snapshots/id", b"x", False),
-        (b"quorate/proposals/a/writer", b"x", False),
-        (b"a/writer", b"x", False),
-    ],
-)
-def test_beyond_a_quota_an_object_may_write_only_what_frees_space(
-    user: str, key: bytes, value: bytes, is_accepted: bool
+@pytest.mark.parametrize("path", [b"snapshots/01/02", b"log/head", b"anything"])
+@pytest.mark.parametrize("reserve", m.Reserve)
+def test_beyond_a_quota_an_object_may_write_only_if_it_asks_for_a_reserve(
+    user: str, path: bytes, reserve: m.Reserve
 ) -> None:
     store, code = limited_store(user)
-    result = store.run(user, m.Put(key, value))
-    assert result.succeeded if is_accepted else result is code
+    result = store.run(user, m.Put(b"quorate/objects/a/" + path, b"x", reserve=reserve))
+    assert result is code if reserve is m.Reserve.NONE else result.succeeded
+
+
+def large_put(number: int, reserve: m.Reserve) -> m.Put:
+    return m.Put(b"quorate/objects/a/%d" % number, LARGE, reserve=reserve)
 
 
 @pytest.mark.parametrize("user", ["root", "alice"])
 def test_compaction_has_a_limit_and_leaves_the_reserve_of_the_locks(user: str) -> None:
     store, code = limited_store(user)
-    parts = [
-        store.run(user, m.Put(b"quorate/objects/a/snapshots/%d" % n, LARGE)) for n in range(14)
-    ]
+    parts = [store.run(user, large_put(n, m.Reserve.COMPACTION)) for n in range(14)]
     assert parts.index(code) == compaction_reserve(QUOTA) // QUOTA + 1
     assert store.run(user, m.Put(b"quorate/jobs/a", b"")).succeeded
     assert not isinstance(store.run(user, m.Grant(1000)), Code)
@@ -324,10 +311,8 @@ def test_compaction_has_a_limit_and_leaves_the_reserve_of_the_locks(user: str) -
 @pytest.mark.parametrize("user", ["root", "alice"])
 def test_calls_that_shrink_an_object_leave_room_for_its_snapshot(user: str) -> None:
     store, code = limited_store(user)
-    entries = b"quorate/objects/a/log/entries/01/"
-    assert [store.run(user, m.Put(entries + b"%d-" % n, LARGE)) for n in range(14)][-1] is code
-    assert store.run(user, m.Put(entries + b"ab+", b"x")).succeeded
-    assert store.run(user, m.Put(b"quorate/objects/a/snapshots/1", LARGE)).succeeded
+    assert [store.run(user, large_put(n, m.Reserve.SHRINKING)) for n in range(14)][-1] is code
+    assert store.run(user, large_put(14, m.Reserve.COMPACTION)).succeeded
 
 
 def test_the_reserve_for_compaction_is_twice_the_quota_within_bounds() -> None:

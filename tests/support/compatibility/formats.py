@@ -250,7 +250,6 @@ def derived_values() -> dict[str, Any]:
         "key of a status": status_key(OutboxStatus("an outbox")),
         "keys of an etcd client": [etcd_client.key, etcd_client.plain_key],
         "fingerprints of items": [fingerprint(item) for item in (None, b"1", b"1" * 16)],
-        "marks of entries": [messages.RESERVE_ENTRY_MARK, messages.COMPACTION_ENTRY_MARK],
         "names of embedded replicas": [node_name(at) for at in ("n1", "n1:7002", "[::1]:7001")],
         "key of a retired store": messages.RETIRED_KEY,
         "channels of a key in PostgreSQL": sorted(notifications.channels_of_keys([b"a/b/c"])),

@@ -30,7 +30,7 @@ from quorate.recipes.state_machines.log import (
 )
 from quorate.recipes.state_machines.submissions import Submission
 from quorate.store.api.errors import ServiceError, StoreFull, WrongStore
-from quorate.store.api.messages import COMPACTION_ENTRY_MARK
+from quorate.store.api.messages import Reserve
 from quorate.store.health.problems import HealthReason
 
 LOG_BYTES_MIN = 64 << 10
@@ -252,7 +252,7 @@ class Snapshotter:
         if follower.checkpoint is not None:
             await log.abandon_snapshot(follower.checkpoint.id, follower.checkpoint.position)
         manifest, checkpoint, origin = follower.manifest, follower.checkpoint, follower.origin
-        submission = Submission(new_id() + COMPACTION_ENTRY_MARK, follower.position.segment)
+        submission = Submission(new_id(), follower.position.segment)
         entry = next_entry(follower, [], is_checkpoint=True)
         entry.ends_segment |= ends_segment
         with follower.submissions.tracking(submission):
@@ -263,6 +263,7 @@ class Snapshotter:
                     entry,
                     origin,
                     log.timeout,
+                    Reserve.COMPACTION,
                     follower.revision,
                 )
             except WrongStore:
@@ -298,9 +299,11 @@ class Snapshotter:
         checkpoint = follower.checkpoint
         if checkpoint is None or checkpoint.id != checkpoint_id:
             return
-        entry_id, entry = new_id() + COMPACTION_ENTRY_MARK, next_entry(follower, [])
+        entry_id, entry = new_id(), next_entry(follower, [])
         segment, deadline = follower.position.segment, waiters.clock() + log.timeout
-        if await log.append(segment, entry_id, entry, follower.origin, log.timeout):
+        if await log.append(
+            segment, entry_id, entry, follower.origin, log.timeout, Reserve.COMPACTION
+        ):
             await waiters.wait(lambda: follower.checkpoint is not checkpoint, deadline)
 
     def _report_machine_error(self) -> None:

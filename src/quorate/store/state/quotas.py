@@ -10,12 +10,7 @@ from __future__ import annotations
 
 import enum
 
-from quorate.store.api.messages import (
-    Put,
-    is_compaction_put,
-    is_coordination_key,
-    is_shrinking_entry,
-)
+from quorate.store.api.messages import Put, Reserve, is_coordination_key
 from quorate.store.api.users import ADMIN_ROLE
 from quorate.store.state.capacity import UNLIMITED
 from quorate.store.state.users import UserTable
@@ -49,9 +44,9 @@ def tier_of(put: Put) -> Tier:
     """Return the tier to which a put belongs."""
     if is_coordination_key(put.key):
         return Tier.COORDINATION
-    if is_compaction_put(put.key, put.value):
+    if put.reserve is Reserve.COMPACTION:
         return Tier.COMPACTION
-    return Tier.SHRINKING if is_shrinking_entry(put.key) else Tier.DATA
+    return Tier.SHRINKING if put.reserve is Reserve.SHRINKING else Tier.DATA
 
 
 def compaction_reserve(quota_bytes: int, capacity_bytes: int = UNLIMITED) -> int:
