@@ -29,7 +29,7 @@ from packaging.requirements import Requirement
 from quorate import __version__
 from quorate.cli.commands import EXTRAS
 from release import Release, install_by_name, pages
-from support.meta.source import PACKAGE, ROOT, tracked
+from support.meta.source import BLOCK, PACKAGE, ROOT, tracked
 from support.paths import SUPPORT
 from support.prerequisites import program
 from support.servers.etcd import Etcd
@@ -178,6 +178,17 @@ def test_no_page_installs_the_package_by_name_before_it_is_published() -> None:
     assert bool(found) == is_published, found
 
 
+def check_guide_to_testing(python: Path, directory: Path) -> None:
+    """The tests in the guide pass with only the package and pytest installed."""
+    locked = "--constraint", ROOT / "requirements.lock"
+    run(*UV, "pip", "install", "--python", python, *locked, "pytest")
+    directory.mkdir()
+    guide = (ROOT / "docs/guides/test-your-application.md").read_text()
+    for _, file, text in BLOCK.findall(guide):
+        (directory / file.strip()).write_text(text)
+    assert f" {guide.count('def test_')} passed" in run(python, "-m", "pytest", cwd=directory)
+
+
 def check_old_pytest(python: Path, directory: Path) -> None:
     """Our plugin does not stop the pytest and pluggy of Debian 12."""
     run(*UV, "pip", "install", "--python", python, "pytest==7.2.1", "pluggy==1.0.0")
@@ -209,6 +220,7 @@ def test_the_package_is_complete_and_works_alone(wheel: Path, tmp_path: Path) ->
     check_instructions(wheel)
     python = install(sys.executable, tmp_path, "--constraint", ROOT / "requirements.lock", wheel)
     use(python, tmp_path, "basics")
+    check_guide_to_testing(python, tmp_path / "application")
     check_old_pytest(python, tmp_path)
 
 

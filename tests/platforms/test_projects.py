@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import re
-import sys
 from pathlib import Path
 
 import pytest
 
-from quorate import UsageError
 from support.meta.source import BLOCK
 from support.paths import ROOT
 from support.programs import output_of, running
@@ -45,20 +43,6 @@ MODELS = "from billing.models import *; "
 def test_the_fixtures_give_each_test_a_store(tmp_path: Path) -> None:
     (tmp_path / "test_shop.py").write_text(TESTS)
     assert "3 passed" in output_of(tmp_path, "-m", "pytest", "-p", "no:cacheprovider")
-
-
-def test_a_simulation_runs_or_says_that_it_needs_unix() -> None:
-    from quorate.testing import World, simulate
-
-    @simulate(seeds=1)
-    async def scenario(world: World) -> None:
-        world.host("server")
-
-    if sys.platform == "win32":
-        with pytest.raises(UsageError, match="Windows"):
-            scenario()
-    else:
-        scenario()
 
 
 def test_the_django_tutorial(tmp_path: Path) -> None:

@@ -22,9 +22,7 @@ from pathlib import Path
 from typing import Any
 from urllib.request import urlopen
 
-import anyio
 import pytest
-from starlette.concurrency import run_in_threadpool
 
 from quorate import AsyncClient, Unavailable
 from quorate.errors import UsageError
@@ -281,23 +279,6 @@ def test_a_pool_runs_as_many_calls_at_once_as_it_has_threads() -> None:
         return await world.host("a").run(program)
 
     assert run(scenario) == pytest.approx(6, abs=0.01)
-
-
-def test_frameworks_that_use_threads_of_anyio_can_be_simulated() -> None:
-    async def scenario(world: World) -> list[object]:
-        def work() -> float:
-            time.sleep(2)
-            return time.monotonic()
-
-        async def program() -> list[object]:
-            began = time.monotonic()
-            with anyio.move_on_after(1) as scope:  # waits for the thread
-                assert await run_in_threadpool(work) == pytest.approx(began + 2, abs=0.01)
-            return [scope.cancel_called, round(time.monotonic() - began)]
-
-        return await world.host("a").run(program)
-
-    assert run(scenario) == [True, 2]
 
 
 def test_a_pool_that_was_shut_down_accepts_no_more_calls() -> None:

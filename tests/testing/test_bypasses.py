@@ -9,15 +9,11 @@ import io
 import mmap
 import multiprocessing
 import os
-import socket
 import sqlite3
 import subprocess
-import sys
-import warnings
 from collections.abc import Callable
 from pathlib import Path
 
-import psycopg
 import pytest
 
 from quorate.testing import BypassWarning, Host, World, run_seed
@@ -122,7 +118,6 @@ def test_the_clock_and_the_random_numbers_of_sqlite_cause_a_warning(value: str) 
         (lambda: os.system("true"), "subprocesses"),
         (lambda: multiprocessing.get_context("fork").Process().start(), "subprocesses"),
         (lambda: multiprocessing.get_context("spawn").Process().start(), "subprocesses"),
-        (lambda: psycopg.connect("port=1"), "psycopg.connect cannot be simulated"),
     ],
 )
 def test_a_rejection_fails_the_run_or_causes_a_warning_if_it_is_swallowed(
@@ -136,46 +131,6 @@ def test_a_rejection_fails_the_run_or_causes_a_warning_if_it_is_swallowed(
         run(scenario, 0)
     with pytest.warns(BypassWarning, match=says):
         run(scenario, 1)
-
-
-def test_grpc_is_rejected_before_its_c_code_runs_even_if_the_program_imports_it(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """A package of the same shape stands in for grpcio, whose `server` would crash the test."""
-    (tmp_path / "grpc").mkdir()
-    (tmp_path / "grpc" / "__init__.py").write_text("from grpc import aio")
-    (tmp_path / "grpc" / "aio.py").write_text("def server(): return 'real'")
-    monkeypatch.syspath_prepend(tmp_path)
-    for name in ("grpc", "grpc.aio"):  # afterwards, they are as before
-        monkeypatch.setitem(sys.modules, name, None)
-        del sys.modules[name]
-
-    async def scenario(world: World) -> None:
-        import grpc
-
-        grpc.aio.server()
-
-    for seed in range(2):
-        assert "grpc.aio.server cannot be simulated" in str(run_seed(scenario, seed).error)
-    assert sys.modules["grpc.aio"].server() == "real"
-
-
-def test_threads_and_sockets_of_a_c_library_cause_warnings_on_linux() -> None:
-    thread = ctypes.c_void_p()
-    semaphore = ctypes.create_string_buffer(64)
-    LIBC.sem_init(semaphore, 0, 0)
-
-    async def scenario(world: World) -> int:
-        LIBC.pthread_create(ctypes.byref(thread), None, LIBC.sem_wait, semaphore)
-        fd: int = LIBC.socket(socket.AF_INET, socket.SOCK_STREAM, 0)
-        return fd
-
-    with warnings.catch_warnings(record=True, action="always", category=BypassWarning) as warned:
-        os.close(run(scenario))
-    LIBC.sem_post(semaphore)
-    LIBC.pthread_join(thread, None)
-    kinds = [str(each.message).split()[-1] for each in warned]
-    assert kinds == (["thread", "socket"] if sys.platform == "linux" else [])
 
 
 def test_a_run_that_fails_lists_a_bypass_among_its_events_and_does_not_warn() -> None:

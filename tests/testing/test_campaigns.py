@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import importlib
 import os
 import random
 import re
@@ -262,62 +261,6 @@ def test_an_expected_failure_is_not_reported_as_a_failed_seed() -> None:
 
     with pytest.raises(pytest.xfail.Exception):
         simulate(scenario, seeds=1)
-
-
-def test_module_variables_are_reset_for_each_run_and_sharing_them_causes_a_warning(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    text = """
-from sys import path_importer_cache as known  # what others keep is theirs
-store, client = {"a": 1}, None
-async def serve():
-    global client
-    assert client is None and store == {"a": 1}
-    client = store["b"] = known["shop"] = object()
-"""
-    (tmp_path / "shop.py").write_text(text)
-    monkeypatch.syspath_prepend(tmp_path)
-    monkeypatch.chdir(tmp_path)
-    shop = importlib.import_module("shop")
-
-    async def scenario(world: World) -> None:
-        await world.host("a").run(shop.serve)
-        if world.seed == 2:
-            world.host("b").run(asyncio.sleep, 0)
-
-    simulate(scenario, seeds=2)
-    with pytest.warns(UserWarning, match=r"variables.*: shop.store, shop.client$"):
-        simulate(scenario, seeds=[2])
-    assert sys.path_importer_cache.pop("shop")
-
-
-def test_module_locks_objects_and_caches_are_reset_for_each_run(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    text = """
-import asyncio, functools
-class Shop:
-    def __init__(self):
-        self.orders, self.open, self.count = asyncio.Queue(), asyncio.Event(), 0
-shop, seen = Shop(), functools.cache(lambda: [])
-async def serve():
-    seen().append(1)
-    shop.count += 1
-    asyncio.get_running_loop().call_later(1, shop.open.set)
-    await shop.open.wait()
-    asyncio.get_running_loop().call_later(1, shop.orders.put_nowait, 1)
-    return await shop.orders.get() + shop.count + len(seen())
-"""
-    (tmp_path / "objects.py").write_text(text)
-    monkeypatch.syspath_prepend(tmp_path)
-    monkeypatch.chdir(tmp_path)
-    program = importlib.import_module("objects")
-
-    async def scenario(world: World) -> int:
-        result: int = await world.host("a").run(program.serve)
-        return result + (world.now > 2)
-
-    assert [run.result for run in simulate(scenario, seeds=2)] == [4, 4]
 
 
 def test_a_decorator_without_parentheses_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:

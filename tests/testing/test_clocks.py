@@ -3,27 +3,17 @@
 from __future__ import annotations
 
 import asyncio
-import importlib
-import inspect
 import logging
 import os
 import random
-import sched
 import secrets
-import sys
 import time
-import timeit
 import uuid
-from collections.abc import Callable
-from dataclasses import dataclass, field
-from datetime import UTC, date, datetime
-from pathlib import Path
-from time import monotonic, sleep
-from types import ModuleType
 from typing import Any
 
 import pytest
 
+from quorate._util.clock import utc_now
 from quorate.testing import World, run_seed
 from support.testing.programs import here, run
 
@@ -105,77 +95,6 @@ def test_a_clock_drifts_while_its_host_sleeps() -> None:
     assert run(scenario) == pytest.approx(150, abs=0.01)
 
 
-def test_clocks_imported_by_a_module_are_simulated() -> None:
-    async def scenario(world: World) -> float:
-        began = monotonic()
-        sleep(5)
-        return monotonic() - began
-
-    real = monotonic
-    assert run(scenario) == pytest.approx(5)
-    assert monotonic is real
-
-
-@dataclass
-class _Order:
-    at: float = field(default_factory=time.time)
-
-
-class _Limit:
-    read = time.monotonic
-    at = staticmethod(time.monotonic)
-
-    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
-        self.clock = clock
-
-    @staticmethod
-    def now(clock: Callable[[], float] = time.monotonic) -> float:
-        return clock()
-
-
-LIMIT = _Limit()
-
-
-def test_clocks_used_as_defaults_are_simulated() -> None:
-    def clocks() -> list[float]:
-        return [_Order().at - time.time(), _Limit().clock() - monotonic(), _Limit.read()]
-
-    async def scenario(world: World) -> object:
-        return await here(world, "a", clocks), await here(world, "a", monotonic)
-
-    (order, limit, read), now = run(scenario)
-    assert (order, limit) == (0, 0)
-    assert read == pytest.approx(now, abs=1)
-    assert _Limit().clock is _Limit.read is time.monotonic
-    assert abs(_Order().at - time.time()) < 3600
-
-
-def test_pythons_scheduler_and_timer_use_the_clock_of_the_host() -> None:
-    async def scenario(world: World) -> tuple[float, float]:
-        def wait() -> float:
-            began, scheduler = timeit.default_timer(), sched.scheduler()
-            scheduler.enter(0.5, 0, int)
-            scheduler.run()
-            return timeit.default_timer() - began
-
-        began = world.now
-        seconds: Any = await here(world, "a", wait)
-        return seconds, world.now - began
-
-    assert run(scenario) == pytest.approx((0.5, 0.5), abs=0.01)
-
-
-def test_clocks_held_by_objects_of_a_module_are_simulated() -> None:
-    def clocks() -> set[float]:
-        return {LIMIT.clock(), LIMIT.at(), LIMIT.now(), time.monotonic()}
-
-    async def scenario(world: World) -> object:
-        return await here(world, "a", clocks)
-
-    assert len(run(scenario)) == 1
-    assert LIMIT.clock is LIMIT.at is time.monotonic
-
-
 def test_the_clocks_of_the_system_agree() -> None:
     def clocks() -> set[int]:
         kind = time.CLOCK_MONOTONIC
@@ -186,26 +105,6 @@ def test_the_clocks_of_the_system_agree() -> None:
         return await here(world, "a", clocks)
 
     assert len(run(scenario)) == 1
-
-
-def test_a_module_imported_by_a_program_has_the_clock_of_each_run(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    (tmp_path / "imported_late.py").write_text(
-        "from time import monotonic\ndef default(clock=monotonic): return clock()"
-    )
-    monkeypatch.syspath_prepend(tmp_path)
-
-    def clocks() -> set[float]:
-        late = importlib.import_module("imported_late")
-        return {late.monotonic(), late.default(), time.monotonic()}
-
-    async def scenario(world: World) -> object:
-        return await here(world, "a", clocks)
-
-    for seed in range(2):
-        assert len(run(scenario, seed)) == 1
-    assert sys.modules.pop("imported_late").monotonic is time.monotonic
 
 
 def test_the_date_follows_the_clock_of_the_host() -> None:
@@ -219,34 +118,12 @@ def test_the_date_follows_the_clock_of_the_host() -> None:
     assert run_seed(scenario, 1, limit_s=100_000).error is None
 
 
-NOW = datetime.now
-
-
-@dataclass
-class _Token:
-    issued: datetime = field(default_factory=datetime.now)
-
-
-class _Moment(datetime):
-    pass
-
-
-def test_datetime_follows_the_clock_of_the_host_however_it_is_called() -> None:
-    def read() -> tuple[float, list[datetime], date]:
-        utc = datetime.utcnow().replace(tzinfo=UTC)
-        local = [datetime.now(), datetime.today(), NOW(), _Token().issued]
-        return time.time(), [*local, utc, datetime.now(tz=UTC), _Moment.now()], date.today()
-
+def test_utc_now_follows_the_clock_of_the_host() -> None:
     async def scenario(world: World) -> object:
         world.host("a").clocks.jump(10 * 86_400)
-        return await here(world, "a", read)
+        return await here(world, "a", lambda: utc_now().timestamp() - time.time())
 
-    now, moments, today = run(scenario)
-    assert [each.timestamp() for each in moments] == pytest.approx([now] * 7, abs=1e-5)
-    assert [type(each) for each in moments] == [datetime] * 6 + [_Moment]
-    assert today == date.fromtimestamp(now)
-    assert datetime.now == NOW
-    assert inspect.isbuiltin(datetime.now)
+    assert run(scenario) == pytest.approx(0, abs=1e-5)
 
 
 def test_a_clock_can_be_a_class_attribute() -> None:
@@ -269,38 +146,3 @@ def test_a_negative_sleep_is_rejected() -> None:
 
     with pytest.raises(ValueError, match="non-negative"):
         run(scenario)
-
-
-class Absent:
-    """Like Django's settings before they are configured."""
-
-    @property  # type: ignore[misc]
-    def __class__(self) -> type:
-        raise LookupError
-
-
-SETTINGS = Absent()
-
-
-def test_an_object_that_is_not_configured_yet_is_skipped() -> None:
-    async def scenario(world: World) -> str:
-        return "passed over"
-
-    assert run(scenario) == "passed over"
-
-
-def test_an_object_that_only_claims_to_be_a_module_is_skipped(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    """Libraries loaded by cffi do so, for example one in cryptography."""
-
-    class Library:
-        __slots__ = ()
-        __class__ = ModuleType  # type: ignore[assignment]
-
-    monkeypatch.setitem(sys.modules, "library", Library())  # type: ignore[arg-type]
-
-    async def scenario(world: World) -> str:
-        return "passed over"
-
-    assert run(scenario) == "passed over"

@@ -6,8 +6,6 @@ import importlib
 import logging
 import os
 import random
-import subprocess
-import sys
 import tempfile
 from pathlib import Path
 
@@ -19,18 +17,11 @@ from support.testing.programs import here
 PLUGIN = """
 import logging, os, random, uuid
 import plugin_registry
-ID, SALT, calls = uuid.uuid4(), random.random(), []
+ID, SALT = uuid.uuid4(), random.random()
 os.environ["PLUGIN"] = "loaded"
 logging.getLogger("plugin").setLevel(logging.INFO)
 logging.getLogger("plugin").warning("imported")
 plugin_registry.PLUGINS.append("plugin")
-"""
-ANYIO = """
-from quorate.testing import run_seed
-async def scenario(world):
-    import anyio
-    return await anyio.to_thread.run_sync(int, "7")
-print([run_seed(scenario, 1).result for _ in range(2)])
 """
 
 
@@ -45,18 +36,17 @@ def test_the_run_that_imports_a_module_equals_the_next_one(
     registry = importlib.import_module("plugin_registry")
 
     def program() -> list[object]:
-        plugin = importlib.import_module("plugin")
-        plugin.calls.append(None)
+        importlib.import_module("plugin")
         logging.getLogger("plugin").info("called")
         drawn = random.random(), os.urandom(4)
-        return [drawn, len(plugin.calls), os.environ["PLUGIN"], *registry.PLUGINS]
+        return [drawn, os.environ["PLUGIN"], *registry.PLUGINS]
 
     async def scenario(world: World) -> object:
         return await here(world, "a", program)
 
     first, second = (run_seed(scenario, 1) for _ in range(2))
     assert first == second
-    assert first.result[1:] == [1, "loaded", "plugin"]
+    assert first.result[1:] == ["loaded", "plugin"]
     assert first.events[-1].what == "info: called"
 
 
@@ -65,8 +55,3 @@ def test_names_of_temporary_files_do_not_depend_on_the_previous_run() -> None:
         return Path(tempfile.mkdtemp(dir=world.host("scenario").directory)).name
 
     assert run_seed(scenario, 1).result == run_seed(scenario, 1).result is not None
-
-
-@pytest.mark.slow
-def test_a_library_is_simulated_in_the_run_that_imports_it() -> None:
-    assert subprocess.check_output([sys.executable, "-c", ANYIO], text=True) == "[7, 7]\n"

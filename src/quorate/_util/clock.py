@@ -1,9 +1,10 @@
-"""A monotonic clock that keeps running while the machine is suspended."""
+"""A monotonic clock that keeps running while the machine is suspended, and the time of day."""
 
 from __future__ import annotations
 
 import asyncio
 import time
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import NamedTuple
 
@@ -19,6 +20,15 @@ def now() -> float:
     left, and both would act as the holder.
     """
     return time.monotonic() if _CLOCK is None else time.clock_gettime(_CLOCK)
+
+
+def utc_now() -> datetime:
+    """Return the date and time in UTC, according to `time.time`.
+
+    The tests' simulated hosts replace `time.time`. `datetime.now` reads the real clock in C, so
+    with that function, two runs of the same seed would differ.
+    """
+    return datetime.fromtimestamp(time.time(), UTC)
 
 
 class Instant(NamedTuple):

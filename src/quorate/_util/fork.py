@@ -11,16 +11,15 @@ one. So an object that owns such a resource does one of two things:
 
 from __future__ import annotations
 
-import functools
 import os
 from collections.abc import Callable
 from typing import Generic, TypeVar
 
 T = TypeVar("T")
 
-# The simulator replaces `os.getpid`, even where a module has imported it by name. Simulated
-# processes are not forks of each other, so this module must see the real id. `partial` hides it.
-_getpid = functools.partial(os.getpid)
+# The tests' simulator replaces `os.getpid`. Simulated processes are not forks of each other, so
+# this module must see the real id, and keeps the real function.
+_getpid = os.getpid
 
 
 class ProcessToken:

@@ -11,7 +11,7 @@
         assert responses == [b"HELLO"] * 10
 
 A host has an event loop, a disk, clocks and a name by which other hosts connect to it. Programs use
-`asyncio`, `time`, `datetime`, `random`, `secrets`, `uuid`, `socket` addresses, `open()`, `pathlib`
+`asyncio`, `time`, `random`, `secrets`, `uuid`, `socket` addresses, `open()`, `pathlib`
 and the file functions of `os` as usual. All hosts share one virtual time, so a minute of waiting
 takes no real time. One seed determines every random choice, so a seed that fails will fail again.
 
@@ -37,9 +37,11 @@ For blocking programs, and for everyday tests, `temporary_store` and the pytest 
 Limits of the simulator:
 
 - Programs can use only TCP over IPv4, and only between simulated hosts: no real database.
-- Only the threads of `asyncio.to_thread`, `ThreadPoolExecutor` and `anyio.to_thread` work, not
-  those of aiosqlite. A thread cannot wait for another thread or for the event loop.
-- Programs cannot start other processes, nor use libraries whose sockets are in C, such as grpcio.
+- Only the threads of `asyncio.to_thread` and `ThreadPoolExecutor` work, not those of aiosqlite. A
+  thread cannot wait for another thread or for the event loop.
+- Programs cannot start other processes, nor use libraries whose sockets are in C, such as psycopg.
+- `datetime.now` reads the real clock. So does a reference that was taken before the run, as by
+  `from time import monotonic`: functions are replaced only in the modules that define them.
 - A program may block only in `time.sleep` and on its disk.
 - The timestamps of files come from the real clock.
 - A module's top-level code runs outside the simulation, even if a program imports it during a run.
@@ -49,11 +51,10 @@ A run that passes issues a `BypassWarning` if a program bypassed the simulation:
 - The host's disk had a fault, but the program wrote files outside `host.directory`, or through
   SQLite, `mmap` or a C library. Faults are not injected into those writes.
 - The program asked SQLite for the time or for random numbers.
-- A C library left threads or sockets open. This is detected only on Linux.
-- The program tried to start a process or to use such a library, and caught the resulting error.
+- The program tried to start a process, and caught the resulting error.
 
-All processes, including restarted ones, share module variables. Keep a program's state in objects
-that the program creates.
+All processes, including restarted ones, share module variables, which also persist from one run to
+the next. Keep a program's state in objects that the program creates.
 
 Python changes the order of a set of strings each time it starts. If your program iterates over such
 a set, run the tests with PYTHONHASHSEED=0; otherwise a seed that failed may pass the next time. The

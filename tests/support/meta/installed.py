@@ -6,7 +6,6 @@ Each part is named for its extra, and writes to the working directory.
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 import dataclasses
 import importlib.util
@@ -141,23 +140,8 @@ def draw_a_progress_bar() -> None:
 def plain() -> None:
     from quorate import cli
     from quorate.cli.commands import all_commands
-    from quorate.testing import World, simulate, start_service
-
-    async def write_on_simulated_hosts(world: World) -> None:
-        async def write() -> None:
-            async with quorate.AsyncClient(endpoints, timeout=TIMEOUT_S) as client:
-                await client.put("colour", "green")
-                values.append(await asyncio.to_thread(bytes, (await client.get("colour")).value))
-
-        endpoints = start_service(world)
-        world.host("writer").run(write)
-        await asyncio.sleep(5)
 
     basics()
-    values: list[bytes] = []
-    simulate(write_on_simulated_hosts, seeds=1)
-    assert set(values) == {b"green"}
-
     with quorate.LocalCluster("data", port=0) as cluster:
         use_service(cluster.connection_string)
     with running("play", "paxos", "--port", "0", "--no-browser") as playground:

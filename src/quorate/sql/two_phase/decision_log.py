@@ -99,7 +99,8 @@ class DecisionCounter:
     store_id: int
     name: str
     record: CounterRecord = field(default_factory=CounterRecord)
-    changed_at: float = field(default_factory=time.monotonic)
+    # The lambda looks the clock up on each call, because simulated hosts replace it.
+    changed_at: float = field(default_factory=lambda: time.monotonic())
 
     @property
     def next_id(self) -> TransactionId:

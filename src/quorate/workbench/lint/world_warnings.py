@@ -43,7 +43,7 @@ from quorate.workbench.lint.shared_state import shared_state_warnings
 
 _CLOCKS = (
     time.time, time.time_ns, time.monotonic, time.monotonic_ns, time.perf_counter,
-    time.perf_counter_ns, datetime.now, datetime.utcnow, datetime.today, date.today,
+    time.perf_counter_ns, datetime.now, datetime.utcnow, datetime.today, date.today,  # noqa: TID251
 )  # fmt: skip
 
 
