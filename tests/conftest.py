@@ -162,7 +162,7 @@ def pytest_runtest_teardown(item: pytest.Item) -> Generator[None]:
 def _heap_stays_frozen() -> Iterator[None]:
     """`simulate` freezes the heap for its runs and unfreezes all of it afterwards, which would
     undo the freezing above for all later tests."""
-    with mock.patch("quorate.testing.campaigns._frozen_heap", contextlib.nullcontext):
+    with mock.patch("support.simulator.campaigns._frozen_heap", contextlib.nullcontext):
         yield
 
 

@@ -11,8 +11,8 @@ from quorate.errors import InvalidType
 from quorate.protocols import configured, load_module
 from quorate.recipes.jobs.signature import accepts, bind_run, run_parameter
 from quorate.recipes.objects.schema.definition import ObjectDefinition
-from quorate.testing import simulate
 from quorate.workbench import check, check_spec
+from support.simulator import simulate
 
 PROGRAM = """
 import json

@@ -13,8 +13,8 @@ import pytest
 
 from quorate._util import scheduling
 from quorate._util.scheduling import CHUNK_BYTES, SLICE_S, Meter, Scheduler
-from quorate.testing import World, simulate
 from support.server.busy_clock import BusyClock
+from support.simulator import World, simulate
 
 STEP_S = 0.001
 

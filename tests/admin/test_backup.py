@@ -25,9 +25,9 @@ from quorate.store.state import cursor
 from quorate.store.state.backup_file import BackupWriter, read_backup
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import status
-from quorate.testing import World, simulate
-from quorate.testing.service import run_replica
 from support.servers.ports import free_port
+from support.simulator import World, simulate
+from support.simulator.service import run_replica
 from support.system.members import ADDRESSES, add, change, until
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 from support.waiting import HANG_S

@@ -20,7 +20,7 @@ from quorate.store.api.messages import MemberAction, MemberRole, Reconfigure, Re
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.transports.native import admin
 from quorate.store.transports.replica_status import ReplicaStatus
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.system.members import add, change
 from support.system.simulated import ENDPOINTS, start_replicas
 

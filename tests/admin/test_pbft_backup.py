@@ -39,8 +39,8 @@ from quorate.store.state.log_entry import new_origin
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.pbft.quorum_connection import PbftConnector
-from quorate.testing import World, simulate
 from support.servers.ports import free_port
+from support.simulator import World, simulate
 from support.store.state.machines import write
 from support.system.liars.state import FORGED, LIARS
 from support.system.simulated_pbft import SimulatedCluster

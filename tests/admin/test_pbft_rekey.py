@@ -39,8 +39,8 @@ from quorate.store.transports.native.admin import status
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.pbft.client_auth import ClientAuth
 from quorate.store.transports.pbft.inspector import Inspector
-from quorate.testing import World, run_seed
 from support.servers.ports import free_port
+from support.simulator import World, run_seed
 from support.store.audit_events import AuditEvents
 from support.system.liars import operations
 from support.system.simulated_pbft import NAMES, SimulatedCluster

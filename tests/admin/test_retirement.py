@@ -13,8 +13,8 @@ from quorate.store.state.audited_changes import Retirement
 from quorate.store.state.backup_file import read_backup
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.kinds import find_target
-from quorate.testing import World, simulate
-from quorate.testing.service import start_service
+from support.simulator import World, simulate
+from support.simulator.service import start_service
 from support.store.audit_events import AuditEvents
 from support.store.fakes import first_write
 from support.system.simulated_pbft import SimulatedCluster, beside_cluster

@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
 from quorate.errors import ProtocolBug
-from quorate.testing import SimulationError, run_seed
+from support.simulator import SimulationError, run_seed
 from support.system.patches import Patch, patched
 from support.system.workload.setting import Violated
 

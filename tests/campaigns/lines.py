@@ -12,7 +12,7 @@ from typing import Any
 
 import quorate
 from campaigns.seeded_faults import scenario
-from quorate.testing import run_seed
+from support.simulator import run_seed
 
 PACKAGE = Path(quorate.__file__).parent
 SHIPPED = (

@@ -25,8 +25,8 @@ from typing import Any
 from quorate.store.api.messages import Report
 from quorate.store.config.files import Members
 from quorate.store.transports.etcd.url import EtcdUrl
-from quorate.testing import FaultKind, SeedRun, World, run_seed
-from quorate.testing.service import RESTART_S, run_replica
+from support.simulator import FaultKind, SeedRun, World, run_seed
+from support.simulator.service import RESTART_S, run_replica
 from support.system.members import ADDRESSES
 from support.system.simulated import (
     ENDPOINTS,

@@ -20,7 +20,7 @@ from typing import Any
 
 from quorate import AsyncClient, RunOutcome, RunRecord, ServiceError
 from quorate.errors import UsageError
-from quorate.testing import Fault, FaultKind, World, run_seed, start_service
+from support.simulator import Fault, FaultKind, World, run_seed, start_service
 from support.system.job_workload import oracle
 from support.system.job_workload.fleet import Fleet
 from support.system.job_workload.journal import Journal, Span

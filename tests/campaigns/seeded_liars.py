@@ -33,7 +33,7 @@ from quorate.store.config.files import Clocks
 from quorate.store.replication.pbft import state_chunks
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.pbft.quorum_connection import QuorumConnection
-from quorate.testing import FaultKind, World, run_seed
+from support.simulator import FaultKind, World, run_seed
 from support.system.liars import adversaries, forgery, operations, reads, state, watches
 from support.system.liars import time as time_liars
 from support.system.simulated_pbft import NAMES, SimulatedCluster

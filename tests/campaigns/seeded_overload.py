@@ -24,7 +24,7 @@ from quorate import AsyncClient, ServiceError
 from quorate.kernel import Event
 from quorate.runtime import Node
 from quorate.store.config.files import Members
-from quorate.testing import World, run_seed, start_service
+from support.simulator import World, run_seed, start_service
 from support.system.simulated_pbft import NAMES, SimulatedCluster
 
 TIMEOUT_S = 10.0

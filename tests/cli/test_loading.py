@@ -83,7 +83,7 @@ def test_a_command_names_the_missing_extra(
     assert said.endswith(f"pip install 'quorate[{extra}]'")
 
 
-def test_commands_and_the_simulator_load_without_the_modules_that_windows_lacks() -> None:
+def test_commands_and_the_test_tools_load_without_the_modules_that_windows_lacks() -> None:
     code = (
         "import subprocess, sys; "
         "sys.modules.update(dict.fromkeys('_posixsubprocess fcntl resource pwd uvloop'.split())); "

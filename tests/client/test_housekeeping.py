@@ -20,10 +20,10 @@ from quorate.client.housekeeping import DELAY_S, RETRY_S
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.objects.maintenance import reclamation, sweep_lease
 from quorate.recipes.objects.maintenance.sweep_lease import SweepLease
-from quorate.testing import World, simulate
 from support.client.helpers import spy
 from support.recipes.objects import Site, on_site
 from support.recipes.simulated_stores import PACING_STORES, simulated_store
+from support.simulator import World, simulate
 from support.timers import count_timers
 from support.waiting import HANG_S
 

@@ -15,7 +15,7 @@ from quorate import AsyncClient, Client, Key, KeyRange, RangeResult, nested_txn
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api import messages
 from quorate.store.state import keyspace, work_limit
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 
 
 def keys_of(items: Any) -> list[str]:

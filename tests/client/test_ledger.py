@@ -17,7 +17,7 @@ from campaigns.ledger import (
     new_ledger,
     work,
 )
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 
 PAUSES = 3
 SEEDS = 4

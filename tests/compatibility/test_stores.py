@@ -22,11 +22,11 @@ from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.errors import QuotaExceeded, StoreRetired
 from quorate.store.config.files import CLUSTER_FILE, Auth, Replica, load_config, save_config
 from quorate.store.transports.kinds import find_target
-from quorate.testing import World
 from support.compatibility.formats import ROOT_TOKEN
 from support.compatibility.stores import WAIT_S, beside_cluster, connection_of, describe
 from support.compatibility.versions import RECORDINGS, VERSIONS, changes, recorded
 from support.servers.server import Database
+from support.simulator import World
 from support.waiting import HANG_S
 
 each_version = pytest.mark.parametrize("version", VERSIONS)

@@ -9,12 +9,12 @@ import asyncio
 
 import pytest
 
-from quorate import testing
 from quorate.errors import ProtocolBug
 from quorate.kernel import Actor, Context, Message, NodeId, Receive, World
 from quorate.protocols.paxos import multi_paxos
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
+from support import simulator
 
 INVARIANT = "the count stays within its limit"
 
@@ -67,10 +67,10 @@ def test_a_replica_on_a_simulated_host_fails_the_run(monkeypatch: pytest.MonkeyP
     def send_heartbeat(self: Actor, ctx: Context) -> None:
         ctx.require(False, INVARIANT)
 
-    async def scenario(world: testing.World) -> None:
-        testing.start_service(world)
+    async def scenario(world: simulator.World) -> None:
+        simulator.start_service(world)
         await asyncio.sleep(10)
 
-    assert testing.run_seed(scenario, 0).error is None
+    assert simulator.run_seed(scenario, 0).error is None
     monkeypatch.setattr(multi_paxos.Replica, "send_heartbeat", send_heartbeat)
-    assert INVARIANT in str(testing.run_seed(scenario, 0).error)
+    assert INVARIANT in str(simulator.run_seed(scenario, 0).error)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from support.paths import SUPPORT
+from support.paths import SUPPORT, TESTS
 
 
 @pytest.mark.slow
@@ -18,7 +18,8 @@ def test_a_folder_and_simulations_work_on_an_imitation_of_macos(
 ) -> None:
     (tmp_path / "private").mkdir()
     (tmp_path / "var").symlink_to("private")  # on macOS, temporary files are behind a link
-    environment = os.environ | {"PYTHONPATH": str(SUPPORT / "macos"), "TMPDIR": f"{tmp_path}/var"}
+    paths = os.pathsep.join([str(SUPPORT / "macos"), str(TESTS)])
+    environment = os.environ | {"PYTHONPATH": paths, "TMPDIR": f"{tmp_path}/var"}
     command = [sys.executable, SUPPORT / "macos/program.py"]
     ran = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True)
     assert ran.returncode == 0, ran.stderr

@@ -3,7 +3,7 @@
 import asyncio
 
 from quorate.runtime.timers import Timers
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.waiting import eventually
 
 

@@ -22,8 +22,8 @@ from quorate.store.config.files import Auth
 from quorate.store.replication import operator_events
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.state.users import UserTable
-from quorate.testing import World, simulate
 from support.server.secured import ROOT, SecuredReplica
+from support.simulator import World, simulate
 from support.store.audit_events import AuditEvents
 from support.store.fakes import FakeClient, first_write
 from support.store.state.machines import opened, reloaded

@@ -41,7 +41,7 @@ from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Config
 from quorate.store.replication.paxos.replicator import PaxosReplicator
 from quorate.store.transports.replica_status import ReplicaStatus
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 HOSTS = "host1", "host2", "host3"
 CONNECTION = init_embedded(HOSTS, name="shop")

@@ -20,7 +20,7 @@ from quorate.store.api.errors import Code
 from quorate.store.api.messages import MemberAction
 from quorate.store.api.store_format import RELEASE
 from quorate.store.replication.operator_events import OperatorEvents
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 
 def fake_handler() -> Any:

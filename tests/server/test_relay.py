@@ -13,8 +13,8 @@ from quorate.server.relay import relay
 from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import status
-from quorate.testing import World, simulate
-from quorate.testing.loop import Loop
+from support.simulator import World, simulate
+from support.simulator.loop import Loop
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 

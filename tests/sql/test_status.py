@@ -20,8 +20,8 @@ from quorate.sql.status import (
     read_statuses,
     status_key,
 )
-from quorate.testing import World, simulate, start_service
 from support.server.monitored import monitored_replica
+from support.simulator import World, simulate, start_service
 
 
 def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() -> None:

@@ -19,10 +19,10 @@ from quorate.store.api import messages
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.replication import audit_log
 from quorate.store.replication.audit_log import AuditLog, LoginPort, Origin
-from quorate.testing import World, run_seed
 from support.prerequisites import require_linux
 from support.recipes.bank import Bank
 from support.server.secured import ROOT, SecuredReplica
+from support.simulator import World, run_seed
 from support.store.audit_events import AuditEvents
 from support.waiting import HANG_S, wait_until
 

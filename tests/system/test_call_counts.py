@@ -14,7 +14,7 @@ import pytest
 
 from quorate import AsyncClient
 from quorate.recipes.locks import lock_ownership
-from quorate.testing import World, run_seed, start_service
+from support.simulator import World, run_seed, start_service
 from support.system.profiling import CallCounter
 
 ROUNDS = 20

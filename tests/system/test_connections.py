@@ -17,7 +17,7 @@ from quorate.store.api.errors import OutcomeUnknown, Unavailable, outcome_of
 from quorate.store.transports.native import leader as search
 from quorate.store.transports.native.admin import status
 from quorate.store.transports.native.connection import ReplicaConnection, connect
-from quorate.testing import World, run_seed, simulate, start_service
+from support.simulator import World, run_seed, simulate, start_service
 from support.system.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 
 

@@ -18,7 +18,7 @@ from quorate.store.api.messages import VALUE_BYTES_MAX
 from quorate.store.config.files import load_config
 from quorate.store.replication.paxos import replicator
 from quorate.store.replication.paxos.proposals import Proposals
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 
 NAMES = ("n1", "n2", "n3")
 

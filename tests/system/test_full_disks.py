@@ -12,7 +12,7 @@ from quorate.store.api.messages import (
     VALUE_BYTES_MAX,
 )
 from quorate.store.transports.native.admin import status
-from quorate.testing import World
+from support.simulator import World
 from support.system.simulated import ENDPOINTS, NAMES, beside_replicas
 
 

@@ -22,7 +22,7 @@ from quorate.store.state.log_entry import new_origin
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import status
-from quorate.testing import Host, World, simulate
+from support.simulator import Host, World, simulate
 from support.system.simulated import ENDPOINTS, NAMES
 from support.waiting import eventually
 

@@ -12,7 +12,7 @@ from campaigns import guards, job_guards, pbft_guards
 from campaigns.guard_search import Guard, search
 from campaigns.postgres import guards as postgres_guards
 from campaigns.two_phase import guards as commit_guards
-from quorate.testing import run_seed
+from support.simulator import run_seed
 from support.system.patches import patched
 
 SEEDS = 30

@@ -20,8 +20,8 @@ from quorate.store.config.files import Members
 from quorate.store.replication import log_compaction
 from quorate.store.replication.paxos.member_probe import HealthCheck
 from quorate.store.transports.native.admin import send_request, status
-from quorate.testing import World, simulate
-from quorate.testing.service import run_replica
+from support.simulator import World, simulate
+from support.simulator.service import run_replica
 from support.system.members import ADDRESSES, add, change, until
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 

@@ -12,8 +12,8 @@ from quorate import AsyncClient, TlsError
 from quorate.admin.cluster_init import init_cluster
 from quorate.server.main import serve
 from quorate.store.config.files import Tls, load_config
-from quorate.testing import World, simulate
 from support.prerequisites import program
+from support.simulator import World, simulate
 
 HOSTS = ["n1", "n2", "n3"]
 

@@ -25,7 +25,7 @@ from quorate.store.api.pbft.watch_messages import Subscribe
 from quorate.store.replication.pbft import watch_streams
 from quorate.store.transports.pbft.client_auth import ClientAuth
 from quorate.store.transports.pbft.inspector import Inspector
-from quorate.testing import World
+from support.simulator import World
 from support.system.simulated_pbft import NAMES, SimulatedCluster, beside_cluster
 from system.test_pbft_users import in_cluster, new_user
 

@@ -19,7 +19,7 @@ from quorate.store.transports.native import connection
 from quorate.store.transports.native.admin import status
 from quorate.store.transports.pbft.client_auth import ClientAuth
 from quorate.store.transports.pbft.inspector import Inspector
-from quorate.testing import World, run_seed
+from support.simulator import World, run_seed
 from support.system.liars import operations
 from support.system.simulated_pbft import NAMES, Liar, SimulatedCluster
 

@@ -17,8 +17,8 @@ from quorate.recipes.state_machines.snapshotter import BUSY_LOG_BYTES_MIN
 from quorate.sql.two_phase.decision_log import log_prefix
 from quorate.store.api.auth_tokens import new_token
 from quorate.store.api.messages import PROPOSALS_PREFIX
-from quorate.testing import World, run_seed
 from support.recipes.bank import Bank
+from support.simulator import World, run_seed
 from support.system.simulated_pbft import SimulatedCluster
 from system.test_users import connect, start_secured
 

@@ -20,7 +20,7 @@ from quorate.store.replication import client_memory
 from quorate.store.replication.pbft import replicator
 from quorate.store.state import sessions, state_machine
 from quorate.store.state.backup_file import read_backup
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.system.simulated_pbft import SimulatedCluster
 from support.waiting import HANG_S
 from system.test_users import add_user, connect, start_secured

@@ -18,7 +18,7 @@ from quorate.store.api.messages import (
 from quorate.store.replication import log_compaction
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import status
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.system.members import change, until
 from support.system.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 

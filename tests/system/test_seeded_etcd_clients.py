@@ -15,7 +15,7 @@ from quorate.server.etcd import lock_queue, range_reader, watch
 from quorate.server.etcd.api import EtcdApi
 from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
-from quorate.testing import run_seed, simulate
+from support.simulator import run_seed, simulate
 from support.system.workload.setting import Violated
 
 pytestmark = pytest.mark.slow

@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 
 from campaigns.seeded_faults import scenario
-from quorate.testing import FaultKind, run_seed, simulate
+from support.simulator import FaultKind, run_seed, simulate
 
 SEEDS = 2  # `make nightly PART=seeds` runs 5,000
 

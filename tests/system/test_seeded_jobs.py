@@ -8,7 +8,7 @@ import pytest
 
 from campaigns import live_jobs
 from campaigns.seeded_jobs import scenario
-from quorate.testing import simulate
+from support.simulator import simulate
 
 SEEDS = range(24)
 """The test stops once each outcome has occurred. `make nightly PART=client-seeds` runs 1,000."""

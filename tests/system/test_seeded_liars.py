@@ -7,7 +7,7 @@ from collections import Counter
 import pytest
 
 from campaigns.seeded_liars import LIARS, LIED, scenario
-from quorate.testing import simulate
+from support.simulator import simulate
 
 SEEDS = 1_000
 """A liar needs an occasion, so it takes its seeds among these until it has lied in one.

@@ -6,7 +6,7 @@ import pytest
 
 from campaigns.recovery.seeded import SERVERS, recovers
 from campaigns.recovery.workload import LastingFault
-from quorate.testing import simulate
+from support.simulator import simulate
 
 pytestmark = pytest.mark.slow
 

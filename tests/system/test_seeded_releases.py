@@ -6,7 +6,7 @@ import asyncio
 import random
 
 from quorate import AsyncClient
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 
 TTL_S = 600.0
 """Far longer than a run, so that only a release frees the lock."""

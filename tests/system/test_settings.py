@@ -17,8 +17,8 @@ from quorate.server.main import serve
 from quorate.store.config import environment
 from quorate.store.config.files import Config, Limits, Timing, load_config, save_config
 from quorate.store.transports.native.admin import status
-from quorate.testing import World, simulate
 from support.meta.source import ROOT
+from support.simulator import World, simulate
 from support.store.fakes import config_of
 
 NAMES = ("n1", "n2", "n3")

@@ -23,9 +23,9 @@ from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Auth, Members, Replica, load_members
 from quorate.store.state.quotas import compaction_reserve
 from quorate.store.state.state_machine import RESERVE_BYTES
-from quorate.testing import World, simulate, start_service
 from support.client.helpers import logged_problems
 from support.meta.source import ROOT
+from support.simulator import World, simulate, start_service
 from support.system.mistakes.programs import WAYS, Program, async_lifespan, async_run
 from support.system.mistakes.table import MISTAKES, Mistake, Site
 from support.waiting import HANG_S, eventually

@@ -14,8 +14,8 @@ from quorate.client.async_client import AsyncClient
 from quorate.store.replication import log_compaction, read_responder
 from quorate.store.state import cursor
 from quorate.store.transports.native.admin import status
-from quorate.testing import World, run_seed, simulate
-from quorate.testing.loop import Loop
+from support.simulator import World, run_seed, simulate
+from support.simulator.loop import Loop
 from support.system.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 
 

@@ -33,7 +33,7 @@ from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.config.files import Tls, load_config, save_config
 from quorate.store.transports.native.admin import collect_reports, send_request, status
 from quorate.store.transports.native.connection import ReplicaConnection
-from quorate.testing import World, run_seed, simulate, start_service
+from support.simulator import World, run_seed, simulate, start_service
 from support.waiting import wait_until
 
 pytestmark = pytest.mark.slow

@@ -21,8 +21,8 @@ from quorate.server.main import serve
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.messages import RevokeToken
 from quorate.store.config.files import Auth, Members, Replica
-from quorate.testing import World, simulate
 from support.meta.source import ROOT
+from support.simulator import World, simulate
 from support.store.audit_events import AuditEvents
 from support.system.simulated import ENDPOINTS, NAMES
 

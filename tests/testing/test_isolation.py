@@ -18,7 +18,8 @@ from unittest import mock
 import pytest
 
 import quorate
-from quorate.testing import World, isolation, run_seed, start_service, temporary_store
+from quorate.testing import isolation, temporary_store
+from support.simulator import World, run_seed, start_service
 from support.waiting import HANG_S, eventually
 
 

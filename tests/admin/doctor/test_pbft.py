@@ -20,7 +20,7 @@ from quorate.server.metrics import ReplicaCollector
 from quorate.store.api.auth_tokens import new_token
 from quorate.store.api.pbft import credentials
 from quorate.store.transports.kinds import find_target
-from quorate.testing import World, run_seed
+from support.simulator import World, run_seed
 from support.system.liars.operations import LIARS
 from support.system.simulated_pbft import SimulatedCluster
 

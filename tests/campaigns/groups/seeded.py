@@ -22,7 +22,7 @@ from campaigns.seeded_faults import summary
 from quorate import AsyncClient, Unavailable
 from quorate.server.etcd import kv_commands
 from quorate.store.state.leases import Leases
-from quorate.testing import FaultKind, World, run_seed, start_service
+from support.simulator import FaultKind, World, run_seed, start_service
 from support.system.patches import patched
 from support.system.simulated_pbft import NAMES, SimulatedCluster
 from support.system.workload.setting import Violated

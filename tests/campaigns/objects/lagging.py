@@ -27,11 +27,11 @@ from quorate.recipes.state_machines.log import MachineLog
 from quorate.recipes.state_machines.pacer import BUSY_ENTRIES
 from quorate.store.api.auth_tokens import new_token
 from quorate.store.api.messages import Compact
-from quorate.testing import World, run_seed
 from support.recipes.bank import Bank
 from support.recipes.object_faults import balance, deposit, store_snapshot
 from support.recipes.objects import KillableClient, copy_of
 from support.recipes.simulated_stores import ETCD_API, PACING_STORES, simulated_store
+from support.simulator import World, run_seed
 from support.waiting import HANG_S, eventually
 
 Action = Callable[[], Awaitable[Any]]

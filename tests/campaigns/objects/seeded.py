@@ -29,8 +29,8 @@ from quorate.recipes.objects.object_copy import ObjectCopy
 from quorate.recipes.state_machines import log
 from quorate.recipes.state_machines.follower import MachineFollower
 from quorate.server.etcd import kv
-from quorate.testing import FaultKind, World, run_seed
 from support.recipes.simulated_stores import simulated_store
+from support.simulator import FaultKind, World, run_seed
 from support.system.liars import adversaries, forgery, reads, watches
 from support.system.patches import Patch, nothing, patched
 from support.system.simulated_pbft import NAMES, Liar

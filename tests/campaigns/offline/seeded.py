@@ -25,7 +25,7 @@ from quorate.properties.convergence import Dot, Held, converged
 from quorate.properties.sessions import Read, Sessions, Wrote
 from quorate.recipes.objects.offline import tentative
 from quorate.store.state import history
-from quorate.testing import World, run_seed, start_service
+from support.simulator import World, run_seed, start_service
 
 PROGRAMS = ("a", "b", "c")
 FAULTS_S = 5.0

@@ -24,7 +24,7 @@ from quorate.store.transports.postgres.connection import SILENCE_S
 from quorate.store.transports.postgres.store_clock import StoreClock
 from quorate.store.transports.postgres.store_copy import StoreCopy
 from quorate.store.transports.postgres.target import PostgresDatabase
-from quorate.testing import World
+from support.simulator import World
 from support.store.transports.postgres.model import ModelServer
 from support.system.patches import nothing, replaced_by, returns
 from support.system.workload.setting import Violated

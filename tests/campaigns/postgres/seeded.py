@@ -34,7 +34,7 @@ from quorate import AsyncClient, AsyncLock, OutcomeUnknown, RequestFailed, Write
 from quorate.store.api import messages
 from quorate.store.transports.postgres import snapshots
 from quorate.store.transports.postgres.entries import decode_entry
-from quorate.testing import World, run_seed
+from support.simulator import World, run_seed
 from support.store.transports.postgres.model import ModelServer, Tables, clients_of
 from support.system.workload.clients import HOLDERS, Workload
 from support.system.workload.setting import Setting, Violated

@@ -25,7 +25,7 @@ from campaigns.recovery.workload import (
 )
 from quorate.server.etcd import kv_commands
 from quorate.store.state.leases import Leases
-from quorate.testing import World, start_service
+from support.simulator import World, start_service
 from support.system import simulated, simulated_pbft
 
 SERVERS = {

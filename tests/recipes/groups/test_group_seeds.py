@@ -3,7 +3,7 @@
 import pytest
 
 from campaigns.groups.seeded import STORES, scenario, seed_that_catches
-from quorate.testing import run_seed
+from support.simulator import run_seed
 
 pytestmark = pytest.mark.slow
 

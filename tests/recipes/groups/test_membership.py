@@ -14,9 +14,9 @@ from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
 from quorate.recipes.groups.membership import RETRY_S, Presence, membership
 from quorate.store.api.errors import PermissionDenied, Unavailable
-from quorate.testing import World, simulate
 from support.client.helpers import spy
 from support.recipes.scripted_core import ScriptedCore, scripted_core
+from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS, start_replicas
 
 TTL_S = 1.0

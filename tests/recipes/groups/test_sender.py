@@ -12,7 +12,7 @@ import pytest
 from quorate import LeaseExpired, OutcomeUnknown, Unavailable, WrongStore
 from quorate.recipes.groups.sender import BATCH_BYTES_MAX, RETRY_S, Sender
 from quorate.store.api.errors import outcome_of
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.timers import count_timers
 
 

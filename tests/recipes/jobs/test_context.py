@@ -13,7 +13,7 @@ import pytest
 from quorate import LockLost, SingletonRun, Unavailable
 from quorate.recipes.jobs import context
 from quorate.recipes.jobs.context import StopReason, StopSignal
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 
 def test_a_request_interrupts_a_function_when_it_is_read_and_the_first_reason_counts() -> None:

@@ -14,9 +14,9 @@ from quorate import AsyncClient, JobKind, JobStatus, OutcomeUnknown, RunOutcome,
 from quorate.recipes.jobs import control, repository, scheduler
 from quorate.recipes.jobs.roster import Roster, Version
 from quorate.recipes.jobs.state import Attempt, Definition, DueRun, JobState, as_datetime
-from quorate.testing import World, simulate
 from support.recipes.jobs.office import PERIOD_S, Office, assert_one_outcome_each
 from support.recipes.jobs.workers import Workers
+from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS, start_replicas
 from support.waiting import eventually
 

@@ -17,7 +17,7 @@ import pytest
 from quorate import AsyncClient, JobRun, JobStatus, RunOutcome, SingletonRun
 from quorate.recipes.jobs import invocation
 from quorate.recipes.jobs.invocation import JobInvocation, Wrapper
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 NEVER = "0 0 29 2 */7"  # these jobs are triggered: 29 February is rarely a Sunday
 TENANT = contextvars.ContextVar[str]("tenant")

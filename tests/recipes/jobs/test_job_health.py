@@ -19,8 +19,8 @@ from quorate.recipes.jobs.state import Attempt, Definition, DueRun, JobState
 from quorate.recipes.jobs.status import job_argument
 from quorate.store.health import registry
 from quorate.store.health.registry import STALL_S, HealthRegistry
-from quorate.testing import World, simulate
 from support.recipes.jobs.workers import Workers
+from support.simulator import World, simulate
 
 SINGLETON = Definition(JobKind.SINGLETON)
 SCHEDULE = Definition(JobKind.SCHEDULE, interval_s=1)

@@ -13,8 +13,8 @@ from quorate import HealthReason, Unavailable
 from quorate.recipes.jobs import monitor
 from quorate.store.health.heartbeat import DIRECTORY_VARIABLE
 from quorate.store.health.registry import STALL_S, HealthRegistry
-from quorate.testing import World, simulate
 from support.recipes.jobs.workers import Workers
+from support.simulator import World, simulate
 
 
 class Monitored:

@@ -21,8 +21,8 @@ from quorate.recipes.jobs.scheduled_job import ScheduledJob
 from quorate.recipes.jobs.spec import JobSpec
 from quorate.recipes.jobs.state import Definition, DueRun, JobState
 from quorate.recipes.jobs.throttle import ROUND_S, SLOW_S, CheckThrottle
-from quorate.testing import World, simulate
 from support.recipes.jobs.workers import PERIOD_S, Workers
+from support.simulator import World, simulate
 from support.waiting import eventually
 
 URL = "postgresql://db/shop"

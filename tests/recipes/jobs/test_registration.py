@@ -31,9 +31,9 @@ from quorate.recipes.jobs.state import Definition, JobState
 from quorate.recipes.jobs.worker import Worker
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.items import Change, KeyEvent
-from quorate.testing import World, simulate, start_service
 from support.client.helpers import spy
 from support.recipes.jobs.workers import PERIOD_S, Workers
+from support.simulator import World, simulate, start_service
 from support.waiting import eventually
 from system.test_users import ROOT_TOKEN, connect, start_secured
 

@@ -10,7 +10,7 @@ from unittest import mock
 import pytest
 
 from quorate.recipes.jobs import reloaders
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 
 @pytest.mark.parametrize(

@@ -10,8 +10,8 @@ import pytest
 
 from quorate import JobKind, RunOutcome, Unavailable
 from quorate.recipes.jobs.state import Definition, DueRun, JobState
-from quorate.testing import World, simulate
 from support.recipes.jobs.memory_store import MemoryStore
+from support.simulator import World, simulate
 
 
 def new_store() -> MemoryStore:

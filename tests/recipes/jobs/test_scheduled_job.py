@@ -15,9 +15,9 @@ import pytest
 
 from quorate import AsyncClient, JobRun, RunOutcome
 from quorate.store.transports.native import session
-from quorate.testing import World, simulate
 from support.client.helpers import times_out
 from support.recipes.jobs.office import PERIOD_S, TTL_S, Office, assert_one_outcome_each
+from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 from support.waiting import eventually
 

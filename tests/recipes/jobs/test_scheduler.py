@@ -14,7 +14,7 @@ from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
 from quorate.recipes.jobs.registration import Registration
 from quorate.store.api.errors import Unavailable
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 from support.system.simulated import ENDPOINTS, start_replicas
 
 TTL_S = 2.0

@@ -16,8 +16,8 @@ import pytest
 from quorate import Client, Unavailable
 from quorate.recipes.jobs.shutdown import GracefulShutdown
 from quorate.recipes.jobs.signals import REPEAT_S
-from quorate.testing import World, simulate
 from support.client.programs import Program
+from support.simulator import World, simulate
 from support.waiting import wait_until
 
 pytestmark = pytest.mark.slow

@@ -22,9 +22,9 @@ from quorate.recipes.jobs.spec import JobSpec
 from quorate.recipes.jobs.state import BACKOFF_MAX_S, Attempt, Definition, DueRun, JobState
 from quorate.recipes.jobs.versions import JobVersions
 from quorate.store.api.errors import Unavailable
-from quorate.testing import Host, World, simulate
 from support.client.helpers import logged_problems, times_out
 from support.recipes.jobs.memory_store import MemoryStore
+from support.simulator import Host, World, simulate
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 TTL_S = 2.0

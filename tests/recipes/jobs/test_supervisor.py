@@ -10,7 +10,7 @@ import pytest
 
 from quorate import PermissionDenied, Unavailable
 from quorate.recipes.jobs.supervisor import RETRY_MAX_S, RETRY_S, JobSupervisor, supervise
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 
 @pytest.mark.parametrize(

@@ -21,8 +21,8 @@ from quorate.recipes.jobs.throttle import (
     SLOW_S,
     CheckThrottle,
 )
-from quorate.testing import World, simulate
 from support.recipes.jobs.workers import Workers
+from support.simulator import World, simulate
 
 
 class Checks:

@@ -16,8 +16,8 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.store.api import messages
 from quorate.store.api.errors import Unavailable
 from quorate.store.transports.native import admin
-from quorate.testing import World, simulate
 from support.recipes.jobs.office import PERIOD_S, Office, assert_one_outcome_each
+from support.simulator import World, simulate
 from support.system.simulated import NAMES
 from support.waiting import eventually
 

@@ -23,8 +23,8 @@ from quorate.store.api.messages import (
 from quorate.store.api.results import LOW_SPACE_SHARE, WriteResult
 from quorate.store.transports.native.dispatcher import TIMED_OUT, Dispatcher
 from quorate.store.transports.watch import WatchSpec
-from quorate.testing import World, simulate
 from support.client.scripted import ScriptedClient, ScriptedReplica
+from support.simulator import World, simulate
 from support.store.results import applied
 
 

@@ -32,9 +32,9 @@ from quorate.store.health.registry import STALL_S, HealthRegistry
 from quorate.store.state import history
 from quorate.store.transports.native.dispatcher import TIMED_OUT
 from quorate.store.transports.watch import LinkProgress, WatchBuffer, WatchSpec
-from quorate.testing import World, simulate
 from support.client.helpers import spy
 from support.recipes.scripted_core import never
+from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 FAULTS_S = 30.0

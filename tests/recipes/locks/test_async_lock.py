@@ -23,10 +23,10 @@ from quorate.recipes.locks.lock_queue import LockSpec
 from quorate.store.api.errors import LockLost, ServiceError, Unavailable
 from quorate.store.api.store_ids import lineage_of
 from quorate.store.transports.native.dispatcher import TIMED_OUT
-from quorate.testing import World, simulate, start_service
-from quorate.testing.host import Host
 from support.client.helpers import spy
 from support.recipes.scripted_core import never, scripted_core
+from support.simulator import World, simulate, start_service
+from support.simulator.host import Host
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 TTL_S = 1.0

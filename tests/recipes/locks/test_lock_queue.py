@@ -29,8 +29,8 @@ from quorate.store.api.items import Change, KeyEvent
 from quorate.store.api.results import RangeResult
 from quorate.store.state import keyspace
 from quorate.store.transports.watch import WatchBuffer
-from quorate.testing import World, simulate, start_service
 from support.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
+from support.simulator import World, simulate, start_service
 from support.system.profiling import CallCounter
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 

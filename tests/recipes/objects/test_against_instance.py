@@ -16,7 +16,7 @@ from quorate._util.comparison import first_difference
 from quorate.recipes.objects.calls import instance
 from quorate.recipes.objects.commit import deltas
 from quorate.recipes.objects.fields import mapping_field
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 
 Number = int | float
 

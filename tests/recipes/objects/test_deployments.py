@@ -18,7 +18,7 @@ import pytest
 
 import quorate
 from quorate.recipes.state_machines import snapshotter
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 
 SOURCE = """
 import collections, enum, logging, re, time, typing, uuid

@@ -9,10 +9,10 @@ import pytest
 
 from campaigns.objects.lagging import STORES, Action, Operator, add_user, check_event, scenario
 from quorate import Client, LocalCluster
-from quorate.testing import simulate
 from support.servers.etcd import Etcd
 from support.servers.postgres import ROLE, Postgres, dump, restore, role_url
 from support.servers.process import ProcessFault
+from support.simulator import simulate
 from support.system.conformance.services import running
 from support.waiting import HANG_S
 

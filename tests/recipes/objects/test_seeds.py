@@ -6,7 +6,7 @@ import pytest
 
 from campaigns.objects.oracle import Subject
 from campaigns.objects.seeded import CONTROLS, STORES, scenario
-from quorate.testing import run_seed
+from support.simulator import run_seed
 
 pytestmark = pytest.mark.slow
 

@@ -9,7 +9,7 @@ import quorate
 from campaigns.objects.subjects import Machine
 from quorate.recipes.state_machines import appender, snapshotter
 from quorate.recipes.state_machines.follower import MachineFollower
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 
 
 def test_a_command_sent_during_a_checkpoint_that_ends_a_segment_is_applied_once(

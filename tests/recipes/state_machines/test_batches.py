@@ -14,10 +14,10 @@ from quorate import AsyncClient, ObjectDeleted
 from quorate.recipes.state_machines.follower import SLICE_S, MachineFollower
 from quorate.recipes.state_machines.log import MachineKeys
 from quorate.store.api.items import Change, Item, KeyEvent
-from quorate.testing import World, run_seed, start_service
 from support.recipes.bank import Bank, Counter
 from support.recipes.object_faults import balance, deposit, store_snapshot
 from support.recipes.objects import Site, copy_of, on_site
+from support.simulator import World, run_seed, start_service
 from support.system.profiling import CallCounter
 
 ENTRIES = 40

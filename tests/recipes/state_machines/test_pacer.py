@@ -15,12 +15,12 @@ from quorate.recipes.state_machines import pacer, snapshotter
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.store.replication.held_changes import HELD_BYTES_MAX
 from quorate.store.replication.watchers import Watchers
-from quorate.testing import World, simulate
 from support.client.helpers import spy
 from support.recipes.bank import Bank, Counter
 from support.recipes.object_faults import balance, delayed, deposit, store_snapshot
 from support.recipes.objects import Site, copy_of, on_site
 from support.recipes.simulated_stores import PACING_STORES, SimulatedStore, simulated_store
+from support.simulator import World, simulate
 from support.system.simulated_pbft import SimulatedCluster
 from support.timers import count_timers
 

@@ -15,8 +15,8 @@ from quorate.server.etcd.http2 import PREFACE
 from quorate.store.etcd import schema
 from quorate.store.etcd.grpc import StatusCode
 from quorate.store.etcd.schema import Method
-from quorate.testing import World, simulate
 from support.server.etcd_wire import ADDRESS, Front, GrpcClient, on_simulated_host
+from support.simulator import World, simulate
 
 PUT = schema.PutRequest(key=b"key")
 

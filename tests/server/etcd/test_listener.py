@@ -25,9 +25,9 @@ from quorate.store.config.files import Etcd, Listen, load_config, read_config, s
 from quorate.store.etcd import schema
 from quorate.store.etcd.grpc import StatusCode
 from quorate.store.etcd.schema import Method
-from quorate.testing import World
 from support.prerequisites import program
 from support.server.etcd_wire import GrpcClient, ScriptedApi, post, read_response
+from support.simulator import World
 from support.system.simulated import ETCD_PORT, NAMES, beside_replicas
 
 

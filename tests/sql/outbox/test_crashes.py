@@ -15,7 +15,7 @@ import pytest
 from quorate.sql import OutboxMessage, create_outbox
 from quorate.sql.outbox.isolation import CRASHES_MAX
 from quorate.sql.outbox.relay import CRASHED
-from quorate.testing import World
+from support.simulator import World
 from support.sql.outbox.shop import OUTBOX, Shop, simulate
 from support.waiting import HANG_S
 

@@ -15,7 +15,7 @@ from quorate.sql import OutboxMessage, record_once
 from quorate.sql.outbox.relay import Relay
 from quorate.sql.outbox.schema import now_ms
 from quorate.sql.status import OutboxStatus
-from quorate.testing import World
+from support.simulator import World
 from support.sql.outbox.promises import (
     MUTANTS,
     REPEATING,

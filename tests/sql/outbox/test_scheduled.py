@@ -22,9 +22,9 @@ from quorate.sql.outbox import schema
 from quorate.sql.outbox.scheduled import ScheduledTable
 from quorate.sql.outbox.table import MessageTable
 from quorate.sql.status import OutboxStatus
-from quorate.testing import World
 from sql.outbox.test_outbox import AWKWARD, LOCK_WAITS
 from support.servers.drivers import DRIVERS
+from support.simulator import World
 from support.sql.outbox.faulty_relay import connect, execute
 from support.sql.outbox.shop import OUTBOX, Shop, simulate
 from support.waiting import HANG_S

@@ -24,9 +24,9 @@ from quorate import (
 )
 from quorate.recipes.jobs import monitor
 from quorate.sql import Outbox, OutboxMessage, create_outbox
-from quorate.testing import World, simulate, start_service
 from support.client.helpers import logged_problems
 from support.recipes.bank import Bank
+from support.simulator import World, simulate, start_service
 from support.system.mistakes.table import Immediate, forever
 from support.waiting import eventually
 from system.test_users import connect, start_secured

@@ -11,8 +11,8 @@ from quorate.store.health.registry import (
     STALL_S,
     HealthRegistry,
 )
-from quorate.testing import World, simulate
 from support.client.helpers import logged_problems
+from support.simulator import World, simulate
 from support.sleep import after_sleep
 
 

@@ -10,7 +10,7 @@ from quorate.store.api.messages import EventKind
 from quorate.store.replication import log_compaction
 from quorate.store.replication.operator_events import BURST, INTERVAL_S, OperatorEvents
 from quorate.store.transports.native.admin import status
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 
 NAMES = ("n1", "n2", "n3")
 

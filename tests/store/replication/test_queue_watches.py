@@ -18,8 +18,8 @@ from quorate.store.api.messages import Delete, Put
 from quorate.store.replication.paxos.read_index import PendingReads
 from quorate.store.replication.paxos.replicator import PaxosReplicator
 from quorate.store.transports.watch import WatchBuffer
-from quorate.testing import World, simulate, start_service
 from store.replication.test_watchers import Client, Leader, in_loop, no_time_limits, puts
+from support.simulator import World, simulate, start_service
 from support.system.profiling import CallCounter
 
 __all__ = ["no_time_limits"]

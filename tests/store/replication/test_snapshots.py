@@ -30,9 +30,9 @@ from quorate.store.replication.snapshots import (
 )
 from quorate.store.state import cursor
 from quorate.store.state.state_machine import Header, StateMachine, encode
-from quorate.testing import World, run_seed
 from support.prerequisites import require_linux
 from support.runtime.fixtures import Box, FakeDisk
+from support.simulator import World, run_seed
 from support.store.replication.stores import ITEMS, change, saved, store_at
 from support.store.state.machines import encoded, store_of
 from support.virtual_time import in_virtual_time

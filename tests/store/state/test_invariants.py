@@ -18,7 +18,7 @@ from quorate.store.api.users import Token, User
 from quorate.store.replication.invariant_checker import OBJECTS_PER_ENTRY, InvariantChecker
 from quorate.store.state.keyspace import Keyspace
 from quorate.store.state.state_machine import StateMachine
-from quorate.testing import World, run_seed, start_service
+from support.simulator import World, run_seed, start_service
 from support.store.fakes import paxos_leader
 from support.store.state.machines import ME, advance, opened, reloaded, store_of, write
 from support.system.simulated_pbft import SimulatedCluster

@@ -23,7 +23,7 @@ from quorate.store.api.errors import outcome_of
 from quorate.store.api.items import Item
 from quorate.store.api.results import WriteResult
 from quorate.store.transports.namespaces import KeyMapping, _then
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS
 from system.test_users import start_secured
 

@@ -28,9 +28,9 @@ from quorate.store.transports.watch import (
     WatchSpec,
     WatchTable,
 )
-from quorate.testing import World, simulate
 from support.client.helpers import spy
 from support.client.scripted import ScriptedClient
+from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 

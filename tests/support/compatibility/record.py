@@ -61,7 +61,6 @@ from quorate.store.replication import log_compaction
 from quorate.store.replication.pbft import checkpoints
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.postgres import snapshots
-from quorate.testing import World
 from support.compatibility import formats, recipes
 from support.compatibility.stores import (
     ROUNDS,
@@ -74,6 +73,7 @@ from support.compatibility.stores import (
 from support.compatibility.versions import RECORDINGS, meaning
 from support.prerequisites import program
 from support.servers.postgres import Postgres
+from support.simulator import World
 
 DAY_S = 86_400
 WRITES_PER_SNAPSHOT = 50

@@ -15,9 +15,9 @@ from quorate.server.main import serve
 from quorate.sql.status import read_statuses
 from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.config.files import CLUSTER_FILE, load_config, load_members
-from quorate.testing import World, run_seed
 from support.compatibility.formats import ROOT_TOKEN
 from support.compatibility.versions import meaning
+from support.simulator import World, run_seed
 
 T = TypeVar("T")
 

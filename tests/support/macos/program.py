@@ -11,7 +11,7 @@ from pathlib import Path
 import quorate
 from quorate import cli
 from quorate._util.net import KEEPALIVE_IDLE_S, set_keepalive
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 
 TIMEOUT_S = 120
 

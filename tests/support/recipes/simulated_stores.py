@@ -10,7 +10,7 @@ from unittest import mock
 from campaigns.postgres.seeded import URL, database
 from quorate.server.etcd import kv_commands
 from quorate.store.transports.postgres.snapshots import KEPT_LOG_MS
-from quorate.testing import World, start_service
+from support.simulator import World, start_service
 from support.system.simulated_pbft import NAMES, SimulatedCluster
 
 PACING_STORES = ("one replica", "paxos", "pbft", "postgres")

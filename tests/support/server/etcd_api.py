@@ -21,7 +21,7 @@ from quorate.store.etcd import schema
 from quorate.store.etcd.errors import EtcdError
 from quorate.store.etcd.grpc import GrpcError
 from quorate.store.etcd.schema import Method
-from quorate.testing import World, run_seed
+from support.simulator import World, run_seed
 from support.system.simulated import ENDPOINTS, NAMES
 
 ROOT_TOKEN = "qrt_" + "0" * 64

@@ -15,8 +15,8 @@ from quorate.store.api.messages import (
 )
 from quorate.store.config.files import Members, Replica
 from quorate.store.transports.native.admin import send_request
-from quorate.testing import World
-from quorate.testing.service import run_replica
+from support.simulator import World
+from support.simulator.service import run_replica
 from support.system.reports import reported
 
 ADDRESSES = {f"n{n}": Replica(f"n{n}:7101", f"n{n}:7001") for n in range(1, 6)}

@@ -52,4 +52,4 @@ def _no_check(checker: InvariantChecker) -> None:
 
 
 def _is_shipped(file: Path) -> bool:
-    return file.is_relative_to(PACKAGE) and not file.is_relative_to(PACKAGE / "testing")
+    return file.is_relative_to(PACKAGE)

@@ -16,7 +16,7 @@ from quorate.store.replication import log_compaction
 from quorate.store.replication.paxos import divergence_check
 from quorate.store.state import history, keyspace
 from quorate.store.transports.native.admin import status
-from quorate.testing import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
+from support.simulator import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
 from support.system.workload.setting import Violated
 
 NAMES = ("n1", "n2", "n3")
@@ -153,7 +153,7 @@ SPECIAL = {
     "emptied": emptied,
     "older": partial(emptied, older=True),
 }
-"""Faults that strike several replicas together, used instead of the kinds in quorate.testing."""
+"""Faults that strike several replicas together, used instead of the simulator's kinds."""
 
 
 def beside_replicas(

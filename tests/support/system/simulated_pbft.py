@@ -19,7 +19,7 @@ from quorate.store.api.pbft.signed_config import new_private_key, signed_by
 from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.config.files import Auth, Members, Replica
 from quorate.store.replication.pbft.replicator import PbftReplicator
-from quorate.testing import SimulationError, World, run_seed
+from support.simulator import SimulationError, World, run_seed
 
 NAMES = ("n1", "n2", "n3", "n4")
 WAIT_S = 10.0

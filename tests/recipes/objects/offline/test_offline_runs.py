@@ -11,7 +11,7 @@ from quorate.properties import convergence, sessions
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.offline.journal import CallJournal
 from quorate.recipes.objects.offline.tentative import TentativeLog
-from quorate.testing import run_seed, simulate
+from support.simulator import run_seed, simulate
 from support.system.patches import Patch, nothing, patched, replaced_by
 
 pytestmark = pytest.mark.slow

@@ -23,7 +23,7 @@ from quorate.store.replication.paxos.lease_clock import TICK_INTERVAL_MS, LeaseC
 from quorate.store.state.leases import Leases
 from quorate.store.state.log_entry import Entry, Stamp
 from quorate.store.transports.native.admin import collect_reports
-from quorate.testing import Host, World, simulate, start_service
+from support.simulator import Host, World, simulate, start_service
 from support.store.fakes import FakeClient, decided, first_write, paxos_leader
 
 TTL_S = 30.0

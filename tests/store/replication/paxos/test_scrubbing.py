@@ -22,8 +22,8 @@ from quorate.store.replication.paxos.scrubbing import Scrubber
 from quorate.store.replication.snapshots import SnapshotStore
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import send_request, status
-from quorate.testing import World, simulate
 from support.runtime.fixtures import FakeDisk
+from support.simulator import World, simulate
 from support.store.fakes import fake_node
 from support.store.replication.stores import store_at
 from support.system.members import until

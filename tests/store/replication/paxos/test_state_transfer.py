@@ -29,7 +29,7 @@ from quorate.store.replication.snapshots import (
 from quorate.store.state import cursor
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.native.admin import status
-from quorate.testing import World, run_seed
+from support.simulator import World, run_seed
 from support.store.fakes import fake_node
 from support.store.replication.stores import saved, store_at
 from support.store.state.machines import encoded

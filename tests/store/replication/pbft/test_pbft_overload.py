@@ -25,9 +25,9 @@ from quorate.protocols.byzantine.pbft.shipped import shipped_group, shipped_repl
 from quorate.protocols.byzantine.pbft.state import Operation, Snapshot, Stamp
 from quorate.server.replica import Server
 from quorate.store.api.messages import Command, Grant, KeepAlive, OpenSession, Write, encode_body
-from quorate.testing import World, run_seed
 from store.replication.pbft.test_pbft import backend_in
 from store.replication.pbft.test_pbft_time import LATEST_S, TTL_S, lifetime_s, simulated, views
+from support.simulator import World, run_seed
 from support.system.liars.time import HOUR_MS, LIARS, Clinging
 from support.system.simulated_pbft import NAMES, SimulatedCluster
 

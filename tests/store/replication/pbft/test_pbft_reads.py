@@ -14,8 +14,8 @@ from quorate.protocols.byzantine.pbft.host import Host
 from quorate.protocols.byzantine.pbft.messages import Read, ReadReply
 from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.store.api.errors import Unavailable
-from quorate.testing import World
 from quorate.workbench.mutants.byzantine.pbft_read_worlds import GROUP
+from support.simulator import World
 from support.system.liars.reads import LIARS
 from support.system.simulated_pbft import NAMES, SimulatedCluster, beside_cluster
 

@@ -24,7 +24,7 @@ from quorate.store.replication.pbft import state_chunks, state_tree
 from quorate.store.replication.pbft.archive import KEPT_MAX, Archive
 from quorate.store.replication.snapshots import SnapshotWriter
 from quorate.store.transports.native.admin import collect_reports
-from quorate.testing import World, run_seed
+from support.simulator import World, run_seed
 from support.store.state.machines import store_of
 from support.system.liars.state import FORGED, LIARS
 from support.system.simulated_pbft import NAMES, SimulatedCluster

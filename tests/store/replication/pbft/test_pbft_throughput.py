@@ -11,9 +11,9 @@ from quorate import AsyncClient
 from quorate.kernel import Context
 from quorate.protocols.byzantine.pbft.replica import TimedReplica
 from quorate.server.replica import Server
-from quorate.testing import World
 from store.replication.pbft.test_pbft_overload import slow_links
 from store.replication.pbft.test_pbft_time import simulated, views
+from support.simulator import World
 from support.system.liars.time import LIARS, Clinging, becomes
 from support.system.simulated_pbft import SimulatedCluster
 

@@ -24,8 +24,8 @@ from quorate.store.api.messages import Command, KeepAlive, OpenSession, Put, Wri
 from quorate.store.api.store_ids import EPOCH_MS, RANDOM_BITS
 from quorate.store.config.files import Clocks
 from quorate.store.state import sessions
-from quorate.testing import World, run_seed
 from store.replication.pbft.test_pbft import backend_in
+from support.simulator import World, run_seed
 from support.system.cluster import replicas
 from support.system.liars.time import LIARS
 from support.system.simulated_pbft import NAMES, SimulatedCluster

@@ -9,7 +9,7 @@ from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd.channel import SLOWNESS_MEMORY_S, Channel
 from quorate.store.transports.etcd.url import EtcdUrl
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 
 @simulate(seeds=1)

@@ -13,8 +13,8 @@ import quorate.sql
 from quorate import Key, KeyRange
 from quorate.store.transports import watch
 from quorate.store.transports.etcd import kv
-from quorate.testing import World, run_seed, start_service
 from support.servers.etcd import Etcd
+from support.simulator import World, run_seed, start_service
 from support.store.transports.etcd.tools import connect, run
 from support.waiting import eventually
 

@@ -8,8 +8,8 @@ import pytest
 
 from quorate.store.api.errors import Unavailable
 from quorate.store.transports.native.admin import status
-from quorate.testing import World, simulate
 from support.servers.ports import free_port
+from support.simulator import World, simulate
 from support.system.simulated import start_replicas
 
 

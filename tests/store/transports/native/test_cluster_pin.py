@@ -19,7 +19,7 @@ from quorate.store.config.files import CLUSTER_FILE, load_config
 from quorate.store.replication.paxos.replicator import PaxosReplicator
 from quorate.store.transports.native.admin import send_request, status
 from quorate.store.transports.native.cluster_pin import ClusterPin, WrongCluster
-from quorate.testing import World, simulate, start_service
+from support.simulator import World, simulate, start_service
 from support.system.members import until
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 from support.waiting import HANG_S

@@ -14,8 +14,8 @@ from quorate._util import net
 from quorate.client.async_client import AsyncClient
 from quorate.store.api.errors import Unavailable
 from quorate.store.transports.native.admin import status
-from quorate.testing import World, simulate
-from quorate.testing.loop import Loop
+from support.simulator import World, simulate
+from support.simulator.loop import Loop
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 

@@ -26,8 +26,8 @@ from quorate.store.transports.native import session
 from quorate.store.transports.native.admin import status
 from quorate.store.transports.native.dispatcher import SILENCE_S
 from quorate.store.transports.native.leader import LeaderSearch
-from quorate.testing import World, simulate, start_service
 from support.client.scripted import ScriptedClient, ScriptedReplica
+from support.simulator import World, simulate, start_service
 from support.store.results import applied, deleted
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 

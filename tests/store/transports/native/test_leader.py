@@ -19,8 +19,8 @@ from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import connect
 from quorate.store.transports.native.dispatcher import timeout_message
 from quorate.store.transports.native.leader import LeaderSearch
-from quorate.testing import World, simulate
-from quorate.testing.loop import Loop
+from support.simulator import World, simulate
+from support.simulator.loop import Loop
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 

@@ -22,7 +22,7 @@ from quorate.store.transports.native import embedded, folder_launcher, local_rep
 from quorate.store.transports.native.leader import LeaderSearch
 from quorate.store.transports.native.local_replicas import LocalReplicas
 from quorate.store.transports.target import StoreAccess
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 CONNECTION = init_embedded(["host1", "host2", "host3"], name="shop")
 

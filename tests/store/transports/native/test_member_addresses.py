@@ -13,8 +13,8 @@ from quorate.store.config.files import Members
 from quorate.store.transports.native import leader
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.member_addresses import MemberAddresses
-from quorate.testing import World, simulate
-from quorate.testing.service import run_replica
+from support.simulator import World, simulate
+from support.simulator.service import run_replica
 from support.system.members import ADDRESSES, add, change
 from support.system.simulated import start_replicas
 

@@ -19,8 +19,8 @@ from quorate.client.async_client import core_of
 from quorate.store.transports.native import dispatcher, folder_launcher
 from quorate.store.transports.native.leader import LeaderSearch
 from quorate.store.transports.native.server_start import AFTER_START_S, START_MAX_S, ServerStart
-from quorate.testing import World, simulate
 from support.client.scripted import ScriptedClient, ScriptedConnector
+from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS, start_replicas
 from support.virtual_time import in_virtual_time
 

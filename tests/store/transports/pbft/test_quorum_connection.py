@@ -11,7 +11,7 @@ from quorate import AsyncClient, Unavailable
 from quorate.client.async_client import core_of
 from quorate.store.transports.pbft.client_auth import ClientAuth
 from quorate.store.transports.pbft.quorum_connection import PbftConnector, QuorumConnection
-from quorate.testing import World
+from support.simulator import World
 from support.system.simulated_pbft import WAIT_S, SimulatedCluster, beside_cluster
 
 

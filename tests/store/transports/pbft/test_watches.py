@@ -16,7 +16,7 @@ from quorate.store.api.items import Change
 from quorate.store.api.pbft.watch_messages import PUSH_BYTES, Push, Subscribe
 from quorate.store.transports.pbft import quorum_connection, watches
 from quorate.store.transports.watch import WatchSpec
-from quorate.testing import World
+from support.simulator import World
 from support.system.liars.watches import LIARS
 from support.system.simulated_pbft import NAMES, WAIT_S, SimulatedCluster, Work, beside_cluster
 

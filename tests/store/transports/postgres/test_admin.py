@@ -31,8 +31,8 @@ from quorate.store.transports.postgres.table import (
     TablesLocked,
 )
 from quorate.store.transports.postgres.url import PostgresUrl
-from quorate.testing import World, simulate
 from support.servers.postgres import role_url
+from support.simulator import World, simulate
 from support.waiting import HANG_S
 
 MOVE = "UPDATE quorate.quorate_head SET slot = slot"

@@ -3,7 +3,7 @@
 import asyncio
 
 from quorate.store.transports.postgres.flush_pace import MEMORY_S, FlushPace
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 
 @simulate(seeds=1)

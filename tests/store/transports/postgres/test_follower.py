@@ -37,7 +37,7 @@ from quorate.store.transports.postgres.table import (
     TablesLocked,
 )
 from quorate.store.transports.target import StoreAccess
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.store.transports.postgres.model import LocalTable, Tables
 from support.timers import count_timers
 

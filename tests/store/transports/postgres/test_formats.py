@@ -8,7 +8,7 @@ from campaigns.postgres.seeded import URL, database
 from quorate import IncompatibleVersion
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.messages import Put, RaiseFormat, RaiseTokens
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.store.newer_formats import NEWER, act_as_newer_release
 
 

@@ -19,7 +19,7 @@ from quorate.store.transports.postgres.follower import (
     LinkTerms,
 )
 from quorate.store.transports.postgres.link import UNDELIVERED_MAX, DatabaseConnector
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 GET = messages.Get(b"x")
 TERMS = LinkTerms(epoch=1, losses=0, grace_s=20)

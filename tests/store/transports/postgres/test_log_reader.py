@@ -24,7 +24,7 @@ from quorate.store.transports.postgres.table import (
     Append,
     StoreMissing,
 )
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.store.state.machines import run
 from support.store.transports.postgres.model import ROWS_MAX, LocalTable
 

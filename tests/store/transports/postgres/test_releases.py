@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from campaigns.postgres.guards import Program, started
 from campaigns.postgres.seeded import database, fail_over
 from quorate.store.transports.postgres import follower
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 
 TTL_S = 600.0
 """Far longer than a run, so that only a release frees the lock."""

@@ -30,7 +30,7 @@ from quorate.store.transports.postgres.follower import IDLE_S
 from quorate.store.transports.postgres.link import DatabaseLink
 from quorate.store.transports.postgres.table import Append
 from quorate.store.transports.postgres.url import PostgresUrl
-from quorate.testing import World, run_seed, simulate
+from support.simulator import World, run_seed, simulate
 from support.store.transports.postgres import model
 from support.store.transports.postgres.model import ModelServer, Tables
 

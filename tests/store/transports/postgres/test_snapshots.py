@@ -10,7 +10,7 @@ from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.postgres import (
     snapshots,
 )
-from quorate.testing import World, simulate
+from support.simulator import World, simulate
 from support.store.state.machines import run
 from support.store.transports.postgres.model import LocalTable, head_with
 

@@ -6,9 +6,7 @@ from pathlib import Path
 from typing import assert_type
 
 import quorate
-from quorate.testing import (
-    FaultyCluster,
-)
+from quorate.testing import FaultyCluster
 
 
 def test_on_processes(tmp_path: Path) -> None:

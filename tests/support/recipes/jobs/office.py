@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from quorate import AsyncClient, JobRun, JobStatus, RunRecord
-from quorate.testing import World
+from support.simulator import World
 from support.system.simulated import ENDPOINTS, start_replicas
 
 TTL_S = 2.0

@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Iterable
 from typing import Any
 
 from quorate import AsyncClient, JobRun
-from quorate.testing import World, start_service
+from support.simulator import World, start_service
 
 PERIOD_S = 4.0
 

@@ -13,7 +13,7 @@ from quorate import AsyncClient
 from quorate.client.async_client import core_of
 from quorate.sql import Outbox, OutboxMessage, create_inbox, create_outbox
 from quorate.sql.status import read_statuses
-from quorate.testing import World, run_seed, start_service
+from support.simulator import World, run_seed, start_service
 from support.system.mistakes.table import Immediate
 
 OUTBOX = Outbox("orders")

@@ -8,7 +8,7 @@ import random
 from typing import NamedTuple
 
 from quorate import AsyncClient, JobRun
-from quorate.testing import World
+from support.simulator import World
 from support.system.job_workload.journal import Call, Ending, Journal, Stint
 from support.system.job_workload.plan import Plan, Version
 from support.system.simulated import TIMEOUT_S

@@ -1,0 +1,153 @@
+"""A simulated host, as tests see it: it runs programs, and suffers faults."""
+
+from __future__ import annotations
+
+import asyncio
+import signal
+from collections.abc import Callable, Coroutine
+from pathlib import Path
+from typing import Any, TypeVar, TypeVarTuple
+
+from support.simulator.clocks import HostClocks
+from support.simulator.disk import HostDisk
+from support.simulator.network import Network
+from support.simulator.process import Process
+from support.simulator.programs import Programs
+
+T = TypeVar("T")
+Arguments = TypeVarTuple("Arguments")
+
+
+class Host:
+    """A simulated computer with one process, a disk and clocks. Created by `World.host`.
+
+    Attributes:
+        name: The hostname, by which other hosts connect to this one.
+        address: The IPv4 address.
+        directory: The directory of the simulated disk. Empty at the start of each run.
+        disk: The disk, with methods that inject disk faults.
+        clocks: The clocks, with methods that inject clock faults.
+
+    Example:
+        >>> import asyncio
+        >>> from support.simulator import World, run_seed
+        >>> async def scenario(world: World) -> list[int]:
+        ...     starts = []
+        ...     async def program() -> None:
+        ...         starts.append(round(world.now))
+        ...         await asyncio.sleep(60)
+        ...     host = world.host("worker")
+        ...     done = host.run(program)
+        ...     await asyncio.sleep(10)
+        ...     host.crash()
+        ...     host.restart()
+        ...     await done
+        ...     return starts
+        >>> run_seed(scenario, 0).result
+        [0, 10]
+    """
+
+    def __init__(self, process: Process, disk: HostDisk, network: Network) -> None:
+        self.name: str = process.name
+        self.address: str = process.machine.address
+        self.directory: Path = process.files.directory
+        self.disk = disk
+        self.clocks: HostClocks = process.clocks
+        self._machine = process.machine
+        self._process = process
+        self._programs = Programs(process)
+        self._network = network
+
+    def run(
+        self, program: Callable[[*Arguments], Coroutine[Any, Any, T]], *args: *Arguments
+    ) -> asyncio.Future[T]:
+        """Run a program on this host, and again after each restart, until it ends.
+
+        Args:
+            program: A coroutine function.
+            *args: Its arguments.
+
+        Returns:
+            A future of the program's result. Cancelling the future cancels the program. An error in
+            the program fails the test, unless the test awaits the future.
+        """
+        return self._programs.run(program, args)
+
+    def crash(self) -> None:
+        """Kill the process, as SIGKILL does. Its files and connections are closed."""
+        self._process.crash()
+
+    def restart(self) -> None:
+        """Start a new process if the host is down. Unfinished programs restart from scratch."""
+        self._process.start()
+
+    def lose_power(self) -> None:
+        """Cut the power until `restart`. Peers are not notified, and unsynced data may be lost."""
+        self._process.lose_power()
+
+    def terminate(self) -> None:
+        """Send SIGTERM, which ends a process that has no handler for it."""
+        self._process.deliver_signal(signal.SIGTERM)
+
+    def pause(self) -> None:
+        """Pause the process, as SIGSTOP does. The host still accepts connections and data."""
+        self._process.pause()
+
+    def resume(self) -> None:
+        """Resume a paused process."""
+        self._process.resume()
+
+    def isolate(self) -> None:
+        """Partition this host from all others, including those created later."""
+        self._network.isolate(self.name)
+
+    def heal(self) -> None:
+        """Heal the links to all other hosts."""
+        self._network.heal(self.name)
+
+    @property
+    def running(self) -> bool:
+        """Whether there is a process, paused or not."""
+        return self._machine.running
+
+    @property
+    def paused(self) -> bool:
+        """Whether the process is paused."""
+        return self._process.paused
+
+    @property
+    def powered(self) -> bool:
+        """Whether the host has power."""
+        return self._machine.powered
+
+    @property
+    def restart_s(self) -> float | None:
+        """Seconds after which a process that exits is restarted. None, the default, means never."""
+        return self._process.restart_s
+
+    @restart_s.setter
+    def restart_s(self, seconds: float | None) -> None:
+        self._process.restart_s = seconds
+
+    @property
+    def files_open(self) -> int:
+        """How many files and sockets the process has open."""
+        return self._machine.files_open
+
+    @property
+    def files_max(self) -> int:
+        """The limit on open files and sockets. Lower it to exhaust the file descriptors."""
+        return self._machine.files_max
+
+    @files_max.setter
+    def files_max(self, count: int) -> None:
+        self._machine.files_max = count
+
+    @property
+    def out_of_memory(self) -> bool:
+        """Whether receiving into a large buffer raises MemoryError. Set it to inject this fault."""
+        return self._machine.out_of_memory
+
+    @out_of_memory.setter
+    def out_of_memory(self, short: bool) -> None:
+        self._machine.out_of_memory = short
