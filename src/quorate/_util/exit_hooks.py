@@ -22,7 +22,9 @@ def register(callback: Callable[[], None]) -> None:
     # Python shuts `concurrent.futures` down before it runs `atexit`. A job that reaches its upload
     # during the grace period would fail with "cannot schedule new futures". The hooks of
     # `threading` run earlier, last registered first, so the executors must register theirs first.
-    with contextlib.suppress(RuntimeError):  # the main thread has already finished
+    # RuntimeError means that the main thread has already finished, and AttributeError that this
+    # Python lacks the private hook. In both cases, `atexit` still runs the callback.
+    with contextlib.suppress(RuntimeError, AttributeError):
         import concurrent.futures.process
         import concurrent.futures.thread  # noqa: F401
 
@@ -41,7 +43,12 @@ def _run_early() -> None:
     # The end of the main thread is not the end of the program if it has started a server in
     # another thread. Running the callbacks now would stop the jobs of a live process, so `atexit`
     # runs them instead. Idle threads of executors do not count: Python is about to end them.
-    ignored = {threading.current_thread(), *thread._threads_queues, *process._threads_wakeups}
+    # If this Python lacks the private tables of those threads, they count like any other thread.
+    ignored = {
+        threading.current_thread(),
+        *getattr(thread, "_threads_queues", ()),
+        *getattr(process, "_threads_wakeups", ()),
+    }
     if any(not thread.daemon and thread not in ignored for thread in threading.enumerate()):
         return
     for callback in reversed([*_callbacks]):
