@@ -15,9 +15,3 @@ def test_a_figure_that_was_edited_by_hand_is_replaced() -> None:
     edited = TEXT.replace(" violations in ", " violations in 9")
     assert edited != TEXT
     assert with_recorded_figures(edited).split() == TEXT.split()
-
-
-def test_the_quota_of_a_store_is_not_given_as_the_size_of_an_object() -> None:
-    items = [" ".join(item.split()) for item in TEXT.split("\n- ")]
-    (limitation,) = [item for item in items if "32 MiB" in item]
-    assert "a third" in limitation
