@@ -13,7 +13,9 @@ from html import escape
 from itertools import cycle, groupby
 from typing import NamedTuple
 
-from quorate.kernel import Choice, Crash, Start, Timeout, brief, core
+from quorate.kernel import Choice, Crash, Start, Timeout
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
 from quorate.workbench.traces.diagram_model import Fate, Sent, SpaceTime, Step
 from quorate.workbench.traces.text_diagram import FACT_MARK, FATE_MARKS, step_marks
 

@@ -37,10 +37,9 @@ from quorate.kernel import (
     Start,
     Timed,
     Timeout,
-    hints_of,
-    messages_of,
-    plan_of,
 )
+from quorate.kernel.actor import hints_of, plan_of
+from quorate.kernel.process import messages_of
 from quorate.kernel.values import refuse_mutable
 
 

@@ -24,11 +24,10 @@ from quorate.kernel import (
     Persist,
     Receive,
     Stable,
-    decode_hook,
-    encode_hook,
     maps,
 )
 from quorate.kernel.maps import delta_between, track
+from quorate.kernel.values import decode_hook, encode_hook
 
 KEYS = st.integers(0, 6)
 OPS = st.lists(

@@ -17,7 +17,6 @@ from quorate.kernel import (
     Emit,
     Lazy,
     Message,
-    NodeState,
     Output,
     Persist,
     Receive,
@@ -25,10 +24,8 @@ from quorate.kernel import (
     SetTimer,
     Stable,
     Timeout,
-    by_role,
-    forces,
-    until_send,
 )
+from quorate.kernel.node_state import NodeState, by_role, forces, until_send
 
 
 class Ask(Message, frozen=True):

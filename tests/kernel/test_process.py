@@ -25,11 +25,9 @@ from quorate.kernel import (
     Start,
     Timed,
     Timeout,
-    address,
     instance,
-    messages_of,
-    roles_of,
 )
+from quorate.kernel.process import address, messages_of, roles_of
 
 
 class Ask(Message, frozen=True):

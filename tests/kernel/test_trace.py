@@ -35,9 +35,9 @@ from quorate.kernel import (
     Start,
     Timeout,
     Trace,
-    brief,
-    digest,
 )
+from quorate.kernel.formatting import brief
+from quorate.kernel.trace import digest
 from quorate.workbench.traces.reader import read_header, read_trace
 
 
@@ -142,7 +142,7 @@ def test_the_hash_covers_time_node_event_and_effects_but_not_the_text() -> None:
 
 HASH = """
 from quorate.kernel import Ballot, Header, Map, Message, Persist, Change, Receive, Record, Trace
-from quorate.kernel import digest
+from quorate.kernel.trace import digest
 
 class Vote(Message, frozen=True):
     names: frozenset[str]

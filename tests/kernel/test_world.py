@@ -22,9 +22,9 @@ from quorate.kernel import (
     always,
     at_rest,
     eventually,
-    plan_of,
     sometimes,
 )
+from quorate.kernel.actor import plan_of
 
 
 class Said(Output, frozen=True):

@@ -10,7 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from quorate.kernel import Actor, Header, Message, World, messages_of, roles_of
+from quorate.kernel import Actor, Header, Message, World
+from quorate.kernel.process import messages_of, roles_of
 from quorate.protocols import Protocol, all_protocols, build_world, names, paragraphs, sources
 from quorate.workbench.sim import Faults, simulate
 from support.meta import source

@@ -25,8 +25,8 @@ from quorate.kernel import (
     Threshold,
     Weighted,
     World,
-    roles_of,
 )
+from quorate.kernel.process import roles_of
 from quorate.properties.progress import Blocked
 from quorate.protocols import build_world
 from quorate.protocols.detectors import failure_detector, heartbeat, phi_accrual, swim

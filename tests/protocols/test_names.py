@@ -8,7 +8,8 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorate.kernel import Header, NodeId, Receive, Timeout, Trace, World, core
+from quorate.kernel import Header, NodeId, Receive, Timeout, Trace, World
+from quorate.kernel.events import core
 from quorate.protocols import build_world, names
 from quorate.workbench.modelcheck.symmetry.renaming import ConfiguredLists, Renaming
 from quorate.workbench.sim import Faults, simulate

@@ -12,16 +12,8 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 
 from quorate.errors import BadMessage, UsageError
-from quorate.kernel import (
-    Actor,
-    Authenticated,
-    Context,
-    Message,
-    NodeId,
-    Receive,
-    Signed,
-    messages_of,
-)
+from quorate.kernel import Actor, Authenticated, Context, Message, NodeId, Receive, Signed
+from quorate.kernel.process import messages_of
 from quorate.runtime import Address, Authenticator, Cluster, Limits, Transport, run
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.keys import Keys, as_x25519, public_of

@@ -1,9 +1,11 @@
 """The kernel: actors, their events and effects, and the properties that they must satisfy.
 
+The helpers with which the runtime and the workbench execute actors are not exported here.
+
 Read `actor` first.
 """
 
-from quorate.kernel.actor import Actor, Context, Timed, hints_of, plan_of
+from quorate.kernel.actor import Actor, Context, Timed
 from quorate.kernel.effects import (
     By,
     CancelTimer,
@@ -27,23 +29,9 @@ from quorate.kernel.events import (
     Start,
     Timeout,
     TraceEvent,
-    core,
 )
-from quorate.kernel.formatting import brief
-from quorate.kernel.handler_coverage import Noted, forget, noted
 from quorate.kernel.maps import Delta, Map
-from quorate.kernel.node_state import LEAVING, NodeState, by_role, forces, until_send
-from quorate.kernel.process import (
-    Process,
-    address,
-    instance,
-    messages_of,
-    placed,
-    reads_clock,
-    roles_of,
-    runner_of,
-    unwrapped,
-)
+from quorate.kernel.process import Process, instance, placed
 from quorate.kernel.property import (
     GlobalState,
     Kind,
@@ -52,9 +40,7 @@ from quorate.kernel.property import (
     always,
     at_rest,
     eventually,
-    grouped,
     sometimes,
-    truth,
 )
 from quorate.kernel.quorum import (
     Byzantine,
@@ -67,29 +53,11 @@ from quorate.kernel.quorum import (
     Weighted,
 )
 from quorate.kernel.signatures import Authenticated, Signed
-from quorate.kernel.trace import (
-    Header,
-    Note,
-    Record,
-    Trace,
-    digest,
-)
-from quorate.kernel.values import (
-    Ballot,
-    Lazy,
-    Message,
-    NodeId,
-    Output,
-    Request,
-    Stable,
-    Timer,
-    decode_hook,
-    encode_hook,
-)
+from quorate.kernel.trace import Header, Note, Record, Trace
+from quorate.kernel.values import Ballot, Lazy, Message, NodeId, Output, Request, Stable, Timer
 from quorate.kernel.world import Clocks, Network, World, WorldMaker
 
 __all__ = [
-    "LEAVING",
     "Actor",
     "At",
     "Authenticated",
@@ -121,9 +89,7 @@ __all__ = [
     "Message",
     "Network",
     "NodeId",
-    "NodeState",
     "Note",
-    "Noted",
     "Observer",
     "Output",
     "Persist",
@@ -148,30 +114,10 @@ __all__ = [
     "Weighted",
     "World",
     "WorldMaker",
-    "address",
     "always",
     "at_rest",
-    "brief",
-    "by_role",
-    "core",
-    "decode_hook",
-    "digest",
-    "encode_hook",
     "eventually",
-    "forces",
-    "forget",
-    "grouped",
-    "hints_of",
     "instance",
-    "messages_of",
-    "noted",
     "placed",
-    "plan_of",
-    "reads_clock",
-    "roles_of",
-    "runner_of",
     "sometimes",
-    "truth",
-    "until_send",
-    "unwrapped",
 ]  # fmt: skip

@@ -11,16 +11,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from quorate.kernel import (
-    GlobalState,
-    NodeId,
-    Output,
-    Request,
-    always,
-    eventually,
-    runner_of,
-    sometimes,
-)
+from quorate.kernel import GlobalState, NodeId, Output, Request, always, eventually, sometimes
+from quorate.kernel.process import runner_of
 
 Vector = tuple[tuple[NodeId, str], ...]
 """Nodes with the values that they proposed, in the order of the nodes."""

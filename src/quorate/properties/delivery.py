@@ -16,16 +16,8 @@ from itertools import pairwise
 
 import msgspec
 
-from quorate.kernel import (
-    GlobalState,
-    NodeId,
-    Output,
-    Request,
-    always,
-    eventually,
-    runner_of,
-    sometimes,
-)
+from quorate.kernel import GlobalState, NodeId, Output, Request, always, eventually, sometimes
+from quorate.kernel.process import runner_of
 
 
 class Multicast(Request, frozen=True):

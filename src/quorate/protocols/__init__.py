@@ -29,7 +29,8 @@ import msgspec
 from quorate._platform import shell
 from quorate._util.introspection import annotations_of, signature_of
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Message, Property, World, WorldMaker, plan_of
+from quorate.kernel import Actor, Message, Property, World, WorldMaker
+from quorate.kernel.actor import plan_of
 from quorate.kernel.cost import Pricing
 from quorate.kernel.parameters import typed
 from quorate.kernel.records import is_frozen_record

@@ -13,7 +13,8 @@ import msgspec
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, UsageError
-from quorate.kernel import Message, NodeId, decode_hook, encode_hook
+from quorate.kernel import Message, NodeId
+from quorate.kernel.values import decode_hook, encode_hook
 from quorate.runtime.rejections import Rejection
 from quorate.runtime.send_queue import ARRAY_OF_1
 from quorate.runtime.signing import Authenticator

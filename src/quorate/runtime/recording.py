@@ -22,9 +22,12 @@ import msgspec
 
 from quorate._util.files import open_file
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Effect, Event, Header, Map, Record, digest, encode_hook, roles_of
+from quorate.kernel import Actor, Effect, Event, Header, Map, Record
 from quorate.kernel.jsonl import lines
+from quorate.kernel.process import roles_of
 from quorate.kernel.records import field_names, is_frozen_record
+from quorate.kernel.trace import digest
+from quorate.kernel.values import encode_hook
 from quorate.runtime.state_codec import encode_image
 
 _log = logging.getLogger(__name__)

@@ -21,21 +21,11 @@ import msgspec
 from quorate._util.comparison import first_difference
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
-from quorate.kernel import (
-    Actor,
-    By,
-    Effect,
-    Message,
-    NodeId,
-    Persist,
-    Send,
-    decode_hook,
-    encode_hook,
-    hints_of,
-    plan_of,
-    roles_of,
-)
+from quorate.kernel import Actor, By, Effect, Message, NodeId, Persist, Send
+from quorate.kernel.actor import hints_of, plan_of
+from quorate.kernel.process import roles_of
 from quorate.kernel.records import field_names
+from quorate.kernel.values import decode_hook, encode_hook
 from quorate.runtime.state_codec import recovered_value
 
 SHOWN_MAX = 120

@@ -173,7 +173,7 @@ def write_trace(trace: Trace, path: Path) -> None:
     Prints a warning if the format is meant for replaying, but the trace's messages could not be
     read back.
     """
-    from quorate.kernel import messages_of
+    from quorate.kernel.process import messages_of
     from quorate.workbench.explanation import explained_diagram
     from quorate.workbench.trace_world import world_of
     from quorate.workbench.traces import export, reader

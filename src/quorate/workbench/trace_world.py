@@ -11,7 +11,9 @@ from typing import Any
 import msgspec
 
 from quorate._util.type_preparation import prepared
-from quorate.kernel import Header, Trace, World, decode_hook, messages_of
+from quorate.kernel import Header, Trace, World
+from quorate.kernel.process import messages_of
+from quorate.kernel.values import decode_hook
 from quorate.protocols import allowed_file
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.adversary.arbitrary_sender import with_traitors

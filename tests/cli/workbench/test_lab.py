@@ -11,7 +11,7 @@ import pytest
 
 from quorate._platform.process_info import Activity
 from quorate.cli.workbench import lab_worker
-from quorate.kernel import messages_of
+from quorate.kernel.process import messages_of
 from quorate.workbench.labs import NAMES
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.trace_world import world_of

@@ -8,7 +8,8 @@ from typing import Any
 import pytest
 
 from quorate.errors import UsageError
-from quorate.kernel import Message, Network, NodeId, Process, runner_of
+from quorate.kernel import Message, Network, NodeId, Process
+from quorate.kernel.process import runner_of
 from quorate.protocols import build_world
 from quorate.protocols.byzantine.byzantine_generals import ATTACK, RETREAT, Says
 from quorate.protocols.consensus.interactive_consistency import Collector

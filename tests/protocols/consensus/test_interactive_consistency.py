@@ -19,8 +19,8 @@ from quorate.kernel import (
     Receive,
     Start,
     World,
-    core,
 )
+from quorate.kernel.events import core
 from quorate.properties.consensus import (
     Collected,
     Commanded,

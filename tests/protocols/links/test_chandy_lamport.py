@@ -14,11 +14,11 @@ from quorate.kernel import (
     InstanceOutput,
     Map,
     NodeId,
-    NodeState,
     Send,
     Start,
     Timeout,
 )
+from quorate.kernel.node_state import NodeState
 from quorate.properties.link import Delivered
 from quorate.properties.snapshot import Arrived, Channel, Moved, Opened, Recorded
 from quorate.protocols import build_world

@@ -19,8 +19,8 @@ from quorate.kernel import (
     SetTimer,
     Start,
     Timeout,
-    core,
 )
+from quorate.kernel.events import core
 from quorate.properties.link import Delivered, Sent
 from quorate.protocols import build_world
 from quorate.protocols.links.reliable_link import (

@@ -11,7 +11,8 @@ from unittest import mock
 
 import msgspec
 
-from quorate.kernel import Authenticated, messages_of
+from quorate.kernel import Authenticated
+from quorate.kernel.process import messages_of
 from quorate.protocols.byzantine import pbft
 from quorate.protocols.byzantine.pbft import state as pbft_state
 from quorate.protocols.paxos import reconfigurable_paxos

@@ -11,7 +11,8 @@ from typing import Annotated, Any
 
 import msgspec
 
-from quorate.kernel import Authenticated, Map, Signed, hints_of
+from quorate.kernel import Authenticated, Map, Signed
+from quorate.kernel.actor import hints_of
 
 SENDER = "n1"
 RECEIVER = "n2"

@@ -29,8 +29,8 @@ from quorate.kernel import (
     Timeout,
     World,
     always,
-    forces,
 )
+from quorate.kernel.node_state import forces
 from quorate.protocols import build_world, names
 from quorate.protocols.paxos.paxos import Accept, Acceptor, Prepare, Promise
 from quorate.workbench.adversary import STRATEGIES, reciprocal, with_adversaries

@@ -22,9 +22,8 @@ from quorate.kernel import (
     World,
     always,
     eventually,
-    forget,
-    noted,
 )
+from quorate.kernel.handler_coverage import forget, noted
 from quorate.properties.consensus import agreement
 from quorate.protocols import build_world
 from quorate.workbench.lint.world_warnings import find_warnings

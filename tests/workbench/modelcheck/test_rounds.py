@@ -20,10 +20,10 @@ from quorate.kernel import (
     World,
     always,
     at_rest,
-    core,
     eventually,
     sometimes,
 )
+from quorate.kernel.events import core
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import replay
 from support.pins import pin

@@ -6,18 +6,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import (
-    Actor,
-    Context,
-    Effect,
-    Message,
-    NodeId,
-    Receive,
-    Send,
-    Start,
-    Timed,
-    core,
-)
+from quorate.kernel import Actor, Context, Effect, Message, NodeId, Receive, Send, Start, Timed
+from quorate.kernel.events import core
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.engine import Simulation

@@ -7,7 +7,8 @@ from typing import Any
 
 import pytest
 
-from quorate.kernel import Receive, Start, Timeout, core
+from quorate.kernel import Receive, Start, Timeout
+from quorate.kernel.events import core
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.engine import Simulation
 from support.workbench.sim.toys import (

@@ -22,8 +22,8 @@ from quorate.kernel import (
     World,
     always,
     eventually,
-    messages_of,
 )
+from quorate.kernel.process import messages_of
 from quorate.kernel.trace import digest
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check

@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from quorate.errors import UsageError
-from quorate.kernel import Receive, core
+from quorate.kernel import Receive
+from quorate.kernel.events import core
 from quorate.protocols import build_world
 from quorate.protocols.paxos.paxos import Accept
 from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return

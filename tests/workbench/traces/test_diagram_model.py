@@ -8,20 +8,10 @@ import msgspec
 import pytest
 
 from quorate.errors import UsageError
-from quorate.kernel import (
-    Crash,
-    Emit,
-    Header,
-    NodeState,
-    Receive,
-    Record,
-    Send,
-    Start,
-    Timeout,
-    Trace,
-    core,
-    unwrapped,
-)
+from quorate.kernel import Crash, Emit, Header, Receive, Record, Send, Start, Timeout, Trace
+from quorate.kernel.events import core
+from quorate.kernel.node_state import NodeState
+from quorate.kernel.process import unwrapped
 from quorate.kernel.trace import digest
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants

@@ -12,7 +12,9 @@ from typing import Any
 import pytest
 
 from quorate.errors import UsageError
-from quorate.kernel import Crash, Request, core, messages_of
+from quorate.kernel import Crash, Request
+from quorate.kernel.events import core
+from quorate.kernel.process import messages_of
 from quorate.properties.linearizable import Called, Returned
 from quorate.workbench.history import read_history
 from quorate.workbench.sim import fault_script

@@ -21,9 +21,9 @@ from quorate.kernel import (
     Start,
     Timeout,
     Trace,
-    core,
-    digest,
 )
+from quorate.kernel.events import core
+from quorate.kernel.trace import digest
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.replayer import load_recording

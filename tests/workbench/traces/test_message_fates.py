@@ -19,8 +19,8 @@ from quorate.kernel import (
     World,
     always,
     eventually,
-    messages_of,
 )
+from quorate.kernel.process import messages_of
 from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate

@@ -7,7 +7,8 @@ import re
 import msgspec
 import pytest
 
-from quorate.kernel import Crash, Note, Receive, Record, Start, brief
+from quorate.kernel import Crash, Note, Receive, Record, Start
+from quorate.kernel.formatting import brief
 from quorate.protocols import find, names
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.traces.text_diagram import text_diagram

@@ -14,7 +14,8 @@ from quorate._util import terminal
 from quorate._util.sizes import format_count
 from quorate.cli.workbench.file_warnings import unchecked_in_file
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
-from quorate.kernel import Kind, Noted
+from quorate.kernel import Kind
+from quorate.kernel.handler_coverage import Noted
 from quorate.workbench import display, listing
 from quorate.workbench.lint.world_warnings import find_warnings
 from quorate.workbench.sim import SimulationResult

@@ -17,7 +17,7 @@ from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
-from quorate.kernel import brief
+from quorate.kernel.formatting import brief
 from quorate.properties.history.edn import Symbol, read_edn
 from quorate.properties.history.entries import Entry, operations_of
 from quorate.properties.history.linearizability import STEPS_MAX

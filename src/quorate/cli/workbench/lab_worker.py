@@ -25,7 +25,8 @@ from quorate._util import terminal
 from quorate.cli.hang_detector import detect_hangs
 from quorate.cli.workbench.shrink_report import print_shrunk
 from quorate.errors import QuorateError, UsageError
-from quorate.kernel import Kind, Trace, forget, noted
+from quorate.kernel import Kind, Trace
+from quorate.kernel.handler_coverage import forget, noted
 from quorate.workbench import display, listing
 from quorate.workbench.labs.lab import lab_of
 from quorate.workbench.labs.report import StageReport

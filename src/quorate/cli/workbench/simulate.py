@@ -16,7 +16,8 @@ from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
 from quorate.cli.workbench.spec_target import SpecTarget, reject_options
 from quorate.errors import UsageError
-from quorate.kernel import Network, noted
+from quorate.kernel import Network
+from quorate.kernel.handler_coverage import noted
 from quorate.protocols import full_name, names, settings_of, unknown
 from quorate.workbench import display, listing
 from quorate.workbench.adversary import STRATEGIES

@@ -18,7 +18,8 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
-from quorate.kernel import Map, brief
+from quorate.kernel import Map
+from quorate.kernel.formatting import brief
 from quorate.properties.history.values import format_value, with_type
 
 Atom = int | float | str | bytes | bool | None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Iterator
 
-from quorate.kernel import brief
+from quorate.kernel.formatting import brief
 from quorate.properties.history.linearizability import LinearizabilityResult
 from quorate.properties.history.models import UNKNOWN, RecordedOperation
 from quorate.properties.history.values import format_value

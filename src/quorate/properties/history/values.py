@@ -6,7 +6,7 @@ import math
 import re
 from typing import Any
 
-from quorate.kernel import brief
+from quorate.kernel.formatting import brief
 
 
 def with_type(value: Any) -> tuple[Any, Any]:

@@ -19,7 +19,7 @@ from typing import Any
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import brief
+from quorate.kernel.formatting import brief
 from quorate.properties.history.models import UNKNOWN, Model, RecordedOperation
 from quorate.properties.history.unique_writes import find_violation
 from quorate.properties.history.values import with_type

@@ -14,9 +14,10 @@ cost.
 from __future__ import annotations
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Context, Map, NodeId, Output, Process, World, instance, runner_of
+from quorate.kernel import Actor, Context, Map, NodeId, Output, Process, World, instance
 from quorate.kernel.cost import Cost
 from quorate.kernel.parameters import require_at_least
+from quorate.kernel.process import runner_of
 from quorate.properties.link import Delivered
 from quorate.properties.snapshot import (
     Arrived,

@@ -10,7 +10,8 @@ from collections.abc import Iterable
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, NodeId, World, roles_of
+from quorate.kernel import Actor, NodeId, World
+from quorate.kernel.process import roles_of
 from quorate.workbench.adversary.delayer import Delayer
 from quorate.workbench.adversary.equivocator import Equivocator
 from quorate.workbench.adversary.mutator import Corruptor, Mutator

@@ -13,7 +13,8 @@ from typing import ClassVar
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Context, Message, NodeId, Process, World, roles_of
+from quorate.kernel import Actor, Context, Message, NodeId, Process, World
+from quorate.kernel.process import roles_of
 from quorate.workbench.adversary.strategy import proofs_in
 
 SPEAKS_MS = (0, 500)

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import Self
 
-from quorate.kernel import By, Effect, Event, Process, SetTimer, Timeout, core
+from quorate.kernel import By, Effect, Event, Process, SetTimer, Timeout
+from quorate.kernel.events import core
 from quorate.workbench.adversary.strategy import Strategy, envelope_of
 
 DELAY_MS = (50, 450)

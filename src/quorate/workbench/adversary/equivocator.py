@@ -5,7 +5,8 @@ from __future__ import annotations
 import enum
 from typing import Any
 
-from quorate.kernel import Authenticated, By, Effect, Event, NodeId, Send, Signed, unwrapped
+from quorate.kernel import Authenticated, By, Effect, Event, NodeId, Send, Signed
+from quorate.kernel.process import unwrapped
 from quorate.kernel.records import field_names, with_fields
 from quorate.workbench.adversary.strategy import Strategy, next_member
 

@@ -10,7 +10,8 @@ costs, predictable communication).
 
 from __future__ import annotations
 
-from quorate.kernel import Effect, Event, Map, NodeId, Receive, Timeout, core
+from quorate.kernel import Effect, Event, Map, NodeId, Receive, Timeout
+from quorate.kernel.events import core
 from quorate.workbench.adversary.strategy import Envelope, Strategy, envelope_of
 
 CREDIT = 3

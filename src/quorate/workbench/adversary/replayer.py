@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from quorate.kernel import Effect, Event, Timeout, core
+from quorate.kernel import Effect, Event, Timeout
+from quorate.kernel.events import core
 from quorate.workbench.adversary.strategy import Strategy, envelope_of
 
 MAIL_MAX = 200

@@ -8,7 +8,8 @@ from __future__ import annotations
 import types
 from typing import ClassVar
 
-from quorate.kernel import Effect, Emit, Event, unwrapped
+from quorate.kernel import Effect, Emit, Event
+from quorate.kernel.process import unwrapped
 from quorate.workbench.adversary.strategy import Strategy, envelope_of
 
 

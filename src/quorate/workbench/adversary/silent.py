@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from quorate.kernel import Effect, Event, Send, unwrapped
+from quorate.kernel import Effect, Event, Send
+from quorate.kernel.process import unwrapped
 from quorate.workbench.adversary.strategy import Strategy
 
 

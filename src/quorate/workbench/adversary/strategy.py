@@ -30,9 +30,8 @@ from quorate.kernel import (
     Receive,
     Send,
     Signed,
-    roles_of,
-    unwrapped,
 )
+from quorate.kernel.process import roles_of, unwrapped
 from quorate.kernel.records import field_names
 
 Proof = Signed[Any] | Authenticated[Any]

@@ -28,9 +28,9 @@ from quorate.kernel import (
     SetTimer,
     Timeout,
     Timer,
-    core,
-    unwrapped,
 )
+from quorate.kernel.events import core
+from quorate.kernel.process import unwrapped
 from quorate.workbench.adversary.strategy import Strategy
 
 MARK = "twin/"

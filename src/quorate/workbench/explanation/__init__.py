@@ -20,7 +20,8 @@ from functools import partial
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Header, Kind, NodeId, Note, Trace, World, roles_of
+from quorate.kernel import Actor, Header, Kind, NodeId, Note, Trace, World
+from quorate.kernel.process import roles_of
 from quorate.workbench.adversary.arbitrary_sender import Traitor, with_traitors
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.explanation.facts import find_facts

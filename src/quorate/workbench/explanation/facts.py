@@ -18,7 +18,8 @@ from typing import NamedTuple, TypeVar
 
 import msgspec
 
-from quorate.kernel import Actor, GlobalState, Kind, NodeId, Output, Property, World, roles_of
+from quorate.kernel import Actor, GlobalState, Kind, NodeId, Output, Property, World
+from quorate.kernel.process import roles_of
 from quorate.workbench.lint.predicate_dependencies import LiveActors
 from quorate.workbench.traces.diagram_model import Step
 from quorate.workbench.traces.explanation import Fact

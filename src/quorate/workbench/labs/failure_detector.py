@@ -17,8 +17,8 @@ from quorate.kernel import (
     World,
     always,
     instance,
-    runner_of,
 )
+from quorate.kernel.process import runner_of
 from quorate.properties import detection
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import Stopped, with_state

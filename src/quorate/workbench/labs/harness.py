@@ -27,9 +27,9 @@ from quorate.kernel import (
     Timeout,
     Timer,
     World,
-    core,
-    plan_of,
 )
+from quorate.kernel.actor import plan_of
+from quorate.kernel.events import core
 from quorate.workbench.explanation.statement import documentation_of
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.quiescence import Envelope

@@ -2,18 +2,8 @@
 
 from __future__ import annotations
 
-from quorate.kernel import (
-    Actor,
-    Context,
-    Map,
-    Message,
-    NodeId,
-    Output,
-    Process,
-    World,
-    instance,
-    runner_of,
-)
+from quorate.kernel import Actor, Context, Map, Message, NodeId, Output, Process, World, instance
+from quorate.kernel.process import runner_of
 from quorate.properties import link
 from quorate.workbench.labs.fault_models import lossy, no_faults
 from quorate.workbench.labs.lab import Lab, Roles

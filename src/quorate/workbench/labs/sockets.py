@@ -9,7 +9,9 @@ import time
 from pathlib import Path
 
 from quorate._util.sizes import format_count
-from quorate.kernel import Actor, NodeId, Output, World, brief, roles_of
+from quorate.kernel import Actor, NodeId, Output, World
+from quorate.kernel.formatting import brief
+from quorate.kernel.process import roles_of
 from quorate.runtime import Address, Cluster, Node, run
 from quorate.runtime.fault_proxy import HOST, FaultProxy
 from quorate.workbench.labs.harness import Stopped

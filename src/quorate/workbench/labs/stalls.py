@@ -12,7 +12,8 @@ from __future__ import annotations
 import random
 from collections.abc import Sequence
 
-from quorate.kernel import Event, NodeId, World, roles_of
+from quorate.kernel import Event, NodeId, World
+from quorate.kernel.process import roles_of
 from quorate.properties.detection import Detector, completeness, eventual_accuracy
 from quorate.workbench.labs.stages import (
     Grade,

@@ -10,7 +10,8 @@ from itertools import pairwise
 from pathlib import Path
 from types import CodeType
 
-from quorate.kernel import World, roles_of
+from quorate.kernel import World
+from quorate.kernel.process import roles_of
 
 LOOKUPS = ("LOAD_ATTR", "LOAD_METHOD")
 

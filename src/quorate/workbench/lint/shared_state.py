@@ -11,7 +11,8 @@ from typing import Any
 
 from quorate._util.introspection import declared_annotations
 from quorate.errors import ProtocolBug, UsageError
-from quorate.kernel import World, roles_of
+from quorate.kernel import World
+from quorate.kernel.process import roles_of
 from quorate.workbench.lint.introspection import is_user_module, looked_up
 
 Place = tuple[type | CodeType, str]

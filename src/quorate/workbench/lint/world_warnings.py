@@ -17,21 +17,11 @@ from types import BuiltinFunctionType, CodeType, FunctionType, ModuleType
 from typing import Any, cast
 
 from quorate._util.introspection import methods_of
-from quorate.kernel import (
-    Actor,
-    GlobalState,
-    Kind,
-    NodeId,
-    Noted,
-    Observer,
-    Output,
-    Property,
-    World,
-    noted,
-    plan_of,
-    roles_of,
-    truth,
-)
+from quorate.kernel import Actor, GlobalState, Kind, NodeId, Observer, Output, Property, World
+from quorate.kernel.actor import plan_of
+from quorate.kernel.handler_coverage import Noted, noted
+from quorate.kernel.process import roles_of
+from quorate.kernel.property import truth
 from quorate.workbench.lint.introspection import (
     LOOKUPS,
     first_arguments,

@@ -5,17 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.kernel import (
-    Event,
-    Message,
-    NodeId,
-    Receive,
-    Record,
-    Timeout,
-    TraceEvent,
-    address,
-    digest,
-)
+from quorate.kernel import Event, Message, NodeId, Receive, Record, Timeout, TraceEvent
+from quorate.kernel.process import address
+from quorate.kernel.trace import digest
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import Path

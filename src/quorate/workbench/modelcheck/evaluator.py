@@ -6,7 +6,10 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import Any, TypeVar, cast
 
-from quorate.kernel import GlobalState, Kind, NodeId, Property, grouped, noted, roles_of
+from quorate.kernel import GlobalState, Kind, NodeId, Property
+from quorate.kernel.handler_coverage import noted
+from quorate.kernel.process import roles_of
+from quorate.kernel.property import grouped
 from quorate.workbench.lint.predicate_dependencies import HiddenActors, LiveActors
 from quorate.workbench.modelcheck.observer_states import Emitted
 from quorate.workbench.modelcheck.verdict import BOUNDED, Status

@@ -18,9 +18,9 @@ from quorate.kernel import (
     Timeout,
     Timer,
     TraceEvent,
-    core,
-    roles_of,
 )
+from quorate.kernel.events import core
+from quorate.kernel.process import roles_of
 from quorate.workbench.modelcheck.observer_states import Emitted
 
 Offer = tuple[NodeId, str, tuple[int | str, ...]]

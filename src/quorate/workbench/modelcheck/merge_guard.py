@@ -14,19 +14,10 @@ from typing import Any, ClassVar, TypeVar
 
 from quorate._util.comparison import first_difference
 from quorate.errors import UsageError
-from quorate.kernel import (
-    Actor,
-    CancelTimer,
-    Choose,
-    Effect,
-    Emit,
-    Event,
-    Send,
-    SetTimer,
-    brief,
-    core,
-    unwrapped,
-)
+from quorate.kernel import Actor, CancelTimer, Choose, Effect, Emit, Event, Send, SetTimer
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
+from quorate.kernel.process import unwrapped
 from quorate.kernel.records import field_names
 from quorate.workbench.equal_values import SortedSet, with_sets_as
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from quorate.kernel import truth
+from quorate.kernel.property import truth
 from quorate.workbench.modelcheck.evaluator import Locals, global_state_of
 from quorate.workbench.modelcheck.symmetry.soundness import SymmetricModel
 from quorate.workbench.modelcheck.world_model import Model

@@ -39,22 +39,17 @@ from quorate.kernel import (
     Event,
     Kind,
     Network,
-    NodeState,
     Receive,
     Send,
     Start,
     Timeout,
     TraceEvent,
     World,
-    address,
-    brief,
-    by_role,
-    core,
-    forces,
-    reads_clock,
-    until_send,
-    unwrapped,
 )
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
+from quorate.kernel.node_state import NodeState, by_role, forces, until_send
+from quorate.kernel.process import address, reads_clock, unwrapped
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
 from quorate.workbench.lint.introspection import has_user_roles, is_user_module
 from quorate.workbench.lint.world_warnings import add_output

@@ -12,8 +12,9 @@ from msgspec.structs import replace
 from quorate import protocols
 from quorate._util.type_preparation import prepared
 from quorate.errors import QuorateError, UsageError
-from quorate.kernel import Header, encode_hook
+from quorate.kernel import Header
 from quorate.kernel.parameters import typed
+from quorate.kernel.values import encode_hook
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.mutants import find_mutants, world_maker
 from quorate.workbench.playground.autoplay import is_repetition, next_move, play_frame

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 
-from quorate.kernel import core
+from quorate.kernel.events import core
 from quorate.workbench.playground.moves import Deliver, Drop, Fire, Move, Pick, StartNode
 from quorate.workbench.playground.session import Session
 from quorate.workbench.traces.diagram_model import Step

@@ -11,7 +11,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Actor, Authenticated, Effect, Event, Message, NodeId, Signed, roles_of
+from quorate.kernel import Actor, Authenticated, Effect, Event, Message, NodeId, Signed
+from quorate.kernel.process import roles_of
 from quorate.kernel.records import field_names, with_fields
 from quorate.workbench.adversary.strategy import Strategy
 

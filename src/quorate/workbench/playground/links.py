@@ -10,7 +10,8 @@ import msgspec
 
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
-from quorate.kernel import Header, encode_hook
+from quorate.kernel import Header
+from quorate.kernel.values import encode_hook
 from quorate.workbench.playground.moves import Move
 
 EXECUTOR = "play"

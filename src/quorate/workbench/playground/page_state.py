@@ -5,18 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.kernel import (
-    Actor,
-    Crash,
-    Emit,
-    Header,
-    Map,
-    Note,
-    brief,
-    plan_of,
-    roles_of,
-    unwrapped,
-)
+from quorate.kernel import Actor, Crash, Emit, Header, Map, Note
+from quorate.kernel.actor import plan_of
+from quorate.kernel.formatting import brief
+from quorate.kernel.process import roles_of, unwrapped
 from quorate.workbench.adversary.arbitrary_sender import Traitor
 from quorate.workbench.adversary.strategy import MEMORY, Strategy, is_faithful
 from quorate.workbench.explanation import explain

@@ -6,7 +6,8 @@ import enum
 
 import msgspec
 
-from quorate.kernel import NodeId, roles_of
+from quorate.kernel import NodeId
+from quorate.kernel.process import roles_of
 from quorate.properties.log import Decided
 from quorate.properties.replication import Committed, Learned
 from quorate.protocols.byzantine import pbft

@@ -32,12 +32,10 @@ from quorate.kernel import (
     Timer,
     TraceEvent,
     World,
-    address,
-    brief,
-    by_role,
-    reads_clock,
-    roles_of,
 )
+from quorate.kernel.formatting import brief
+from quorate.kernel.node_state import by_role
+from quorate.kernel.process import address, reads_clock, roles_of
 from quorate.workbench.adversary.strategy import is_faithful, with_strategy
 from quorate.workbench.playground.forgery import Forger, Liar
 from quorate.workbench.playground.moves import (

@@ -7,19 +7,9 @@ from collections.abc import Iterable
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import (
-    At,
-    Choice,
-    Crash,
-    NodeId,
-    Receive,
-    Record,
-    Timeout,
-    Trace,
-    TraceEvent,
-    brief,
-    core,
-)
+from quorate.kernel import At, Choice, Crash, NodeId, Receive, Record, Timeout, Trace, TraceEvent
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
 from quorate.kernel.trace import message_digest
 from quorate.workbench.playground.links import EXECUTOR, Playthrough
 from quorate.workbench.playground.moves import (

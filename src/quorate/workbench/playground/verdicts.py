@@ -8,8 +8,9 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import GlobalState, Kind, Property, reads_clock
+from quorate.kernel import GlobalState, Kind, Property
 from quorate.kernel.ballot_cycles import repeats
+from quorate.kernel.process import reads_clock
 from quorate.workbench.playground.moves import Deliver, Fire, Pick
 from quorate.workbench.playground.session import Session
 

@@ -8,7 +8,8 @@ import msgspec
 
 from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
-from quorate.kernel import Crash, Effect, Kind, Observer, Record, Timeout, TraceEvent, World, core
+from quorate.kernel import Crash, Effect, Kind, Observer, Record, Timeout, TraceEvent, World
+from quorate.kernel.events import core
 from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.inbox import CapacityExceeded

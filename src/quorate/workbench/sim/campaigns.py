@@ -13,7 +13,8 @@ from typing import Any
 import msgspec
 
 from quorate._platform import shell
-from quorate.kernel import Header, Network, NodeId, Noted, Trace, World, forget, noted
+from quorate.kernel import Header, Network, NodeId, Trace, World
+from quorate.kernel.handler_coverage import Noted, forget, noted
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.lint.shared_state import watch_shared_state
 from quorate.workbench.mutants import build_world

@@ -19,7 +19,9 @@ import msgspec
 from quorate._platform.signals import limit_processor_time
 from quorate._util.type_preparation import prepared
 from quorate.errors import ProtocolBug, UsageError
-from quorate.kernel import Record, hints_of, roles_of
+from quorate.kernel import Record
+from quorate.kernel.actor import hints_of
+from quorate.kernel.process import roles_of
 from quorate.workbench.lint.shared_state import shared_state_warnings
 from quorate.workbench.sim.campaigns import Task
 

@@ -14,7 +14,8 @@ from collections.abc import Iterator
 from itertools import pairwise
 
 from quorate.errors import StorageError, UsageError
-from quorate.kernel import Actor, Effect, forces
+from quorate.kernel import Actor, Effect
+from quorate.kernel.node_state import forces
 from quorate.runtime import wal_segment
 from quorate.runtime.state_codec import Image, encode_image, encode_step
 from quorate.workbench.sim.faults import Faults

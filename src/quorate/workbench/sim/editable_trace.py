@@ -16,7 +16,6 @@ from quorate.kernel import (
     Effect,
     Event,
     NodeId,
-    NodeState,
     Receive,
     Record,
     Send,
@@ -24,12 +23,10 @@ from quorate.kernel import (
     Trace,
     TraceEvent,
     World,
-    by_role,
-    core,
-    forces,
-    reads_clock,
 )
-from quorate.kernel.events import At, For
+from quorate.kernel.events import At, For, core
+from quorate.kernel.node_state import NodeState, by_role, forces
+from quorate.kernel.process import reads_clock
 from quorate.workbench.sim.trace_executor import (
     Envelope,
     ExecutedNode,

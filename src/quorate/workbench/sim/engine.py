@@ -14,7 +14,6 @@ from typing import Any
 
 from quorate.errors import ProtocolBug, StorageError
 from quorate.kernel import (
-    LEAVING,
     Actor,
     By,
     CancelTimer,
@@ -34,14 +33,10 @@ from quorate.kernel import (
     Start,
     Timeout,
     World,
-    address,
-    forces,
-    roles_of,
-    until_send,
-    unwrapped,
 )
 from quorate.kernel.events import At, For
-from quorate.kernel.process import LOCAL_DELIVERIES_MAX
+from quorate.kernel.node_state import LEAVING, forces, until_send
+from quorate.kernel.process import LOCAL_DELIVERIES_MAX, address, roles_of, unwrapped
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.lint.introspection import error_location, has_user_roles
 from quorate.workbench.round_trips import round_trips

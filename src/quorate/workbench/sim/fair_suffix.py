@@ -7,18 +7,8 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from quorate.kernel import (
-    Choose,
-    NodeId,
-    Property,
-    Record,
-    SetTimer,
-    Start,
-    Timeout,
-    Timer,
-    World,
-    core,
-)
+from quorate.kernel import Choose, NodeId, Property, Record, SetTimer, Start, Timeout, Timer, World
+from quorate.kernel.events import core
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
 from quorate.workbench.sim.editable_trace import CausalRun, Ref
 from quorate.workbench.sim.engine import Simulation

@@ -11,7 +11,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from quorate.kernel import NodeId, QuorumSystem, World, roles_of
+from quorate.kernel import NodeId, QuorumSystem, World
+from quorate.kernel.process import roles_of
 from quorate.kernel.records import field_names
 from quorate.workbench.adversary.arbitrary_sender import Traitor
 from quorate.workbench.adversary.strategy import is_faithful

@@ -15,7 +15,8 @@ import msgspec
 
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
-from quorate.kernel import NodeId, Note, Receive, Record, core
+from quorate.kernel import NodeId, Note, Receive, Record
+from quorate.kernel.events import core
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.partitions import split
 

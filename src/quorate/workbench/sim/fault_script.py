@@ -32,12 +32,11 @@ from quorate.kernel import (
     Trace,
     TraceEvent,
     World,
-    address,
-    by_role,
-    core,
     events,
-    unwrapped,
 )
+from quorate.kernel.events import core
+from quorate.kernel.node_state import by_role
+from quorate.kernel.process import address, unwrapped
 from quorate.workbench.sim.editable_trace import is_timed
 from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.trace_executor import (

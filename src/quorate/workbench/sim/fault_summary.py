@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from quorate.kernel import At, Crash, Event, Kind, NodeId, Start, Trace, World, core
+from quorate.kernel import At, Crash, Event, Kind, NodeId, Start, Trace, World
+from quorate.kernel.events import core
 from quorate.workbench.sim.editable_trace import (
     CausalEntry,
     CausalTrace,

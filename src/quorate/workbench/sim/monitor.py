@@ -16,10 +16,10 @@ from quorate.kernel import (
     Output,
     Property,
     World,
-    noted,
-    truth,
-    unwrapped,
 )
+from quorate.kernel.handler_coverage import noted
+from quorate.kernel.process import unwrapped
+from quorate.kernel.property import truth
 from quorate.workbench.lint.predicate_dependencies import (
     ActorsRead,
     HiddenActors,

@@ -11,7 +11,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable
 
-from quorate.kernel import Event, For, core
+from quorate.kernel import Event, For
+from quorate.kernel.events import core
 from quorate.workbench.sim.engine_interface import Engine
 from quorate.workbench.sim.fault_options import Timing
 from quorate.workbench.sim.faults import Faults

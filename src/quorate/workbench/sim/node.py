@@ -6,7 +6,10 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from quorate.kernel import Actor, Event, NodeId, NodeState, Timer, plan_of, reads_clock, roles_of
+from quorate.kernel import Actor, Event, NodeId, Timer
+from quorate.kernel.actor import plan_of
+from quorate.kernel.node_state import NodeState
+from quorate.kernel.process import reads_clock, roles_of
 from quorate.runtime.round_trip import RoundTrip
 from quorate.workbench.sim.disk import SimDisk
 

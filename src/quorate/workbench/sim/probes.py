@@ -17,7 +17,8 @@ from collections.abc import Iterator, Sequence
 from itertools import combinations
 from typing import NamedTuple
 
-from quorate.kernel import Emit, NodeId, Output, Request, Send, unwrapped
+from quorate.kernel import Emit, NodeId, Output, Request, Send
+from quorate.kernel.process import unwrapped
 from quorate.workbench.sim.walk import Link, Walk
 
 PROBES_MAX = 6

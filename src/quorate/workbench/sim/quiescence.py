@@ -21,11 +21,10 @@ from quorate.kernel import (
     SetTimer,
     Timeout,
     Timer,
-    address,
-    by_role,
-    core,
-    reads_clock,
 )
+from quorate.kernel.events import core
+from quorate.kernel.node_state import by_role
+from quorate.kernel.process import address, reads_clock
 from quorate.workbench.traces.step_descriptions import role_of
 
 MESSAGES_MAX = 1_000  # if more distinct messages than this follow, the run is not at rest

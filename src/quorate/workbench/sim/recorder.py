@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from quorate.kernel import Effect, Event, Message, NodeId, Receive, Record, core, digest
+from quorate.kernel import Effect, Event, Message, NodeId, Receive, Record
+from quorate.kernel.events import core
+from quorate.kernel.trace import digest
 from quorate.workbench.traces.step_descriptions import handled, role_of
 
 

@@ -11,8 +11,9 @@ from typing import Any
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Crash, Header, Kind, Record, Trace, World, messages_of
+from quorate.kernel import Actor, Crash, Header, Kind, Record, Trace, World
 from quorate.kernel.ballot_cycles import repeats
+from quorate.kernel.process import messages_of
 from quorate.protocols import class_at
 from quorate.runtime import recording
 from quorate.runtime.state_codec import Image

@@ -9,28 +9,24 @@ from typing import Any, NamedTuple
 
 from quorate.errors import UsageError
 from quorate.kernel import (
-    LEAVING,
     Actor,
     Crash,
     Effect,
     Emit,
     Event,
     NodeId,
-    NodeState,
     Output,
     Record,
     Send,
     Start,
     TraceEvent,
     World,
-    brief,
-    by_role,
-    core,
-    digest,
-    roles_of,
-    until_send,
-    unwrapped,
 )
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
+from quorate.kernel.node_state import LEAVING, NodeState, by_role, until_send
+from quorate.kernel.process import roles_of, unwrapped
+from quorate.kernel.trace import digest
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.lint.introspection import error_location

@@ -47,12 +47,10 @@ from quorate.kernel import (
     Timer,
     Trace,
     World,
-    address,
-    by_role,
-    core,
-    reads_clock,
-    roles_of,
 )
+from quorate.kernel.events import core
+from quorate.kernel.node_state import by_role
+from quorate.kernel.process import address, reads_clock, roles_of
 from quorate.workbench.adversary.arbitrary_sender import Traitor
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.sim.editable_trace import is_timed

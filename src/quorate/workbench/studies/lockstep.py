@@ -35,11 +35,10 @@ from quorate.kernel import (
     Timer,
     Trace,
     World,
-    address,
-    by_role,
-    core,
-    roles_of,
 )
+from quorate.kernel.events import core
+from quorate.kernel.node_state import by_role
+from quorate.kernel.process import address, roles_of
 from quorate.kernel.values import encode_hook
 from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
 from quorate.workbench.modelcheck.counterexample import records_of_path

@@ -12,7 +12,9 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Crash, brief, core
+from quorate.kernel import Crash
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
 from quorate.workbench.traces.diagram_model import SpaceTime, Step
 from quorate.workbench.traces.logical_clocks import lamport_clocks, vector_clocks
 

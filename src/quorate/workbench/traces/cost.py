@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from quorate.kernel import By, Message, NodeId, Persist, forces, unwrapped
+from quorate.kernel import By, Message, NodeId, Persist
 from quorate.kernel.cost import Cost
+from quorate.kernel.node_state import forces
+from quorate.kernel.process import unwrapped
 from quorate.workbench.traces.diagram_model import SpaceTime, Step
 from quorate.workbench.traces.logical_clocks import precedes, vector_clocks
 

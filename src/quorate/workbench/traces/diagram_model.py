@@ -12,7 +12,6 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import (
-    LEAVING,
     Actor,
     Crash,
     Effect,
@@ -20,7 +19,6 @@ from quorate.kernel import (
     Header,
     Message,
     NodeId,
-    NodeState,
     Note,
     Output,
     Record,
@@ -29,15 +27,12 @@ from quorate.kernel import (
     Timeout,
     Trace,
     TraceEvent,
-    brief,
-    by_role,
-    core,
-    digest,
-    roles_of,
-    until_send,
-    unwrapped,
 )
-from quorate.kernel.trace import message_digest
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
+from quorate.kernel.node_state import LEAVING, NodeState, by_role, until_send
+from quorate.kernel.process import roles_of, unwrapped
+from quorate.kernel.trace import digest, message_digest
 from quorate.workbench.traces.crash_effects import unheard_steps
 from quorate.workbench.traces.explanation import Explanation
 from quorate.workbench.traces.notation import Notation, Show, Slots

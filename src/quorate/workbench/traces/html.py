@@ -16,7 +16,9 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Emit, Send, Start, core, unwrapped
+from quorate.kernel import Emit, Send, Start
+from quorate.kernel.events import core
+from quorate.kernel.process import unwrapped
 from quorate.workbench.traces.diagram_model import SpaceTime, Step
 from quorate.workbench.traces.handler_source import handler_source
 from quorate.workbench.traces.step_descriptions import describe_effect

@@ -13,7 +13,9 @@ import json
 import re
 from typing import Any
 
-from quorate.kernel import Crash, NodeId, Output, Request, Start, brief, core
+from quorate.kernel import Crash, NodeId, Output, Request, Start
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
 from quorate.properties.linearizable import Called
 from quorate.workbench.traces.diagram_model import SpaceTime, Step
 

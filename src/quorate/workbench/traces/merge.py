@@ -15,22 +15,12 @@ from typing import NamedTuple
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import (
-    LEAVING,
-    Actor,
-    Crash,
-    NodeId,
-    NodeState,
-    Record,
-    Send,
-    Start,
-    Trace,
-    brief,
-    by_role,
-    core,
-    digest,
-    roles_of,
-)
+from quorate.kernel import Actor, Crash, NodeId, Record, Send, Start, Trace
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
+from quorate.kernel.node_state import LEAVING, NodeState, by_role
+from quorate.kernel.process import roles_of
+from quorate.kernel.trace import digest
 from quorate.workbench.traces.step_descriptions import Link, arrival_of, describe, role_of
 
 

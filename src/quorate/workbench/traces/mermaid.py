@@ -9,7 +9,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from quorate.kernel import Crash, Start, Timeout, brief, core
+from quorate.kernel import Crash, Start, Timeout
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
 from quorate.workbench.traces.diagram_model import Fate, Sent, SpaceTime, Step
 
 _SPECIAL = {"#": "#35;", ";": "#59;", "%": "#37;", "<": "#lt;", ">": "#gt;"}

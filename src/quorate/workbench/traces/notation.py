@@ -12,7 +12,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Actor, Authenticated, Map, NodeId, Output, Signed, brief
+from quorate.kernel import Actor, Authenticated, Map, NodeId, Output, Signed
+from quorate.kernel.formatting import brief
 
 Show = Callable[[Any], str]
 """A function that formats a value: `brief`, or a `Notation`."""

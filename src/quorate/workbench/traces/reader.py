@@ -24,10 +24,10 @@ from quorate.kernel import (
     Start,
     Timeout,
     Trace,
-    decode_hook,
 )
 from quorate.kernel.jsonl import value_of
 from quorate.kernel.trace import FORMAT
+from quorate.kernel.values import decode_hook
 
 
 def is_spec_trace(path: Path) -> bool:

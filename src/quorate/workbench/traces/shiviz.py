@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.kernel import core
+from quorate.kernel.events import core
 from quorate.workbench.traces.diagram_model import SpaceTime
 from quorate.workbench.traces.logical_clocks import vector_clocks
 

@@ -34,13 +34,12 @@ from quorate.kernel import (
     SetTimer,
     Timeout,
     TraceEvent,
-    brief,
-    core,
-    plan_of,
-    roles_of,
-    unwrapped,
 )
+from quorate.kernel.actor import plan_of
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
 from quorate.kernel.maps import delta_between
+from quorate.kernel.process import roles_of, unwrapped
 from quorate.workbench.traces.notation import Show
 
 Link = tuple[NodeId, NodeId, Message]

@@ -15,7 +15,9 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import groupby, pairwise
 
-from quorate.kernel import Choice, Crash, Receive, Start, Timeout, brief, core
+from quorate.kernel import Choice, Crash, Receive, Start, Timeout
+from quorate.kernel.events import core
+from quorate.kernel.formatting import brief
 from quorate.workbench.traces.diagram_model import Fate, Sent, SpaceTime, Step
 
 COLUMN_MAX = 18

@@ -18,7 +18,8 @@ from quorate.admin.local_cluster import LocalCluster
 from quorate.admin.local_cluster_configs import prepare
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.errors import UsageError
-from quorate.kernel import Receive, core
+from quorate.kernel import Receive
+from quorate.kernel.events import core
 from quorate.protocols.byzantine import pbft
 from quorate.protocols.byzantine.pbft.messages import Executed, Group, Ordered
 from quorate.protocols.byzantine.pbft.state import Operation

@@ -22,9 +22,8 @@ from quorate.kernel import (
     Timed,
     Timeout,
     World,
-    address,
-    unwrapped,
 )
+from quorate.kernel.process import address, unwrapped
 
 Flight = tuple[tuple[str, str, Any], ...]
 """Messages in flight: for sets and multisets sorted in some fixed way, for queues by age."""

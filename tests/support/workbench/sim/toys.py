@@ -20,8 +20,8 @@ from quorate.kernel import (
     Stable,
     Timed,
     World,
-    core,
 )
+from quorate.kernel.events import core
 from quorate.workbench.sim import Faults, SimulationResult, simulate
 
 HEADER = Header(protocol="toys", executor="sim")

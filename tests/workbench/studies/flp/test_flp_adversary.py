@@ -8,7 +8,8 @@ import pytest
 
 from quorate.cli import run
 from quorate.errors import UsageError
-from quorate.kernel import Crash, Receive, Timeout, Trace, core
+from quorate.kernel import Crash, Receive, Timeout, Trace
+from quorate.kernel.events import core
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.workbench.sim import replay

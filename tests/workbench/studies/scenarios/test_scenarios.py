@@ -9,7 +9,8 @@ from typing import Any
 import pytest
 
 from quorate.errors import UsageError
-from quorate.kernel import Crash, Header, Receive, Start, World, core
+from quorate.kernel import Crash, Header, Receive, Start, World
+from quorate.kernel.events import core
 from quorate.properties.register import atomic
 from quorate.protocols import build_world, names
 from quorate.workbench.sim import Faults, SimulationResult, replay, simulate

@@ -11,7 +11,8 @@ import pytest
 
 from quorate.cli import run
 from quorate.errors import UsageError
-from quorate.kernel import Header, messages_of
+from quorate.kernel import Header
+from quorate.kernel.process import messages_of
 from quorate.protocols import build_world
 from quorate.workbench.sim import replay
 from quorate.workbench.studies.three_generals.census import Census, agrees, census, obeys, protocols

@@ -9,7 +9,8 @@ import time
 from collections.abc import Callable
 from typing import Self
 
-from quorate.kernel import NodeId, Signed, messages_of
+from quorate.kernel import NodeId, Signed
+from quorate.kernel.process import messages_of
 from quorate.protocols.byzantine import pbft
 from quorate.protocols.byzantine.pbft.messages import Reply, Request
 from quorate.protocols.byzantine.pbft.state import Operation

@@ -14,7 +14,9 @@ from typing import Any
 import numpy as np
 import numpy.typing as npt
 
-from quorate.kernel import Choice, GlobalState, Receive, Timeout, TraceEvent, address, core
+from quorate.kernel import Choice, GlobalState, Receive, Timeout, TraceEvent
+from quorate.kernel.events import core
+from quorate.kernel.process import address
 from quorate.workbench.lint.predicate_dependencies import HiddenActors
 from quorate.workbench.modelcheck.evaluator import global_state_of
 from quorate.workbench.modelcheck.search import UNEXPLORED, Search

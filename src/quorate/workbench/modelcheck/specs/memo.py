@@ -18,7 +18,7 @@ from typing import Any
 import numpy as np
 
 from quorate.errors import UsageError
-from quorate.kernel import truth
+from quorate.kernel.property import truth
 from quorate.workbench.lint.introspection import returns_nothing
 from quorate.workbench.modelcheck.specs.budget import Budget
 from quorate.workbench.modelcheck.specs.plain_states import plain_states

@@ -11,7 +11,7 @@ from itertools import pairwise
 from typing import Any
 
 from quorate.errors import UsageError
-from quorate.kernel import truth
+from quorate.kernel.property import truth
 from quorate.workbench.modelcheck.specs.lint import require_all_declared
 from quorate.workbench.modelcheck.specs.memo import require_result
 from quorate.workbench.modelcheck.specs.result import SpecVerdict

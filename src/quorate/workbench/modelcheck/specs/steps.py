@@ -8,7 +8,8 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
-from quorate.kernel import Map, brief
+from quorate.kernel import Map
+from quorate.kernel.formatting import brief
 from quorate.workbench import listing
 from quorate.workbench.spec import Spec, variables_of
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from quorate.errors import UsageError
-from quorate.kernel import truth
+from quorate.kernel.property import truth
 from quorate.workbench.modelcheck.numpy_successors import ColumnOverflow
 from quorate.workbench.modelcheck.specs.memo import (
     DenseMemo,

@@ -12,7 +12,8 @@ import msgspec
 
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
-from quorate.kernel import Map, brief
+from quorate.kernel import Map
+from quorate.kernel.formatting import brief
 from quorate.workbench.equal_values import map_parts
 from quorate.workbench.modelcheck.specs.steps import Step, changes, format_value, narration
 from quorate.workbench.spec import Spec, variables_of

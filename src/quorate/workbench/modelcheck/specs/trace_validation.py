@@ -11,8 +11,9 @@ from enum import Enum
 from typing import Any, NamedTuple
 
 from quorate.errors import UsageError
-from quorate.kernel import brief, truth
+from quorate.kernel.formatting import brief
 from quorate.kernel.maps import Map
+from quorate.kernel.property import truth
 from quorate.workbench.spec import (
     Action,
     PropertyKind,

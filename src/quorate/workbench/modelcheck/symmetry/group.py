@@ -23,7 +23,9 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import product
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, NodeId, brief, roles_of
+from quorate.kernel import Actor, NodeId
+from quorate.kernel.formatting import brief
+from quorate.kernel.process import roles_of
 from quorate.workbench.modelcheck.evaluator import Locals
 from quorate.workbench.modelcheck.symmetry.renaming import ConfiguredLists, Renaming
 from quorate.workbench.modelcheck.world_model import Model

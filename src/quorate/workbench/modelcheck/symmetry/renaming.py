@@ -17,7 +17,9 @@ from typing import Any
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Map, NodeId, Process, Timer, World, plan_of, roles_of
+from quorate.kernel import Actor, Map, NodeId, Process, Timer, World
+from quorate.kernel.actor import plan_of
+from quorate.kernel.process import roles_of
 from quorate.kernel.records import field_names, with_fields
 from quorate.workbench.modelcheck.local_state import LocalState
 

@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from quorate.errors import UsageError
-from quorate.kernel import Network, World, brief
+from quorate.kernel import Network, World
+from quorate.kernel.formatting import brief
 from quorate.workbench.modelcheck.evaluator import Evaluator, Locals
 from quorate.workbench.modelcheck.local_state import LocalState, Move
 from quorate.workbench.modelcheck.observer_states import Observers

@@ -21,7 +21,8 @@ from typing import Any, NamedTuple, Self
 from quorate._platform.requirements import require_unix
 from quorate._util.net import Address
 from quorate.errors import StorageError
-from quorate.kernel import Actor, NodeId, Output, roles_of
+from quorate.kernel import Actor, NodeId, Output
+from quorate.kernel.process import roles_of
 from quorate.runtime.event_loop import run
 from quorate.runtime.fault_proxy import HOST, FaultProxy
 from quorate.runtime.handshake import Cluster

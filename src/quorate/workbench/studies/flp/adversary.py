@@ -20,20 +20,9 @@ import msgspec
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.kernel import (
-    Event,
-    For,
-    Header,
-    Network,
-    Note,
-    Receive,
-    Start,
-    Timeout,
-    Trace,
-    World,
-    address,
-    core,
-)
+from quorate.kernel import Event, For, Header, Network, Note, Receive, Start, Timeout, Trace, World
+from quorate.kernel.events import core
+from quorate.kernel.process import address
 from quorate.workbench import display, listing
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.local_state import LocalState

@@ -20,17 +20,8 @@ import numpy.typing as npt
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.kernel import (
-    GlobalState,
-    Header,
-    Network,
-    Note,
-    Receive,
-    Trace,
-    TraceEvent,
-    World,
-    core,
-)
+from quorate.kernel import GlobalState, Header, Network, Note, Receive, Trace, TraceEvent, World
+from quorate.kernel.events import core
 from quorate.workbench import display, listing
 from quorate.workbench.modelcheck.liveness.fairness import FairRuns, explore
 from quorate.workbench.modelcheck.liveness.scc import Lasso

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 
 import msgspec
 
-from quorate.kernel import GlobalState, Header, Trace, always, forces, sometimes
+from quorate.kernel import GlobalState, Header, Trace, always, sometimes
+from quorate.kernel.node_state import forces
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world, find
 from quorate.protocols.paxos.paxos import Acceptor

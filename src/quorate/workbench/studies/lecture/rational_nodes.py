@@ -10,7 +10,8 @@ from __future__ import annotations
 
 from collections import Counter
 
-from quorate.kernel import NodeId, Output, World, roles_of
+from quorate.kernel import NodeId, Output, World
+from quorate.kernel.process import roles_of
 from quorate.properties.replication import Accepted
 from quorate.protocols import build_world
 from quorate.workbench.adversary import with_adversaries

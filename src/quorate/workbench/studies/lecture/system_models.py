@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from quorate.kernel import Header, Receive, Trace, World, core
+from quorate.kernel import Header, Receive, Trace, World
+from quorate.kernel.events import core
 from quorate.protocols import build_world, find
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.campaigns import Task

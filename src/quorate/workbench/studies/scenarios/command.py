@@ -11,7 +11,8 @@ import msgspec
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.kernel import Trace, World, brief
+from quorate.kernel import Trace, World
+from quorate.kernel.formatting import brief
 from quorate.protocols import build_world
 from quorate.workbench import display
 from quorate.workbench.sim import Faults, SimulationResult, simulate

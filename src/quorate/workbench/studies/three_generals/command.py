@@ -8,7 +8,8 @@ from typing import Annotated, Any
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
 from quorate.errors import UsageError
-from quorate.kernel import Header, brief
+from quorate.kernel import Header
+from quorate.kernel.formatting import brief
 from quorate.protocols import build_world, settings_of, worlds_of
 from quorate.workbench import display, listing
 from quorate.workbench.studies.lockstep import TraitorRun
