@@ -29,7 +29,8 @@ from benchmarks.machine import describe_machine
 from quorate.kernel import NodeId, Output
 from quorate.properties.delivery import Rejected, Unconfirmed
 from quorate.protocols.detectors import failure_detector, heartbeat
-from quorate.runtime import Address, Disk, Node, run
+from quorate.runtime import Address, Node, run
+from quorate.runtime.disk import Disk
 from support.protocols.long_running import HOSTS, NODES, SUBJECTS, Subject
 from support.runtime.fixtures import CLUSTER, free_addresses
 from support.waiting import HANG_S, wait_until

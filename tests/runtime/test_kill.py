@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 
 from quorate.kernel import NodeId, Output
-from quorate.runtime import Node, Wal, run
+from quorate.runtime import Node, run
+from quorate.runtime.wal import Wal
 from support.runtime.fixtures import CLUSTER, Box, Put, Saved
 
 LIVES = 6

@@ -16,10 +16,11 @@ from quorate.kernel import Actor, Context, Message, NodeId, Output, Stable, Time
 from quorate.properties.delivery import Delivered
 from quorate.protocols.groups import causal_multicast
 from quorate.protocols.groups.views import Group, Say
-from quorate.runtime import Address, Node, Tls, Transport, Wal, run
+from quorate.runtime import Address, Node, Tls, run
 from quorate.runtime.node import COMPACTION_BYTES, FULL_DISK_SHARE, LOCAL_EVENTS_MAX
 from quorate.runtime.rejections import Rejection
-from quorate.runtime.wal import SPARE_BYTES
+from quorate.runtime.transport import Transport
+from quorate.runtime.wal import SPARE_BYTES, Wal
 from quorate.store.config.certificates import Authority
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge

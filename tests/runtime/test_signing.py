@@ -14,12 +14,13 @@ from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import Actor, Authenticated, Context, Message, NodeId, Receive, Signed
 from quorate.kernel.process import messages_of
-from quorate.runtime import Address, Authenticator, Cluster, Limits, Transport, run
+from quorate.runtime import Address, Authenticator, Cluster, Limits, run
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.keys import Keys, as_x25519, public_of
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.rejections import Rejection
 from quorate.runtime.signing import carries_proofs
+from quorate.runtime.transport import Transport
 from support.runtime.fixtures import Put, free_addresses
 
 NAMES = ("a", "b", "c")

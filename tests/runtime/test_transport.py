@@ -13,10 +13,11 @@ import pytest
 
 from quorate.errors import BadMessage
 from quorate.kernel import NodeId
-from quorate.runtime import Address, Cluster, Keys, Limits, Transport, run
+from quorate.runtime import Address, Cluster, Keys, Limits, run
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.rejections import Rejection
+from quorate.runtime.transport import Transport
 from runtime.test_signing import PUBLIC, secret
 from support.runtime.fixtures import CLUSTER, Glance, Put, Stored, free_addresses
 

@@ -17,10 +17,9 @@ from hypothesis import strategies as st
 
 from quorate.errors import StorageError, UsageError
 from quorate.kernel import Actor, Context, Map, Message, Persist, Receive, Stable, Timeout
-from quorate.runtime import Wal
 from quorate.runtime.disk import Disk
 from quorate.runtime.state_codec import Image, encode_step
-from quorate.runtime.wal import ALLOCATE_BYTES, SPARE_BYTES
+from quorate.runtime.wal import ALLOCATE_BYTES, SPARE_BYTES, Wal
 from quorate.runtime.wal_segment import SECTOR_BYTES
 from support.runtime.fixtures import Box, Drop, FakeDisk, Glance, Put, after
 

@@ -30,17 +30,11 @@ To study the source, read `node` first.
 
 from quorate._util.net import Address
 from quorate.runtime.connections import Limits
-from quorate.runtime.disk import Disk
 from quorate.runtime.event_loop import run
 from quorate.runtime.handshake import Cluster
 from quorate.runtime.keys import Keys
 from quorate.runtime.node import Node
 from quorate.runtime.signing import Authenticator
 from quorate.runtime.tls import Tls
-from quorate.runtime.transport import Transport
-from quorate.runtime.wal import Wal
 
-__all__ = [
-    "Address", "Authenticator", "Cluster", "Disk", "Keys", "Limits", "Node", "Tls", "Transport",
-    "Wal", "run",
-]  # fmt: skip
+__all__ = ["Address", "Authenticator", "Cluster", "Keys", "Limits", "Node", "Tls", "run"]

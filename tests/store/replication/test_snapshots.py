@@ -16,7 +16,7 @@ import msgspec
 import pytest
 
 from quorate.errors import StorageError, UsageError
-from quorate.runtime import Wal
+from quorate.runtime.wal import Wal
 from quorate.store.replication import snapshots
 from quorate.store.replication.snapshots import (
     CATCH_UP_S,

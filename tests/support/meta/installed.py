@@ -209,7 +209,7 @@ def etcd(url: str) -> None:
 
 
 def lab(specification: str) -> None:
-    run("check", "paxos", "--set", "proposers=1", "--engine", "numpy")
+    run("check", "paxos", "--set", "proposers=1")
     run("check", "paxos", "--mutant", "quorum_too_small", "--trace", "bug.html", code=1)
     assert "<html" in Path("bug.html").read_text()
     run("check", specification)  # has properties of liveness, which need scipy

@@ -6,7 +6,8 @@ import errno
 import os
 
 from quorate.kernel import Actor, Context, Lazy, Map, Message, NodeId, Output, Receive, Stable
-from quorate.runtime import Address, Cluster, Disk
+from quorate.runtime import Address, Cluster
+from quorate.runtime.disk import Disk
 from support.servers.ports import HOST, free_port
 
 CLUSTER = Cluster("test", b"a secret that only the tests have")

@@ -44,13 +44,6 @@ Reduce = Annotated[
         help="Reduce the state space by merging states that no property can distinguish.",
     ),
 ]
-Engine = Annotated[
-    str,
-    Option(
-        metavar="NAME",
-        help="The search engine: numpy is faster, and plain is simpler.",
-    ),
-]
 
 
 def check_command(
@@ -78,7 +71,6 @@ def check_command(
     keep_going: Annotated[
         bool, Option("--keep-going", help="Continue after the first violation.")
     ] = False,
-    engine: Engine = "numpy",
     states_max: StatesMax = STATES_MAX,
     depth_max: DepthMax = 0,
     memory_max: MemoryMax = MEMORY_MAX_BYTES,
@@ -105,7 +97,6 @@ def check_command(
                 "--network": network,
                 "--crashes": crashes is not None,
                 "--reduce": reduce,
-                "--engine": engine != "numpy",
             }
         )
         target = SpecTarget(protocol, spec, given, mutant)
@@ -117,7 +108,7 @@ def check_command(
 
         return check_spec_mutants(target, how, json)
 
-    options: dict[str, Any] = {**limits, "engine": engine, "reduce": reduce}
+    options: dict[str, Any] = {**limits, "reduce": reduce}
     if mutants:
         others = (mutant, world, given, trace, network, keep_going, symmetry)
         if any(others) or crashes is not None:

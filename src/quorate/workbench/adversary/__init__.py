@@ -23,7 +23,7 @@ from quorate.workbench.adversary.silent import Silent
 from quorate.workbench.adversary.strategy import Anonymous, Strategy, with_strategy
 from quorate.workbench.adversary.twins import Twins
 
-__all__ = ["STRATEGIES", "with_adversaries"]
+__all__ = ["with_adversaries"]
 
 STRATEGIES: dict[str, type[Strategy]] = {
     "silent": Silent,

@@ -29,8 +29,8 @@ from quorate.workbench.labs.stages import (
 
 __all__ = [
     "Case", "Exhaustive", "Lab", "MessageCost", "OnSockets", "Outages", "Roles", "Simulated",
-    "Stopped", "Walks", "Waves", "all_labs", "combinations", "crashing", "find_lab", "limited",
-    "lossy", "no_faults", "stopping", "with_inputs",
+    "Stopped", "Walks", "Waves", "combinations", "crashing", "limited", "lossy", "no_faults",
+    "stopping", "with_inputs",
 ]  # fmt: skip
 
 NAMES = (
