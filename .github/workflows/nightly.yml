@@ -49,7 +49,6 @@ jobs:
       - name: Install the compilers for etcd and its clients
         if: matrix.part == 'etcd'
         run: |
-          apt-get install -y -q --no-install-recommends default-jdk-headless maven
           micromamba create -y -q -p /opt/compilers --override-channels -c conda-forge go-nocgo nodejs
           echo /opt/compilers/bin >> "$GITHUB_PATH"
       - uses: actions/checkout@v5

@@ -11,7 +11,7 @@ import pytest
 
 from campaigns.seeded_faults import scenario
 from quorate import Change, Item
-from quorate.server.etcd import lock_queue, range_reader, watch
+from quorate.server.etcd import range_reader, watch
 from quorate.server.etcd.api import EtcdApi
 from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
@@ -35,14 +35,6 @@ def test_both_kinds_of_clients_get_on_and_agree(count: int) -> None:
     assert not counts["history unknown"]
 
 
-@pytest.mark.nightly("100")
-@pytest.mark.parametrize("count", [2, 100])
-def test_both_kinds_of_clients_take_one_lock_in_turn(count: int) -> None:
-    runs = simulate(partial(both_kinds, parts=["locks"], think_s=1.0), seeds=count)
-    counts = sum((run.counts for run in runs), start=Counter[str]())
-    assert min(counts["locks"], counts["etcd locks"]) >= 2 * count
-
-
 def first_broken_promise(faulty: Callable[..., Any]) -> str:
     errors = (run_seed(faulty, seed).error for seed in range(30))
     error = next(filter(None, errors), None)
@@ -64,14 +56,6 @@ def test_a_replica_that_reads_its_own_store_is_caught(monkeypatch: pytest.Monkey
 
     monkeypatch.setattr(EtcdApi, "_respond", without_the_leader)
     assert first_broken_promise(partial(both_kinds, kinds=["cut off"], think_s=0.1)) == "history"
-
-
-def test_a_lock_that_does_not_wait_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    async def at_once(*_: object) -> int:
-        return 1
-
-    monkeypatch.setattr(lock_queue, "wait_until_first", at_once)
-    assert first_broken_promise(partial(both_kinds, parts=["locks"], think_s=1.0)) == "exclusion"
 
 
 def test_a_watch_that_skips_a_revision_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:

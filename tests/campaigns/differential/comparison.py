@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-from campaigns.differential import locks
 from campaigns.differential.player import EPILOGUE, PROLOGUE, SILENCE, Player
 from campaigns.differential.sequences import Step, sequence
 from quorate.admin.local_cluster_configs import prepare
@@ -21,9 +20,6 @@ from quorate.store.config.files import load_config
 from support.server.etcd_wire import GrpcClient
 from support.servers.etcd import Etcd
 from support.waiting import HANG_S
-
-LOCKS_EVERY = 4
-"""Every so many seeds have a second sequence, of locks and elections."""
 
 
 class Mismatch(AssertionError):
@@ -54,20 +50,12 @@ class Comparison:
             if difference := await self._compare(steps, seed):
                 raise Mismatch(_report(await self._shrink(difference, seed), seed))
             sequences += 1
-            if seed % LOCKS_EVERY == 0:
-                if difference := await self._compare(locks.sequence(seed), seed, of_locks=True):
-                    raise Mismatch(_report(await self._shrink(difference, seed, True), seed))
-                self._theirs.counts["lock sequences"] += 1
         return Counter(sequences=sequences) + (self._theirs.counts - before)
 
-    async def _compare(
-        self, steps: list[Step], seed: int, *, of_locks: bool = False
-    ) -> _Difference | None:
+    async def _compare(self, steps: list[Step], seed: int) -> _Difference | None:
         players = self._ours, self._theirs
-        # The keys of our locks are in another place than etcd's, so they get no EPILOGUE.
-        steps = [*PROLOGUE, *steps, *(() if of_locks else EPILOGUE)]
-        play = Player.play_locks if of_locks else Player.play
-        ours, theirs = await asyncio.gather(*(play(player, steps, seed) for player in players))
+        steps = [*PROLOGUE, *steps, *EPILOGUE]
+        ours, theirs = await asyncio.gather(*(player.play(steps, seed) for player in players))
         for count, (our, their) in enumerate(zip(ours, theirs, strict=True), 1):
             if our != their or our == SILENCE:
                 revision = max(player.revision for player in players) + 2
@@ -75,9 +63,7 @@ class Comparison:
                 return _Difference(steps[len(PROLOGUE) : count], our, their)
         return None
 
-    async def _shrink(
-        self, difference: _Difference, seed: int, of_locks: bool = False
-    ) -> _Difference:
+    async def _shrink(self, difference: _Difference, seed: int) -> _Difference:
         """Leave out ever smaller runs of steps, as long as the answers differ."""
         size = len(difference.steps) // 2
         while size and SILENCE not in (difference.ours, difference.theirs):
@@ -85,7 +71,7 @@ class Comparison:
             while end > 0:
                 start = max(end - size, 0)
                 steps = difference.steps[:start] + difference.steps[end:]
-                shorter = await self._compare(steps, seed, of_locks=of_locks)
+                shorter = await self._compare(steps, seed)
                 if shorter and len(shorter.steps) < len(difference.steps):
                     difference = shorter
                 end = min(start, len(difference.steps) - 1)

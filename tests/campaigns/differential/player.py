@@ -9,7 +9,6 @@ from typing import Any
 
 from google.protobuf.message import Message
 
-from campaigns.differential.locks import LockPlayer
 from campaigns.differential.sequences import (
     LONG_TTLS_S,
     NO_END,
@@ -68,21 +67,6 @@ class Player:
         except TimeoutError:
             answers.append(SILENCE)
         watches.close()
-        await self._clear()
-        return answers
-
-    async def play_locks(self, steps: list[Step], seed: int) -> list[Any]:
-        """Like `play`, for a sequence of the module `locks`."""
-        answers: list[Any] = []
-        self._client = random.Random(seed).choice(self._clients)
-        locks = LockPlayer(self._client, self.revision, self.counts)
-        try:
-            async with asyncio.timeout(HANG_S):
-                for step in steps:
-                    answers.append(await locks.answer(step))  # noqa: PERF401
-        except TimeoutError:
-            answers.append(SILENCE)
-        await locks.close()
         await self._clear()
         return answers
 

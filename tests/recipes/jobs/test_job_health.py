@@ -154,16 +154,6 @@ def test_a_long_wait_for_the_lock_is_reported_unless_a_worker_may_hold_it(
     assert reasons(health) == ({HealthReason.LOCK_HELD} if is_reported else set())
 
 
-def test_only_a_singleton_that_has_never_run_may_have_a_foreign_leader(now: mock.Mock) -> None:
-    now.return_value = SETTLE_S
-    health = health_of(SINGLETON)
-    assert health.may_have_foreign_leader(state_of(SINGLETON), 0)
-    assert not health.may_have_foreign_leader(state_of(SINGLETON), SETTLE_S - 1)
-    for state in None, state_of(SINGLETON, runs=RUNNING), state_of(SINGLETON, recorded=1):
-        assert not health.may_have_foreign_leader(state, 0)
-    assert not health_of(SCHEDULE).may_have_foreign_leader(state_of(SCHEDULE), 0)
-
-
 def test_an_unusable_state_is_reported_until_it_is_replaced() -> None:
     health = health_of(SCHEDULE)
     health.check_state(BadMessage("not JSON"))

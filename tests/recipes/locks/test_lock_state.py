@@ -6,7 +6,6 @@ from collections.abc import AsyncIterator
 import pytest
 
 from quorate import Change, Code, InvalidValue, Item, KeyEvent, LockLost, LockState, UsageError
-from quorate.server.etcd.lock_queue import as_candidate
 from quorate.store.api.messages import Put, replace_leased_value
 from quorate.testing import singleton_run, stop_run
 from support.recipes.objects import Site, on_site
@@ -36,8 +35,6 @@ async def test_a_value_outlasts_renewals_in_its_namespace(site: Site) -> None:
         await asyncio.sleep(5)
         assert (await site.client.lock("shop/a").state()).value == b"url"
         assert await site.client.lock("a").state() == LockState()
-        (item,) = await site.client.range(prefix="quorate/locks/")
-        assert as_candidate(item).value == b"url"
 
 
 @on_site

@@ -2,22 +2,18 @@
 
 from __future__ import annotations
 
-import base64
 import contextlib
 import json
 import os
 import re
 import signal
-import sqlite3
 import subprocess
 import sys
 import threading
-import time
+import urllib.error
 import urllib.request
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
@@ -209,93 +205,23 @@ def test_etcdctl_hands_over(follower: Etcdctl, leader: Etcdctl, command: tuple[s
             assert leader("get", prefix, "--prefix", "--keys-only") == [waiting]
 
 
-def wait_for_queue(client: quorate.Client, length: int) -> list[quorate.QueueEntry]:
-    deadline = time.monotonic() + HANG_S
-    while len(entries := client.locks()) != length:
-        assert time.monotonic() < deadline, entries
-        time.sleep(0.02)
-    return entries
+def test_etcdctl_does_not_wait_for_a_python_lock_of_the_same_name(
+    cluster: quorate.LocalCluster, follower: Etcdctl
+) -> None:
+    with cluster.client(timeout=60) as client, client.lock("deploy", ttl=HANG_S) as lock:
+        assert follower("lock", "deploy", "--ttl=60", "echo", "acquired") == ["acquired"]
+        assert lock.held
 
 
-def test_etcdctl_and_python_write_fenced_rows_in_turn_while_processes_fail(tmp_path: Path) -> None:
-    database = sqlite3.connect(":memory:", check_same_thread=False)
-    quorate.create_fence(database)
-    database.execute("CREATE TABLE rows (token BIGINT)")
-
-    def write(lock: quorate.Fenceable) -> None:
-        with database:
-            quorate.fence(database, lock)
-            database.execute("INSERT INTO rows VALUES (?)", (lock.token,))
-
-    def write_in_python() -> None:
-        with client.lock("deploy", ttl=60) as lock:
-            write(lock)
-
-    def start(*arguments: str) -> subprocess.Popen[str]:
-        process = stack.enter_context(etcdctl.start(*arguments))
-        stack.callback(process.kill)
-        return process
-
-    def acquired(process: subprocess.Popen[str]) -> SimpleNamespace:
-        key = process.stdout.readline().strip()
-        (value,) = etcdctl("get", f"quorate/token/{key}", "--print-value-only")
-        return SimpleNamespace(name="deploy", **json.loads(value))
-
-    with contextlib.ExitStack() as stack:
-        stack.callback(database.close)
-        pool = stack.enter_context(ThreadPoolExecutor())
-        cluster = stack.enter_context(quorate.LocalCluster(tmp_path, port=0, etcd=True))
-        client = stack.enter_context(cluster.client(timeout=60))
-        etcdctl = Etcdctl(urls(cluster)[0])
-        with client.lock("deploy", ttl=60) as first:
-            paused = start("lock", "deploy", "--ttl=600")
-            wait_for_queue(client, 2)
-            third = pool.submit(write_in_python)
-            wait_for_queue(client, 3)
-            killed = start("elect", "deploy", "me")
-            wait_for_queue(client, 4)
-            fifth = pool.submit(write_in_python)
-            entries = wait_for_queue(client, 5)
-            assert str(entries[1].holder) == "127.0.0.1 (etcd client)"
-            cluster.crash(cluster.leader())
-            write(first)
-
-        stale = acquired(paused)
-        write(stale)
-        paused.send_signal(signal.SIGSTOP)
-        assert not third.done()
-        assert client.break_lock("deploy")  # instead of waiting for a short lease to expire
-        third.result(HANG_S)
-        with pytest.raises(quorate.Fenced):
-            write(stale)
-
-        write(acquired(killed))
-        killed.kill()
-        assert not fifth.done()
-        assert client.break_lock("deploy")
-        fifth.result(HANG_S)
-        tokens = [token for (token,) in database.execute("SELECT token FROM rows ORDER BY rowid")]
-        assert tokens == [entry.token for entry in entries]
-
-
-def test_the_json_gateway_serves_locks_and_elections(cluster: quorate.LocalCluster) -> None:
-    def post(path: str, **fields: object) -> dict[str, dict[str, str]]:
-        request = urllib.request.Request(f"{url}/v3/{path}", json.dumps(fields).encode())
-        with urllib.request.urlopen(request, timeout=HANG_S) as response:
-            return json.loads(response.readline())
-
-    url = urls(cluster)[0]
-    name = base64.b64encode(b"json").decode()
-    with cluster.client(timeout=60) as client:
-        key = post("lock/lock", name=name)["key"]
-        assert client.lock("json").locked()
-        post("lock/unlock", key=key)
-        leader = post("election/campaign", name=name, value="YQ==")["leader"]
-        post("election/proclaim", leader=leader, value="Yg==")
-        assert post("election/leader", name=name)["kv"]["value"] == "Yg=="
-        assert post("election/observe", name=name)["result"]["kv"]["value"] == "Yg=="
-        post("election/resign", leader=leader)
-        assert not client.lock("json").locked()
+@pytest.mark.parametrize("path", ["/v3/lock/lock", "/v3/election/campaign"])
+def test_a_call_of_a_missing_service_names_an_alternative(
+    cluster: quorate.LocalCluster, path: str
+) -> None:
+    with pytest.raises(urllib.error.HTTPError, match="501") as raised:
+        urllib.request.urlopen(urls(cluster)[0] + path, b"{}", timeout=HANG_S)
+    with raised.value as response:
+        message = json.load(response)["message"]
+    assert message.startswith(f"Quorate does not implement {path}; use a client that")
 
 
 def test_etcdctl_with_tls_and_a_user(tmp_path: Path) -> None:

@@ -13,7 +13,7 @@ import pytest
 import uvloop
 
 from campaigns.differential.comparison import Mismatch, comparison
-from quorate.server.etcd import kv_commands, lock_queue, watch
+from quorate.server.etcd import kv_commands, watch
 from quorate.store.api.items import Change, KeyEvent
 from quorate.store.state.transaction import TxnExecution
 
@@ -35,27 +35,21 @@ def test_responses_errors_and_events_are_those_of_etcd() -> None:
     assert counts["sequences"] == len(SEEDS)
     assert counts["calls"] // 2 > counts["errors"] > len(SEEDS)
     assert counts["events"] > 2 * len(SEEDS)
-    assert counts["waits for a lock"] > counts["lock sequences"] > 5
 
 
 def without_previous_items(change: Change) -> Iterator[KeyEvent]:
     return (event._replace(previous=None) for event in change.events)
 
 
-async def without_waiting(_: object, joined: lock_queue.Joined) -> int:
-    return joined.result.revision
-
-
 BUGS: dict[str, tuple[Any, str, Any, str]] = {
     "events": (watch, "_with_items_before", without_previous_items, "etcd: .*prev_kv"),
     "answers": (TxnExecution, "_holds", lambda *_: True, r"txn\(compare"),
-    "locks": (lock_queue, "wait_until_first", without_waiting, r"(lock|campaign)\(name"),
     "errors": (kv_commands, "_WriteSet", lambda _: None, "etcd: .*duplicate key"),
 }
 """An attribute, its faulty replacement, and a part of the report."""
 
 
-@pytest.mark.nightly("answers", "errors", "locks")
+@pytest.mark.nightly("answers", "errors")
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_planted_bug_is_found_with_a_short_reproduction(
     bug: str, monkeypatch: pytest.MonkeyPatch

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import contextlib
-import json
 import os
 import re
-import sqlite3
 import subprocess
 from pathlib import Path
 
@@ -17,25 +14,10 @@ from support.meta.source import ROOT
 from support.prerequisites import path_with
 
 
-def check_fence(script: str, held: dict[str, object], later: quorate.Lock) -> None:
-    """The guide's SQL accepts a holder until a later one has passed `quorate.fence`."""
-    with contextlib.closing(sqlite3.connect(":memory:")) as database:
-
-        def changed_rows(**changes: object) -> list[int]:
-            statements = script.split(";")[:-1]
-            return [database.execute(each, held | changes).rowcount for each in statements]
-
-        quorate.create_fence(database)
-        assert changed_rows() == changed_rows() == [1, 1]
-        assert changed_rows(lineage=-1) == [0, 1]
-        quorate.fence(database, later)
-        assert changed_rows() == [1, 0]
-
-
 @pytest.mark.slow
 def test_the_guide_works_through_a_follower(tmp_path: Path) -> None:
     guide = (ROOT / "docs/guides/etcd-clients.md").read_text()
-    scripts = dict(re.findall(r"^```(?:sh|sql|json) (.*?)\n(.*?)^```", guide, re.M | re.S))
+    scripts = dict(re.findall(r"^```sh (.*?)\n(.*?)^```", guide, re.M | re.S))
 
     def shell(script: str, **variables: str) -> subprocess.CompletedProcess[str]:
         environment = {
@@ -61,12 +43,6 @@ def test_the_guide_works_through_a_follower(tmp_path: Path) -> None:
         done = shell(scripts["first-steps.sh"], ETCDCTL_USER=f"root:{token}")
         assert done.stdout.startswith("OK\ngreen\nonly one at a time\n"), done.stderr
         assert done.returncode == 0, done.stderr
-        done = shell(scripts["hold.sh"], ETCDCTL_USER=f"root:{token}", COLUMNS="200")
-        assert "127.0.0.1 (etcd client)" in done.stdout, done.stderr
-        held = json.loads(done.stdout.splitlines()[-1])
-        assert held["fence"] == json.loads(scripts["token.json"])["fence"]
-        with cluster.client(timeout=60) as client, client.lock("deploy") as later:
-            check_fence(scripts["fence.sql"], held, later)
         done = shell(scripts["password.sh"] + scripts["certificate.sh"] + "etcdctl put other 1")
         assert "shop/colour\ngreen\n" in done.stdout, done.stderr
         assert done.stdout.endswith("OK\n"), done.stderr

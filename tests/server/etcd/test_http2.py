@@ -28,7 +28,7 @@ from support.server.etcd_api import Etcd, simulated
 from support.server.etcd_wire import ADDRESS, EVENT_BYTES, Front, GrpcClient, on_simulated_host
 
 PUT = schema.PutRequest(key=b"key")
-LOCK = schema.LockRequest(name=b"never granted")
+HANGING = schema.LeaseLeasesRequest()
 
 
 def watch(events: int) -> schema.WatchRequest:
@@ -61,6 +61,11 @@ def test_errors_have_a_status_and_a_text() -> None:
         assert (reply.status, reply.text) == (StatusCode.OUT_OF_RANGE, "100% gelöscht")
         reply = await client.call("/etcdserverpb.Maintenance/Hash", PUT)
         assert reply.status is StatusCode.UNIMPLEMENTED
+        assert reply.text == "Quorate does not implement /etcdserverpb.Maintenance/Hash"
+        for path in "/v3lockpb.Lock/Lock", "/v3electionpb.Election/Campaign":
+            reply = await client.call(path, PUT)
+            assert reply.status is StatusCode.UNIMPLEMENTED
+            assert reply.text.startswith(f"Quorate does not implement {path}; use a client that")
         with mock.patch.object(front.api, "call", side_effect=KeyError("private")):
             reply = await client.call(Method.PUT, PUT)
         assert reply.status is StatusCode.INTERNAL
@@ -88,12 +93,12 @@ def test_a_call_is_cancelled_by_its_deadline_by_a_reset_and_by_the_end_of_its_co
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
         began = time.monotonic()
-        reply = await client.call(Method.LOCK, LOCK, [("grpc-timeout", "2500m")])
+        reply = await client.call(Method.LEASE_LEASES, HANGING, [("grpc-timeout", "2500m")])
         assert reply.status is StatusCode.DEADLINE_EXCEEDED
         assert time.monotonic() - began == pytest.approx(2.5, abs=0.2)
-        streams = [client.open(Method.LOCK) for _ in range(2)]
+        streams = [client.open(Method.LEASE_LEASES) for _ in range(2)]
         for stream_id in streams:
-            await client.send(stream_id, LOCK, end=True)
+            await client.send(stream_id, HANGING, end=True)
         await client.read_for(2 * REQUEST_S)
         assert front.api.running == 2
         client.h2.reset_stream(streams[0])
@@ -109,7 +114,7 @@ def test_a_call_is_cancelled_by_its_deadline_by_a_reset_and_by_the_end_of_its_co
 def test_stopping_fails_open_calls_and_sends_goaway() -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
-        await client.send(stream_id := client.open(Method.LOCK), LOCK, end=True)
+        await client.send(stream_id := client.open(Method.LEASE_LEASES), HANGING, end=True)
         await client.read_for(1)
         front.connections.close()
         await front.listener.stop()
@@ -146,7 +151,7 @@ def test_open_calls_outlast_a_goaway_of_the_client_unless_it_has_an_error(code: 
 def test_draining_finishes_short_calls_ends_long_ones_and_executes_no_later_ones() -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
-        await client.send(waiting := client.open(Method.LOCK), LOCK, end=True)
+        await client.send(waiting := client.open(Method.WATCH), watch(0))
         await client.read_for(1)
         front.api.delay_s = 1
         await client.send(running := client.open(Method.PUT), PUT, end=True)
@@ -195,9 +200,8 @@ def test_draining_does_not_wait_long_for_a_paused_client() -> None:
     on_simulated_host(test)
 
 
-@pytest.mark.parametrize("method", [Method.WATCH, Method.LOCK, Method.CAMPAIGN])
 def test_long_lived_calls_leave_streams_for_renewals_and_other_calls(
-    method: Method, monkeypatch: pytest.MonkeyPatch
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     assert http2.LONG_LIVED_MAX < http2.LONG_LIVED_WITH_RENEWALS_MAX < http2.STREAMS_MAX - 1000
     monkeypatch.setattr(http2, "STREAMS_MAX", 8)
@@ -217,13 +221,13 @@ def test_long_lived_calls_leave_streams_for_renewals_and_other_calls(
             return statuses
 
         rejected = [StatusCode.RESOURCE_EXHAUSTED]
-        assert await start(method, 10) == [None] * 4 + rejected * 6
+        assert await start(Method.WATCH, 10) == [None] * 4 + rejected * 6
         assert await start(Method.LEASE_KEEP_ALIVE, 4) == [None] * 2 + rejected * 2
-        for short in Method.UNLOCK, Method.PUT, Method.LEASE_REVOKE:
+        for short in Method.DELETE_RANGE, Method.PUT, Method.LEASE_REVOKE:
             assert await start(short, 1) == [StatusCode.OK]
         for stream_id in 1, 3, 5:
             client.h2.reset_stream(stream_id)
-        assert await start(method, 2) == [None, *rejected]
+        assert await start(Method.WATCH, 2) == [None, *rejected]
 
     on_simulated_host(test)
 
@@ -235,9 +239,9 @@ def test_a_burst_of_streams_and_of_their_resets_is_no_flood(
 
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
-        streams = [client.open(Method.LOCK) for _ in range(100)]
+        streams = [client.open(Method.LEASE_LEASES) for _ in range(100)]
         for stream_id in streams:
-            await client.send(stream_id, LOCK, end=True)
+            await client.send(stream_id, HANGING, end=True)
         await client.read_for(1)
         assert front.api.running == 100
         for stream_id in streams:
@@ -251,7 +255,7 @@ def test_the_calls_of_a_lost_connection_end_over_several_iterations() -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
         for _ in range(100):
-            await client.send(client.open(Method.LOCK), LOCK, end=True)
+            await client.send(client.open(Method.LEASE_LEASES), HANGING, end=True)
         await client.read_for(1)
         (connection,) = front.listener._port.clients
         connection.hang_up()
@@ -371,13 +375,13 @@ def test_a_bad_message_ends_its_stream_and_a_request_that_never_comes_ends_its_c
 
 def rapid_resets(client: GrpcClient) -> bytes:
     for _ in range(200):
-        client.h2.reset_stream(client.open(Method.LOCK))
+        client.h2.reset_stream(client.open(Method.LEASE_LEASES))
     return client.h2.data_to_send()
 
 
 def too_many_streams(client: GrpcClient) -> bytes:
     for _ in range(21):
-        client.open(Method.LOCK)
+        client.open(Method.LEASE_LEASES)
     return client.h2.data_to_send()
 
 

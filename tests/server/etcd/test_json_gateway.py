@@ -191,7 +191,7 @@ def test_draining_finishes_the_current_response_and_closes_each_connection() -> 
         links = [await asyncio.open_connection(*ADDRESS) for _ in range(3)]
         (idle, _), (busy, _), (waiting, _) = links
         front.api.delay_s = 1
-        requests = get("/version"), PUT, post("/v3/lock/lock", b"{}")
+        requests = get("/version"), PUT, post("/v3/watch", b"{}")
         for (_, writer), request in zip(links, requests, strict=True):
             writer.write(request)
         await read_response(idle)

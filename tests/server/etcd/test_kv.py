@@ -194,8 +194,6 @@ async def attack_a_lock(etcd: Etcd) -> None:
         ):
             with refused(EtcdError.RESERVED_KEY):
                 await etcd.call(Method.TXN, success=[txn_op(success=[step])])
-        with refused(EtcdError.RESERVED_KEY):
-            await etcd.call(Method.UNLOCK, key=held.key)
         with refused(EtcdError.RESERVED_LEASE):
             await etcd.call(Method.LEASE_REVOKE, ID=held.lease)
         with refused(EtcdError.RESERVED_LEASE):

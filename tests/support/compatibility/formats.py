@@ -28,7 +28,6 @@ from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.runtime.message_codec import MessageCodec
 from quorate.runtime.send_queue import ARRAY_OF_1
 from quorate.server.auth import Principal
-from quorate.server.etcd.lock_queue import EtcdHolder
 from quorate.server.replica import initial_state, replicator_class
 from quorate.sql.outbox.timing import Repetition
 from quorate.sql.status import InDoubtStatus, OutboxStatus, status_key
@@ -36,7 +35,6 @@ from quorate.sql.two_phase import decision_log
 from quorate.sql.two_phase.ids import TransactionId, key_id
 from quorate.store.api import attachment, messages, users
 from quorate.store.api.auth_tokens import hash_token
-from quorate.store.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.store.api.items import Item
 from quorate.store.api.pbft import credentials, signed_config
 from quorate.store.api.pbft.signatures import public_key
@@ -168,7 +166,6 @@ _RESULTS = (
 _STORED = Entry, Header, SnapshotChunk, reconfigurable_paxos.Members, DatabaseEntry
 _OF_RECIPES = (
     Holder,
-    EtcdHolder,
     JobState,
     Version,
     RunRecord,
@@ -227,7 +224,6 @@ def derived_values() -> dict[str, Any]:
     batch = (Authenticated("client", operation, ()),)
     transaction = TransactionId(255, "1a", 7)
     job = JobRepository(mock.Mock(), "a job")
-    etcd_client = QueueKey(queue_of(b"a lock"), 42, 123)
     values = {
         "hash of a token": hash_token(ROOT_TOKEN),
         "fencing token": fencing_token(1 << 59, 7),
@@ -249,7 +245,6 @@ def derived_values() -> dict[str, Any]:
         "name of a branch": transaction.branch_name(1),
         "id of an idempotency key": key_id("order 7"),
         "key of a status": status_key(OutboxStatus("an outbox")),
-        "keys of an etcd client": [etcd_client.key, etcd_client.plain_key],
         "fingerprints of items": [fingerprint(item) for item in (None, b"1", b"1" * 16)],
         "names of embedded replicas": [node_name(at) for at in ("n1", "n1:7002", "[::1]:7001")],
         "key of a retired store": messages.RETIRED_KEY,

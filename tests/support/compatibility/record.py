@@ -44,14 +44,12 @@ import quorate.sql
 from quorate import AsyncClient, Key
 from quorate.admin.store_admin import admin_of
 from quorate.client import async_users
-from quorate.server.etcd.lock_queue import EtcdHolder, enqueue_command
 from quorate.server.folder_daemon import folder_config
 from quorate.server.replica import Server
 from quorate.sql.connection import adapt
 from quorate.sql.outbox.scheduled import ScheduledTable
 from quorate.sql.status import InDoubtStatus, OutboxStatus, StatusPublisher
 from quorate.sql.two_phase.databases import TABLES
-from quorate.store.api import messages
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.errors import QuotaExceeded
 from quorate.store.api.pbft.credentials import CHECKPOINT_INTERVAL
@@ -132,15 +130,6 @@ async def use_quota(root: AsyncClient, user: AsyncClient, name: str) -> None:
             await user.put(f"shared/{name} rejected", "over the quota")
 
 
-async def queue_etcd_clients(client: AsyncClient, name: str) -> None:
-    """Write what a replica writes for two etcd clients: one leads an election, and the other waits
-    behind the native holder of a lock."""
-    for lock, value in (f"{name} election", b"a candidate"), (f"{name} lock", b""):
-        lease = (await client._core.write(messages.Grant(1000 * DAY_S))).lease
-        command = enqueue_command(lock.encode(), lease, EtcdHolder.at("192.0.2.1", value))
-        assert (await client._core.write(command)).succeeded
-
-
 async def record_store(
     where: Where,
     writes: int,
@@ -210,8 +199,6 @@ def record_cluster(target: Path, members: Members, directory: Path) -> None:
     async def extend(client: AsyncClient, user: str) -> None:
         as_user = connection_of(directory, f"the token of {user}")
         await use_quota(client, AsyncClient(as_user, timeout=WAIT_S), user)
-        if not is_pbft:
-            await queue_etcd_clients(client, user)
 
     async def work(world: World) -> None:
         async def save(contents: dict[str, Any]) -> None:

@@ -88,8 +88,7 @@ def locks_command(
     """List the processes that hold or are waiting for a lock, in queue order.
 
     The column `since` shows when a process requested the lock, according to that process's clock.
-    The column `token` shows the fencing token. A semaphore can have several holders. A client of
-    etcd's API is listed with its IP address.
+    The column `token` shows the fencing token. A semaphore can have several holders.
 
     With --break, the next waiter acquires the lock immediately, although the former holder may
     still be running. Breaking a lock is therefore safe only if you use fencing. Exits with 1 if the

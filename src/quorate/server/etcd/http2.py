@@ -23,7 +23,7 @@ from quorate.server.etcd.call_dispatch import (
     STOPPED,
     CallDispatcher,
     GrpcCall,
-    is_long_lived,
+    not_implemented,
 )
 from quorate.server.etcd.connection import EtcdClientConnection
 from quorate.server.etcd.protobuf_scan import check_field_count, is_small_without_values
@@ -36,8 +36,7 @@ PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 STREAMS_MAX = 16_384
 """The maximum number of open calls per connection. Clients are told, and queue further calls."""
 LONG_LIVED_MAX = 12_000
-"""A new watch stream, or a call that waits for a lock, is rejected beyond this many long-lived
-calls on its connection."""
+"""A new watch stream is rejected beyond this many long-lived calls on its connection."""
 LONG_LIVED_WITH_RENEWALS_MAX = 15_000
 """A new stream of lease renewals is rejected beyond this many long-lived calls."""
 UNAUTHENTICATED_CALLS_MAX = 1024
@@ -296,7 +295,7 @@ class GrpcSession:
                 self.frame_limiter.allow_streams(len(self._streams))
             elif len(self._streams) > UNAUTHENTICATED_CALLS_MAX:
                 raise EtcdError.TOO_MANY_REQUESTS.error()
-            if is_long_lived(method):
+            if method.is_stream:
                 self._add_long_lived(stream, method)
         except GrpcError as error:
             stream.finish(error)
@@ -307,9 +306,10 @@ class GrpcSession:
         if self._is_draining:
             raise GrpcError(STOPPED.status, STOPPED.message)
         # At STREAMS_MAX, a client silently queues its calls until a stream ends. Suppose that the
-        # holder of a lock shares a connection with waiters who have taken all streams: its Unlock
-        # would wait for one of them to end, and they for the Unlock. So calls that may never end
-        # are rejected well before that limit, and the renewals that keep locks alive last of all.
+        # holder of a lock shares a connection with waiters whose watches have taken all streams.
+        # The delete that releases the lock would wait for a watch to end, and the watches for the
+        # delete. So calls that may never end are rejected well before that limit, and the renewals
+        # that keep locks alive last of all.
         limit = LONG_LIVED_MAX
         if method is Method.LEASE_KEEP_ALIVE:
             limit = LONG_LIVED_WITH_RENEWALS_MAX
@@ -515,9 +515,7 @@ def _method_of(headers: dict[bytes, bytes]) -> Method:
         raise GrpcError(StatusCode.INVALID_ARGUMENT, "HTTP/2 is for gRPC: send JSON over HTTP/1.1")
     path = headers.get(b":path", b"")
     if path not in _METHODS:
-        raise GrpcError(
-            StatusCode.UNIMPLEMENTED, f"Quorate does not implement {path.decode('latin-1')}"
-        )
+        raise not_implemented(path.decode("latin-1"))
     return _METHODS[path]
 
 

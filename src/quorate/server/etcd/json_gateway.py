@@ -18,7 +18,7 @@ from quorate.server.etcd.call_dispatch import (
     STOPPED,
     CallDispatcher,
     GrpcCall,
-    is_long_lived,
+    not_implemented,
 )
 from quorate.server.etcd.connection import EtcdClientConnection
 from quorate.store.etcd.grpc import GrpcError, StatusCode
@@ -107,7 +107,7 @@ class JsonSession:
         self._is_draining = True
         if self._call is None:
             self._connection.hang_up()
-        elif is_long_lived(self._call.method):
+        elif self._call.method.is_stream:
             self._call.fail(STOPPED)
 
     def stop(self) -> None:
@@ -162,9 +162,7 @@ class JsonSession:
             error = GrpcError(StatusCode.UNIMPLEMENTED, "Method Not Allowed")
             self._respond_with_error(error, HTTPStatus.METHOD_NOT_ALLOWED)
         elif path.startswith(("/v3/", "/v3beta/")):
-            self._respond_with_error(
-                GrpcError(StatusCode.UNIMPLEMENTED, f"Quorate does not implement {path}")
-            )
+            self._respond_with_error(not_implemented(path))
         else:
             self._respond_with_error(GrpcError(StatusCode.NOT_FOUND, "Not Found"))
 

@@ -71,13 +71,7 @@ async def delete_range(
 async def txn(session: ProxySession, request: schema.TxnRequest) -> schema.TxnResponse:
     """Handle Txn."""
     command = kv_commands.txn_of(request)
-    return await txn_response(session, request, command, await session.write(command))
-
-
-async def txn_response(
-    session: ProxySession, request: schema.TxnRequest, command: messages.Txn, result: WriteResult
-) -> schema.TxnResponse:
-    """The response to a transaction that has been applied."""
+    result = await session.write(command)
     response = schema.TxnResponse()
     with _already_applied():
         writer = _ResponseWriter(session, result, _count_writes(command, result))

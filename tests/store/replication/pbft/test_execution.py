@@ -105,20 +105,6 @@ def test_a_transaction_that_is_nested_too_deeply_voids_its_operation(replica: Lo
     assert (error.kind, error.code) == (RequestKind.FRAME, Code.INVALID_ARGUMENT)
 
 
-def test_the_limit_on_nesting_also_covers_the_transaction_of_an_enqueue(
-    replica: LoneReplica,
-) -> None:
-    def enqueue(txn: Txn | None) -> Any:
-        command = messages.Enqueue(b"quorate/locks/a/", 1, b"", txn)
-        return codes(replica.request(READ, replica.in_new_session(command)))
-
-    txn = Txn([], [])
-    for _ in range(messages.TRANSACTION_DEPTH_MAX - 1):
-        txn = Txn([], [txn])
-    assert enqueue(None) == enqueue(txn) == [None, None]
-    assert enqueue(Txn([], [txn])) == [Code.INVALID_ARGUMENT]
-
-
 def test_an_operation_with_an_unknown_field_is_rejected(replica: LoneReplica) -> None:
     assert codes(replica.request(["q", 1, []])) == [None]
     assert codes(replica.request(["q", 1, [], "unknown"])) == [Code.INVALID_ARGUMENT]

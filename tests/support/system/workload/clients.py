@@ -47,7 +47,6 @@ WRITERS = ("writer1", "writer2", "writer3")
 ETCD_WRITERS = ("etcd-writer1", "etcd-writer2")
 TELLERS = ("teller1", "teller2")
 HOLDERS = ("holder1", "holder2", "holder3")
-ETCD_HOLDERS = ("etcd-holder1", "etcd-holder2")
 
 
 class Workload:
@@ -58,7 +57,7 @@ class Workload:
         backup_file: Where the client "archivist" may write.
         has_folders: Whether it can restore a backup as a folder. Simulated hosts cannot.
         parts: Which of PARTS to use. Two clients watch in any case. Clients of etcd's API, if the
-            setting has them, use the registers and the lock, and watch.
+            setting has them, use the registers, and watch.
         others: Further clients, by name.
         remote: Clients in other processes, by name, which use the registers too.
         without: The names of clients that are left out.
@@ -99,8 +98,6 @@ class Workload:
         if "locks" in parts:
             locks = Locks(setting)
             self._workers |= dict.fromkeys(HOLDERS, locks.work)
-            if setting.etcd is not None:
-                self._workers |= dict.fromkeys(ETCD_HOLDERS, locks.work_through_etcd)
         if "leases" in parts:
             # Alone, it makes a quiet cluster, in which leases outlast several leaders.
             ttls_s = (4.0,) if len(parts) == 1 else (0.3, 1.0, 2.0)

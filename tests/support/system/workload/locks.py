@@ -3,15 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
-import math
 import random
 from functools import partial
 
 from quorate import AsyncClient, AsyncLock, ServiceError
-from quorate.store.etcd.schema import Method
-from support.server.etcd_locks import read_token
-from support.system.workload.etcd_client import EtcdClient
 from support.system.workload.setting import Setting, Violated
 
 PAUSE_S = 0.1
@@ -58,37 +53,3 @@ class Locks:
                 "exclusion", f"{name} uses the lock as {token}, after {self._latest} did"
             )
         self._latest = token
-
-    async def work_through_etcd(self, name: str) -> None:
-        """Run a client of etcd's Lock and Election services."""
-        while not self._latest:  # until the store is not empty; see `Registers.work_through_etcd`
-            await asyncio.sleep(PAUSE_S)
-        with contextlib.closing(EtcdClient(self._setting)) as etcd:
-            await self._setting.repeat(name, lambda _: self._take_through(etcd, name), PAUSE_S)
-
-    async def _take_through(self, etcd: EtcdClient, name: str) -> None:
-        """Hold the lock once, with a lease that is not renewed."""
-        setting = self._setting
-        ttl_s = math.ceil(2 * setting.timeout_s)
-        valid_until = setting.now() + 0.9 * ttl_s
-        lease = (await etcd.call(Method.LEASE_GRANT, TTL=ttl_s)).ID
-        key = b""
-        while not key and setting.now() < valid_until:
-            try:
-                if random.random() < 0.5:
-                    key = (await etcd.call(Method.LOCK, name=b"it", lease=lease)).key
-                else:
-                    key = (await etcd.call(Method.CAMPAIGN, name=b"it", lease=lease)).leader.key
-            except ServiceError:  # retry with the same lease, probably at another replica
-                setting.counts["etcd locks retried"] += 1
-                await asyncio.sleep(PAUSE_S)
-        fence = await read_token(etcd.call, key) if key else None
-        for use in range(random.choice((1, 3))):
-            if setting.now() >= valid_until:
-                raise TimeoutError
-            if fence is None:
-                raise Violated("exclusion", f"{name} was granted the lock, but does not hold it")
-            self._use(name, fence.token, is_first=use == 0)
-            await asyncio.sleep(PAUSE_S)
-        await etcd.call(Method.UNLOCK, key=key)
-        setting.counts["etcd locks"] += 1

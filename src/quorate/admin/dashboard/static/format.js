@@ -38,5 +38,4 @@ export function clock(time, options = {}) {
   return date.toLocaleTimeString([], { ...day, ...options, hourCycle: "h23" });
 }
 
-export const processName = ({ host, pid, since }) =>
-  since && !pid ? `${host} (etcd client)` : `${host}:${pid}`;
+export const processName = ({ host, pid }) => `${host}:${pid}`;
