@@ -31,7 +31,7 @@ def main() -> None:
 
     with (
         quorate.Client() as client,
-        client.replicated("room", Room, directory=f"{given.who}.laptop") as room,
+        client.replicated("room", Room, offline_directory=f"{given.who}.laptop") as room,
     ):
         if given.hours:
             room.call_tentative(Room.book, given.who, given.hours)

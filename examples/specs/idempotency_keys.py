@@ -8,7 +8,7 @@ commit may be lost, and the commit may arrive very late, or never.
     quorate check examples/specs/idempotency_keys.py --mutants
 
 An attempt commits in all of its databases or in none, as decision_counters.py shows. The model
-leaves out the deletion of keys after `key_retention`.
+leaves out the deletion of keys after `idempotency_ttl`.
 """
 
 from typing import NamedTuple

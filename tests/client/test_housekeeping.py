@@ -35,7 +35,7 @@ async def used_bytes(client: quorate.AsyncClient) -> int:
 async def leave_keys(admin: quorate.AsyncClient, used_share: float, where: Any = None) -> int:
     """Leave keys that expire within four seconds, and return the usage of the store."""
     async with quorate.AsyncClient(where) as client:
-        cart = client.replicated("cart", Cart, key_retention=2)
+        cart = client.replicated("cart", Cart, idempotency_ttl=2)
         await asyncio.gather(*(cart.call_idempotent(str(key), Cart.add) for key in range(10)))
     used = await used_bytes(admin)
     await admin.set_limits(quota_bytes=int(used / used_share))

@@ -223,7 +223,7 @@ def test_a_condition_cannot_be_mistaken_for_a_truth_value() -> None:
 
 
 def test_options_are_keyword_only_and_durations_take_a_timedelta() -> None:
-    subjects = {"endpoints", "start", "end", "prefix", "name_prefix", "app"}  # they may be left out
+    subjects = {"endpoints", "start", "end", "prefix", "app"}  # they may be left out
     offenders = [
         f"{kind.__name__}.{name}({parameter.name})"
         for kind in (AsyncClient, Client, quorate.AsyncLease, quorate.Lease)

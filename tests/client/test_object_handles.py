@@ -80,7 +80,7 @@ async def test_only_a_uuid_is_converted_to_an_idempotency_key(site: Site) -> Non
 
 @on_site
 async def test_a_forgotten_call_is_not_listed(site: Site) -> None:
-    bank = await site.open(directory=site.world.host("app").directory / "bank")
+    bank = await site.open(offline_directory=site.world.host("app").directory / "bank")
     call = await bank.call_tentative(Bank.deposit, "ada", 1)
     await bank.wait_committed(call.number)
     await bank.forget_calls(call.number)

@@ -44,10 +44,10 @@ def test_an_object_and_its_offline_directory_go_on(
         assert shop.read(Shop.summary) == expected["committed state"]
     with (
         quorate.Client(UNREACHABLE) as offline,
-        offline.replicated("shop", Shop, directory=tmp_path) as shop,
+        offline.replicated("shop", Shop, offline_directory=tmp_path) as shop,
     ):
         assert shop.read_tentative(Shop.summary) == expected["tentative state"]
-    with client.replicated("shop", Shop, directory=tmp_path) as shop:
+    with client.replicated("shop", Shop, offline_directory=tmp_path) as shop:
         assert shop.read(Shop.summary) == expected["tentative state"]
         first, failed, pending = shop.tentative_calls()
         assert (first.result(), pending.result(), pending.is_committed) == (1, 3, True)

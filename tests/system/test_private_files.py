@@ -59,7 +59,7 @@ def test_a_folder_its_copies_and_a_journal_are_private(shared: Path) -> None:
     store, journal, out = shared / "store", shared / "journal", shared / "out"
     with (
         quorate.Client(store, timeout=HANG_S) as client,
-        client.replicated("counter", Counter, directory=journal) as counter,
+        client.replicated("counter", Counter, offline_directory=journal) as counter,
     ):
         counter.call_tentative(Counter.add)
         run(str(store), "backup", out / "backup")

@@ -57,7 +57,7 @@ async def carts(client: AsyncClient, count: int, delay_s: float = 0.0) -> dict[s
 
     async def shop(group: Any) -> None:
         for number in numbers:
-            async with client.replicated(f"carts/{number}", Cart, key_retention=2) as cart:
+            async with client.replicated(f"carts/{number}", Cart, idempotency_ttl=2) as cart:
                 keys = (uuid.uuid4() for _ in range(CALLS_PER_CART))
                 await asyncio.gather(*(cart.call_idempotent(key, Cart.add) for key in keys))
             await client.put(f"settings/{number % 10}", "x" * 1000)

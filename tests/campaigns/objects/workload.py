@@ -145,7 +145,10 @@ class Program:
             )
         directory = self.directory() if self.subject is Subject.TENTATIVE_BANK else None
         return client.replicated(
-            self.subject.value, self._kind, directory=directory, refresh_interval=REFRESH_INTERVAL_S
+            self.subject.value,
+            self._kind,
+            offline_directory=directory,
+            refresh_interval=REFRESH_INTERVAL_S,
         )
 
     async def _work(self, copy: Any, timeout_s: float) -> None:

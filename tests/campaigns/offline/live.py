@@ -54,7 +54,7 @@ def work(where: str, directory: str, calls: int, report_at: int, release: int) -
     """Make the calls, or else commit them up to `report_at`. Then print, and wait to be killed."""
     tentative.BATCH_CALLS = min(tentative.BATCH_CALLS, calls // 50)
     kind = NewRegister if release else Register
-    register = quorate.Client(where).replicated("register", kind, directory=directory)
+    register = quorate.Client(where).replicated("register", kind, offline_directory=directory)
     times = []
     if report_at:
         register.wait_committed(report_at, wait=TIMEOUT_S)
@@ -85,7 +85,9 @@ def campaign(folder: Path, calls: int, kills: int, nodes: int) -> dict[str, Any]
         for name in PROGRAMS:
             with (
                 cluster.client(timeout=TIMEOUT_S) as client,
-                client.replicated("register", Register, directory=folder / name) as register,
+                client.replicated(
+                    "register", Register, offline_directory=folder / name
+                ) as register,
             ):
                 order[:] = register.read(lambda state: list(state.calls.values()))
                 results[name] = [call.result() for call in register.tentative_calls()]

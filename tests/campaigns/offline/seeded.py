@@ -90,7 +90,9 @@ class Judge:
 async def program(world: World, name: str, judge: Judge, finished: set[str]) -> None:
     async with quorate.AsyncClient(timeout=1) as client:
         kind = random.choice((Writes, NewWrites))
-        writes = client.replicated("writes", kind, directory=world.host(name).directory / "calls")
+        writes = client.replicated(
+            "writes", kind, offline_directory=world.host(name).directory / "calls"
+        )
         while world.now < FAULTS_S + 1:
             with contextlib.suppress(quorate.Unavailable, quorate.OutcomeUnknown):
                 judge.read(name, await writes.read_tentative(Writes.dots))

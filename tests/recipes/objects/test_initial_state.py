@@ -139,12 +139,16 @@ async def test_an_imported_object_needs_no_initial_state(site: Site) -> None:
 def test_tentative_calls_build_on_the_initial_state(tmp_path: Path) -> None:
     with temporary_store(), quorate.Client(timeout=HANG_S) as client:
         with pytest.raises(quorate.UsageError, match="initial="):
-            client.replicated("room", Room, directory=tmp_path / "a").call_tentative(Room.join, "x")
+            client.replicated("room", Room, offline_directory=tmp_path / "a").call_tentative(
+                Room.join, "x"
+            )
         assert not client.object_exists("room")
 
         expected = ["ada"]
         for initial in Room("ada"), None, Room("grace"):
-            with client.replicated("room", Room, initial=initial, directory=tmp_path / "b") as room:
+            with client.replicated(
+                "room", Room, initial=initial, offline_directory=tmp_path / "b"
+            ) as room:
                 call = room.call_tentative(Room.join, "bob")
                 expected.append("bob")
                 assert call.result() == room.wait_committed(call.number).result() == expected

@@ -103,7 +103,7 @@ def snapshot_before_next_command() -> contextlib.AbstractContextManager[object]:
 def record_object(client: quorate.Client, directory: Path) -> dict[str, Any]:
     """Leave a proposal, a snapshot and a log in each layer, and a pending tentative call."""
     client.propose("special offer", TEA)
-    with client.replicated("shop", Shop, directory=directory) as shop:
+    with client.replicated("shop", Shop, offline_directory=directory) as shop:
         shop.call(Shop.stock, Article("$5 rice"))  # its key is escaped
         shop.call_tentative(Shop.sell, "$5 rice")
     with client.state_machine("visits", Visits()) as visits:
@@ -111,7 +111,7 @@ def record_object(client: quorate.Client, directory: Path) -> dict[str, Any]:
     with client.state_machine("visits", Visits()) as visits, snapshot_before_next_command():
         visits.submit(b"2")
     with (
-        client.replicated("shop", Shop, directory=directory) as shop,
+        client.replicated("shop", Shop, offline_directory=directory) as shop,
         snapshot_before_next_command(),
     ):
         shop.call(Shop.stock, TEA)
@@ -120,7 +120,7 @@ def record_object(client: quorate.Client, directory: Path) -> dict[str, Any]:
         committed = shop.read(Shop.summary)
     with (
         quorate.Client(UNREACHABLE) as offline,
-        offline.replicated("shop", Shop, directory=directory) as shop,
+        offline.replicated("shop", Shop, offline_directory=directory) as shop,
     ):
         shop.call_tentative(Shop.sell, "tea")
         tentative = shop.read_tentative(Shop.summary)

@@ -67,7 +67,7 @@ class Tickets:
 
 def use_recipes(client: quorate.Client, directory: Path) -> None:
     """Use an object, a tentative call, a proposal and a group."""
-    with client.replicated("tickets", Tickets, directory=directory / "offline") as tickets:
+    with client.replicated("tickets", Tickets, offline_directory=directory / "offline") as tickets:
         assert tickets.call(Tickets.sell, "ada", Decimal("1.50")) == 1
         call = tickets.call_tentative(Tickets.sell, "bo", Decimal(2))
         assert tickets.wait_committed(call.number).result() == 2

@@ -39,7 +39,9 @@ def balance(state: Bank) -> int:
 
 
 def with_directory(site: Site, client: AsyncClient, kind: type = Bank) -> AsyncReplicated:
-    return client.replicated("bank", kind, directory=site.world.host("app").directory / "bank")
+    return client.replicated(
+        "bank", kind, offline_directory=site.world.host("app").directory / "bank"
+    )
 
 
 def offline(site: Site) -> AsyncReplicated:

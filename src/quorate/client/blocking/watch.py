@@ -53,11 +53,11 @@ class ChangeStream(Iterator[Change]):
         """The id of the store to which `revision` refers; 0 until that is known."""
         return self._store_id
 
-    def poll(self, timeout: Duration | None) -> Change | None:
+    def poll(self, wait: Duration | None) -> Change | None:
         """Wait for the next change, with a timeout.
 
         Args:
-            timeout: Seconds to wait. None waits until there is a change or the stream is closed.
+            wait: Seconds to wait. None waits until there is a change or the stream is closed.
 
         Returns:
             The change, or None if the wait timed out or another thread closed the stream.
@@ -68,7 +68,9 @@ class ChangeStream(Iterator[Change]):
         """
         if self._is_closed:
             raise UsageError("the watch is closed; call watch() again")
-        self._revision, self._store_id = self._loop.call(self._fetch(optional_seconds(timeout)))
+        self._revision, self._store_id = self._loop.call(
+            self._fetch(optional_seconds(wait, "wait"))
+        )
         change = self._unread
         self._unread = None
         return change

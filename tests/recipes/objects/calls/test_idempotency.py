@@ -180,7 +180,7 @@ def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record
 
 @on_site
 async def test_a_key_keeps_the_retention_of_its_first_call(site: Site) -> None:
-    short, long = await site.open(key_retention=10), await site.open(key_retention=3600)
+    short, long = await site.open(idempotency_ttl=10), await site.open(idempotency_ttl=3600)
     set_clock(site, NOON)
     assert [await pay(long, "long"), await pay(short, "short")] == [1, 2]
     set_clock(site, NOON + 3599)
@@ -189,14 +189,14 @@ async def test_a_key_keeps_the_retention_of_its_first_call(site: Site) -> None:
 
 @on_site
 async def test_the_shortest_retention_is_one_second(site: Site) -> None:
-    assert await pay(await site.open(key_retention=1)) == 1
-    with pytest.raises(quorate.InvalidValue, match="key_retention must be at least 1 second"):
-        await site.open(key_retention=0.999)
+    assert await pay(await site.open(idempotency_ttl=1)) == 1
+    with pytest.raises(quorate.InvalidValue, match="idempotency_ttl must be at least 1 second"):
+        await site.open(idempotency_ttl=0.999)
 
 
 @on_site
 async def test_concurrent_duplicates_with_different_retentions_take_effect_once(site: Site) -> None:
-    banks = {amount: await site.open(key_retention=10**amount) for amount in (1, 2, 3)}
+    banks = {amount: await site.open(idempotency_ttl=10**amount) for amount in (1, 2, 3)}
     for bank in banks.values():
         await bank.call(Bank.deposit, "a", 1)
     calls = (

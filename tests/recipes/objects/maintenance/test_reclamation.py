@@ -69,7 +69,7 @@ async def test_a_call_without_a_conflict_removes_the_parts_of_a_killed_call(site
 @on_site
 async def test_an_idle_writer_removes_expired_keys_and_abandoned_parts(site: Site) -> None:
     await leave_parts(site)
-    room = await site.open(Room, key_retention=5)
+    room = await site.open(Room, idempotency_ttl=5)
     await asyncio.gather(*(room.call_idempotent(str(key), Room.move, "a") for key in range(20)))
     await asyncio.sleep(2 * reclamation.COLLECTION_INTERVAL_S)
     assert await stored_bytes(site) < 2000
@@ -84,7 +84,7 @@ async def test_a_full_store_reclaims_the_logs_of_other_objects(site: Site) -> No
         lambda: deposit(bank),
         lambda: deposit(site.client.replicated("new", Bank)),
         lambda: site.client.state_machine("machine", Counter()).submit(b"1"),
-        lambda: site.client.replicated("offline", Bank, directory=directory).read(repr),
+        lambda: site.client.replicated("offline", Bank, offline_directory=directory).read(repr),
     ):
         await site.client.set_limits(quota_bytes=QUOTA_BYTES)
         await leave_log(site, "quiet")
@@ -95,7 +95,7 @@ async def test_a_full_store_reclaims_the_logs_of_other_objects(site: Site) -> No
 
 @on_site
 async def test_a_full_store_reclaims_keys_only_once_they_have_expired(site: Site) -> None:
-    async with site.client.replicated("shop", Room, key_retention=10) as shop:
+    async with site.client.replicated("shop", Room, idempotency_ttl=10) as shop:
         await asyncio.gather(*(shop.call_idempotent(str(key), Room.move, "a") for key in range(30)))
     bank = await site.open()
     await lower_quota(site, 10_000)

@@ -98,7 +98,7 @@ async def open_room(
 ) -> AsyncReplicated:
     client = site.new_client(**({} if online else {"endpoints": "n1:1"}))
     room = client.replicated(
-        "bank", kind, directory=site.world.host("app").directory / name, **options
+        "bank", kind, offline_directory=site.world.host("app").directory / name, **options
     )
     return await room.__aenter__()
 
@@ -175,7 +175,7 @@ async def test_what_was_read_or_called_survives_a_kill(site: Site) -> None:
     directory = site.world.host("app").directory / "a"
     for hour, step in enumerate(("read", "read_tentative", "call", "call_tentative")):
         client = site.new_client()
-        room = await client.replicated("bank", Room, directory=directory).__aenter__()
+        room = await client.replicated("bank", Room, offline_directory=directory).__aenter__()
         await asyncio.sleep(0.1)
         if step.startswith("read"):
             await other.call(Room.book, "ada", hour)
@@ -199,7 +199,9 @@ async def test_a_shared_or_copied_directory_is_an_error_and_loses_no_call(site: 
         await open_room(site, online=True)
     await room.close()
     with pytest.raises(UsageError, match="'bank'"):
-        await site.client.replicated("other", Room, directory=folder / "a").read(Room.bookings)
+        await site.client.replicated("other", Room, offline_directory=folder / "a").read(
+            Room.bookings
+        )
     shutil.copytree(folder / "a", folder / "b")
     with pytest.raises(UsageError, match="identity"):
         await open_room(site, "b", online=False)
@@ -240,7 +242,7 @@ async def test_a_call_that_cannot_be_saved_is_not_sent(site: Site) -> None:
     await other.call(Room.book, "bob", 9)
     await asyncio.sleep(3)
     assert not copy_of(room)._journal.is_dirty
-    with pytest.raises(UsageError, match="directory="):
+    with pytest.raises(UsageError, match="offline_directory="):
         await other.call_tentative(Room.book, "ada", 9)
 
 
@@ -330,7 +332,7 @@ async def test_a_full_store_keeps_calls_tentative_and_is_reported_until_it_has_r
     site: Site,
 ) -> None:
     directory = site.world.host("app").directory / "a"
-    room = await site.client.replicated("bank", Room, directory=directory).__aenter__()
+    room = await site.client.replicated("bank", Room, offline_directory=directory).__aenter__()
     await site.client.set_limits(quota_bytes=1)
     await room.call_tentative(Room.book, "ada", 9)
     with pytest.raises(quorate.StoreFull):
@@ -445,7 +447,7 @@ async def test_a_directory_keeps_its_calls_from_an_object_that_is_not_its_own(si
         mock.patch.object(CallJournal, "saved_log", return_value=None),
         pytest.raises(UsageError, match="right store"),
     ):
-        await site.open(Room, site.client, directory=site.world.host("app").directory / "a")
+        await site.open(Room, site.client, offline_directory=site.world.host("app").directory / "a")
     assert not await site.log.exists()
     for has_other_object in (False, True):
         if has_other_object:
@@ -483,7 +485,9 @@ async def test_a_restart_while_a_restored_object_is_loaded_does_not_damage_it(si
     await room.close()
 
     site.intercept_once(MachineFollower, "_follow", delayed(1))
-    room = await site.open(Room, site.client, directory=site.world.host("app").directory / "a")
+    room = await site.open(
+        Room, site.client, offline_directory=site.world.host("app").directory / "a"
+    )
     await room.call_tentative(Room.book, "bob", 10)
     await room.wait_committed(2, wait=5)
     assert await (await site.open(Room)).read(Room.bookings) == {10: "bob"}

@@ -70,12 +70,12 @@ def release(price: Any) -> Any:
 async def test_idempotent_and_tentative_results_keep_their_types(site: Site) -> None:
     old, new, key = release(Decimal), release(str), UUID(int=7)
     directory = site.world.host("app").directory / "calls"
-    async with site.client.replicated("shop", old, directory=directory) as shop:
+    async with site.client.replicated("shop", old, offline_directory=directory) as shop:
         assert await shop.call_idempotent(key, old.sell) == Decimal(1)
         assert await shop.call_idempotent(str(key), old.sell) == Decimal(1)
         await shop.call_tentative(old.sell)
         assert (await shop.wait_committed(1)).result() == Decimal(2)
-    async with site.client.replicated("shop", new, directory=directory) as shop:
+    async with site.client.replicated("shop", new, offline_directory=directory) as shop:
         with pytest.raises(quorate.InvalidType):
             await shop.call_idempotent(key, new.sell)
         with pytest.raises(quorate.InvalidType):

@@ -9,8 +9,8 @@ from support.system.conformance.stage import Stage
 
 
 async def tentative_calls_are_committed_once_and_in_their_order(stage: Stage) -> None:
-    one = stage.client.replicated(stage.name, Bank, directory=stage.path("one"))
-    other = stage.rival.replicated(stage.name, Bank, directory=stage.path("other"))
+    one = stage.client.replicated(stage.name, Bank, offline_directory=stage.path("one"))
+    other = stage.rival.replicated(stage.name, Bank, offline_directory=stage.path("other"))
     async with one, other:
         await stage.outage(
             partial(one.call_tentative, Bank.deposit, "ada", 1),
