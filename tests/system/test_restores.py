@@ -239,7 +239,7 @@ async def test_doctor_reports_a_replica_whose_history_the_others_have_lost(world
     world.host(leader).restart()
     await asyncio.sleep(5)
     findings = (await admin_of(find_target(ENDPOINTS)).examine()).findings
-    assert any(f"{leader} against" in finding.problem for finding in findings), findings
+    assert any(f"{leader} differs" in finding.problem for finding in findings), findings
 
 
 @simulate(seeds=1)

@@ -22,7 +22,7 @@ from quorate.store.api.messages import VALUE_BYTES_MAX
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Auth, Members, Replica, load_members
 from quorate.store.state.quotas import compaction_reserve
-from quorate.store.state.state_machine import RESERVE_BYTES
+from quorate.store.state.rules import RESERVE_BYTES
 from support.client.helpers import logged_problems
 from support.meta.source import ROOT
 from support.simulator import World, simulate, start_service

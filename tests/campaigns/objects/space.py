@@ -19,7 +19,7 @@ from typing import Any
 
 import quorate
 from quorate import AsyncClient
-from quorate.store.state.history import HISTORY_MAX
+from quorate.store.state.rules import HISTORY_MAX
 from support.servers.postgres import Postgres, role_url
 from support.system.workload.setting import Violated
 from support.waiting import HANG_S

@@ -6,9 +6,9 @@ import pytest
 
 from quorate import Code
 from quorate.store.api.messages import STORE_BYTES_MAX, Delete, Info, Put, SetLimits
-from quorate.store.state.capacity import CAPACITY_BYTES_MIN, capacity_of
-from quorate.store.state.history import HISTORY_BYTES_MAX
+from quorate.store.state.capacity import capacity_of
 from quorate.store.state.log_entry import EntryKind, Stamp, decode_entry, encode_entry
+from quorate.store.state.rules import CAPACITY_BYTES_MIN, HISTORY_BYTES_MAX
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.state.usage import users_at_quota, users_near_quota
 from support.store.state.machines import encoded, reloaded, run, with_users

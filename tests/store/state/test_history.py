@@ -6,7 +6,7 @@ import pytest
 
 from quorate import Code
 from quorate.store.api.messages import Compact, Put, Range, SetLimits
-from quorate.store.state.history import CHANGE_BYTES
+from quorate.store.state.rules import CHANGE_BYTES
 from quorate.store.state.state_machine import StateMachine
 from support.store.state.machines import reloaded, run, store_of
 

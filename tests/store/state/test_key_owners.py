@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from quorate.store.api.messages import Delete, Put
-from quorate.store.state.keyspace import ITEM_BYTES
+from quorate.store.state.rules import ITEM_BYTES
 from support.store.state.machines import reloaded, run, with_users
 
 

@@ -15,8 +15,8 @@ from quorate.store.api.users import Role, User
 from quorate.store.replication.pbft import state_tree
 from quorate.store.state import sessions, state_machine
 from quorate.store.state.log_entry import Entry, EntryKind
-from quorate.store.state.quotas import LOCK_RESERVE_BYTES, compaction_reserve
-from quorate.store.state.sessions import IDLE_MS, SESSION_RESERVE_BYTES
+from quorate.store.state.quotas import compaction_reserve
+from quorate.store.state.rules import IDLE_MS, LOCK_RESERVE_BYTES, SESSION_RESERVE_BYTES
 from quorate.store.state.state_machine import StateMachine
 from support.store.state.machines import advance, encoded, reloaded
 

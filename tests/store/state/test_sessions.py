@@ -26,14 +26,14 @@ from quorate.store.api.messages import (
 from quorate.store.state import sessions
 from quorate.store.state import sessions as sessions_module
 from quorate.store.state.log_entry import EntryKind
-from quorate.store.state.sessions import (
+from quorate.store.state.rules import (
     CLOSED_MS,
     GUARANTEED_COMMANDS,
     IDLE_MS,
     RESULT_BYTES,
     SESSION_BYTES,
-    Sessions,
 )
+from quorate.store.state.sessions import Sessions
 from quorate.store.state.state_machine import StateMachine
 from support.store.results import DONE, applied, changed
 from support.store.state.machines import ME, advance, opened, write

@@ -20,9 +20,9 @@ from quorate.store.api.messages import (
     Txn,
 )
 from quorate.store.state import transaction
+from quorate.store.state.rules import BYTES_PER_UNIT, CHANGES_PER_UNIT, RESULT_ITEM_BYTES
 from quorate.store.state.state_machine import StateMachine
-from quorate.store.state.transaction import RESULT_ITEM_BYTES, TxnExecution
-from quorate.store.state.work_limit import BYTES_PER_UNIT, CHANGES_PER_UNIT
+from quorate.store.state.transaction import TxnExecution
 from support.store.state.machines import keys, page, run, store_of, with_users
 
 

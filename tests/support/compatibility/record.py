@@ -60,6 +60,7 @@ from quorate.store.replication.pbft import checkpoints
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.postgres import snapshots
 from support.compatibility import formats, recipes
+from support.compatibility.rules import MEASURES
 from support.compatibility.stores import (
     ROUNDS,
     WAIT_S,
@@ -300,6 +301,7 @@ def record(target: Path) -> None:
     write_json(target / "values.json", formats.derived_values())
     write_json(target / "strings.json", formats.connection_strings())
     write_json(target / "commit.json", TABLES)
+    write_json(target / "rules.json", {name: measure() for name, measure in MEASURES.items()})
     record_tables(target)
     record_recipes(target)
     with Postgres() as server:

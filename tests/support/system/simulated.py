@@ -13,7 +13,6 @@ from unittest import mock
 from quorate.store.api import messages
 from quorate.store.api.errors import Unavailable
 from quorate.store.replication import log_compaction
-from quorate.store.replication.paxos import divergence_check
 from quorate.store.state import history, keyspace
 from quorate.store.transports.native.admin import status
 from support.simulator import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
@@ -37,7 +36,6 @@ def limits(world: World) -> Iterator[None]:
     changes = world.draw.choice((10_000, 50))
     with (
         mock.patch.object(log_compaction, "LOG_BYTES_MIN", log_bytes),
-        mock.patch.object(divergence_check, "COMPARE_EVERY", 16),
         mock.patch.object(history, "HISTORY_MAX", changes),
         mock.patch.object(messages, "PAGE_MAX", 4),
         mock.patch.object(keyspace, "PAGE_MAX", 4),

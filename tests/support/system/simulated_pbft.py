@@ -11,7 +11,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from quorate import AsyncClient
-from quorate.errors import UsageError
+from quorate.errors import DataLost, UsageError
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.server.replica import Server
 from quorate.store.api.auth_tokens import hash_token
@@ -35,6 +35,7 @@ class SimulatedCluster:
     Attributes:
         members: What clients need to know.
         servers: The latest server of each host.
+        may_be_wrong: The replicas that may exit because their state is wrong.
     """
 
     def __init__(
@@ -58,6 +59,7 @@ class SimulatedCluster:
             self._operator_key = new_private_key()
             self.members = signed_by(self._operator_key, self.members)
         self.servers: dict[str, Server] = {}
+        self.may_be_wrong: set[str] = set()
         for name in NAMES:
             world.host(name).run(self._serve, name)
 
@@ -94,6 +96,8 @@ class SimulatedCluster:
         try:
             error = await errors.get()
             if isinstance(error, UsageError):  # its key was replaced
+                sys.exit(str(error))
+            if isinstance(error, DataLost) and name in self.may_be_wrong:
                 sys.exit(str(error))
             if error is not None:
                 raise error

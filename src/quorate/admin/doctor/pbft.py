@@ -59,11 +59,22 @@ def diagnose_byzantine(
     yield from _links(reports)
     yield from _clocks(statuses, members)
     yield from diagnose_versions(reports)
-    for report in reports:
-        if report.warning:
-            advice = "read that replica's log; no other replica has confirmed this warning"
-            yield Finding(FindingCode.REPLICA_WARNING, report.warning, advice)
+    yield from _warnings(reports, faults_max)
     yield from diagnose_each_replica(reports)
+
+
+def _warnings(reports: Sequence[Report], faults_max: int) -> Iterator[Finding]:
+    """Report the warnings of replicas. Only one that f + 1 replicas give is known to be true."""
+    texts = {
+        report.node: report.warning.removeprefix(f"{report.node} says: ") for report in reports
+    }
+    confirmed = agreed(texts, faults_max)
+    for text in filter(None, confirmed):
+        yield Finding(FindingCode.DIVERGED, text, "read the log of each replica that is named")
+    for report in reports:
+        if report.warning and texts[report.node] not in confirmed:
+            advice = "read that replica's log; too few replicas have confirmed this warning"
+            yield Finding(FindingCode.REPLICA_WARNING, report.warning, advice)
 
 
 def _recover(node: str) -> str:

@@ -14,6 +14,7 @@ modules do not depend on the protocol:
 - `client_memory` charges watches and queued requests to the quotas of their users.
 - `operator_events` and `statistics` record what operators see in status reports and metrics, and
   `audit_log` records who has changed what.
+- `replay_check` and `majority_check` stop a replica whose state is wrong.
 - `invariant_checker` checks the store's consistency in simulations.
 
 Invariants:

@@ -12,6 +12,7 @@ Read `state_machine` first.
 - `users`: users, roles and tokens. `permissions` says which requests a user may make.
 - `capacity`: how much fits into the memory of the replicas. `quotas` limits each user's share.
 - `work_limit`: bounds the time that one entry takes.
+- `rules`: the numbers with which these parts decide whether a write is accepted.
 
 Invariants:
 

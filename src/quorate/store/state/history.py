@@ -17,14 +17,7 @@ from quorate.store.state.cursor import (
     StoredItem,
 )
 from quorate.store.state.invariants import require
-
-HISTORY_MAX = 100_000
-HISTORY_BYTES_MAX = 64 << 20
-"""The default limits on the number of changes and on their memory."""
-CHANGE_BYTES = 320
-"""The approximate memory that a change uses, not counting its key and its old value."""
-TRIMMED_SHARE = 8
-"""A history that exceeds a limit is trimmed by one eighth, so that trimming is rare."""
+from quorate.store.state.rules import CHANGE_BYTES, HISTORY_BYTES_MAX, HISTORY_MAX, TRIMMED_SHARE
 
 Change = tuple[bytes, StoredItem | None, int, StoredItem | None]
 """A key, its new item (None: deleted), the revision, and its old item (None: created)."""

@@ -26,9 +26,7 @@ from quorate.store.state.cursor import (
 from quorate.store.state.history import History
 from quorate.store.state.invariants import require
 from quorate.store.state.key_owners import KeyOwners
-
-ITEM_BYTES = 300
-"""The approximate memory that an item uses, not counting its key and value."""
+from quorate.store.state.rules import ITEM_BYTES
 
 
 class _ChangedKeys(set[bytes]):

@@ -13,22 +13,18 @@ import enum
 from quorate.store.api.messages import Put, Reserve, is_coordination_key
 from quorate.store.api.users import ADMIN_ROLE
 from quorate.store.state.capacity import UNLIMITED
+from quorate.store.state.rules import (
+    COMPACTION_RESERVE_BYTES_MAX,
+    COMPACTION_RESERVE_BYTES_MIN,
+    DEFAULT_BYTES_MAX,
+    DEFAULT_BYTES_MIN,
+    DEFAULT_SHARE,
+    SPARE_BYTES_MAX,
+)
 from quorate.store.state.users import UserTable
 
-DEFAULT_BYTES_MAX = 128 << 20
-DEFAULT_BYTES_MIN = 1 << 20
-DEFAULT_SHARE = 4
-"""The default quota of a user is a quarter of the store's quota, but at least DEFAULT_BYTES_MIN and
-at most DEFAULT_BYTES_MAX."""
 QUOTA_SHARE_MAX = 0.8
 """Operators are warned once a user or the store has used this share of its quota."""
-LOCK_RESERVE_BYTES = 1 << 20
-"""The extra memory that a user's locks and leases may use after the user has exhausted both the
-quota and the reserve for compaction."""
-COMPACTION_RESERVE_BYTES_MIN = 1 << 20
-COMPACTION_RESERVE_BYTES_MAX = 256 << 20
-SPARE_BYTES_MAX = 64 << 20
-"""The reserve may exceed the capacity of the replicas by half, but by no more than this."""
 
 
 class Tier(enum.Enum):

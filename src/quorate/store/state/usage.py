@@ -12,8 +12,9 @@ from quorate.store.api.users import LeaseInfo, Usage
 from quorate.store.api.values import prefix_end
 from quorate.store.state.cursor import MOD_REVISION
 from quorate.store.state.keyspace import Keyspace
-from quorate.store.state.leases import LEASE_BYTES, Leases, StoredLease
+from quorate.store.state.leases import Leases, StoredLease
 from quorate.store.state.quotas import QUOTA_SHARE_MAX
+from quorate.store.state.rules import LEASE_BYTES
 from quorate.store.state.sessions import Sessions
 from quorate.store.state.users import UserTable
 

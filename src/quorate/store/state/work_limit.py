@@ -7,16 +7,9 @@ few microseconds.
 
 from __future__ import annotations
 
-from quorate.store.api.messages import KEYS_MAX
-
-ENTRY_WORK = KEYS_MAX
-CHANGES_PER_UNIT = 16
-"""How many changes of the history can be scanned in one unit of work."""
-BYTES_PER_UNIT = 16 << 10
-"""How many bytes of values can be compared in one unit of work."""
-RESULT_BYTES_PER_UNIT = 100
-"""How many bytes of items in a result count as one unit. Counting these bytes as work also keeps
-the results of a batch small enough for one network frame."""
+from quorate.store.state.rules import (
+    ENTRY_WORK,
+)
 
 
 class WorkLimit:

@@ -31,7 +31,8 @@ from quorate.store.api.pbft import size_limits
 from quorate.store.replication.pbft import execution
 from quorate.store.replication.pbft.ticker import time_of_day_ms
 from quorate.store.state import sessions, work_limit
-from quorate.store.state.work_limit import CHANGES_PER_UNIT, ENTRY_WORK, WorkLimit
+from quorate.store.state.rules import CHANGES_PER_UNIT, ENTRY_WORK
+from quorate.store.state.work_limit import WorkLimit
 from support.store.lone_replica import ALICE, ROOT, LoneReplica, codes
 from support.virtual_time import in_virtual_time
 

@@ -158,6 +158,7 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
 
     monkeypatch.setattr("quorate.store.replication.pbft.replicator.replica_group", quiet)
     monkeypatch.setattr("quorate.store.transports.pbft.quorum_connection.replica_group", quiet)
+    monkeypatch.setattr("quorate.store.replication.majority_check.INTERVAL_S", 3_600)
 
     async def body() -> None:
         async with replicas(tmp_path, nodes=nodes) as cluster, patient(cluster) as one:

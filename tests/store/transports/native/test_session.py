@@ -26,7 +26,7 @@ from quorate.store.api.messages import (
     Write,
     Written,
 )
-from quorate.store.state.sessions import CLOSED_MS
+from quorate.store.state.rules import CLOSED_MS
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.native import session as session_module
 from quorate.store.transports.native.session import (

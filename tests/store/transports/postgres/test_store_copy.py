@@ -9,7 +9,7 @@ import pytest
 
 from quorate.store.api import messages
 from quorate.store.api.store_format import RELEASE
-from quorate.store.state.sessions import CLOSED_MS
+from quorate.store.state.rules import CLOSED_MS
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.postgres import epochs, sharing
 from quorate.store.transports.postgres.entries import Action, DatabaseEntry, encode_entry
