@@ -24,7 +24,7 @@ async def test_each_unknown_field_is_shown_with_its_own_values(site: Site) -> No
 
     host = record("Host", ip=str)
     newer = record("Log", events=list[Event], host=host, level=int)
-    await site.open(newer, initial=newer([{}, {"ip": "::1"}], host("::2"), 3))
+    await site.client.create_object("bank", newer([{}, {"ip": "::1"}], host("::2"), 3))
     removal = await plan(site, record("Log", events=list[TypedDict("Event", {})], host=host))
     shown = [(str(loss.field), loss.values, loss.example) for loss in removal.losses]
     assert shown == [("Log.level", 1, "3"), ("Event.ip", 1, '"::1"')]

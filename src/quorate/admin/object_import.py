@@ -7,19 +7,13 @@ from collections.abc import Callable
 from typing import TypeVar
 
 import msgspec
-from msgspec import msgpack
 
 from quorate.admin.object_export import Export, MachineExport, ObjectExport, version_text
 from quorate.errors import BadMessage, UsageError
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
-from quorate.recipes.objects.commit.transactions import (
-    ObjectTransaction,
-    Request,
-    new_version,
-    new_writer_id,
-)
 from quorate.recipes.objects.commit.workspace import Workspace
+from quorate.recipes.objects.creation import new_document
 from quorate.recipes.objects.maintenance.control import ObjectContents, not_found
 from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD
 from quorate.recipes.state_machines.local_copy import LocalCopy
@@ -181,14 +175,11 @@ async def _create(log: MachineLog, export: Export, effect: ImportEffect) -> Impo
 
 
 def _first_items(log: MachineLog, export: ObjectExport, object_id: str) -> list[Item]:
-    document = Document()
-    workspace = Workspace(document)
-    for name, json in export.all_fields().items():
-        workspace.set_field(name, json)
-    writes, _ = workspace.writes()
-    document.apply(
-        msgpack.encode(Request(new_writer_id(), ObjectTransaction(new_version(), {}, writes)))
-    )
+    def set_fields(workspace: Workspace) -> None:
+        for name, json in export.all_fields().items():
+            workspace.set_field(name, json)
+
+    document = new_document(set_fields)
     manifest = Manifest(object_id, ObjectKind.OBJECT, export.class_name, LogPosition.first())
     return [
         Item(put.key, put.value, 0, 0, 1) for put in log.first_puts(manifest, document.snapshot())

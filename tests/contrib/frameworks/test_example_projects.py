@@ -184,3 +184,37 @@ def test_a_deployment_a_kill_and_a_rollback_lose_and_repeat_no_order(tmp_path: P
     assert 0 < counts["seats sold by the new release"] < counts["seats sold"]
     assert counts["confirmed orders repeated"]
     assert counts["feed events 'sold'"]
+
+
+@pytest.mark.slow
+def test_one_host_gets_a_game_room_and_no_guest_creates_one(project: Project) -> None:
+    def send(method: str, path: str, **body: object) -> object:
+        try:
+            return json.loads(
+                request(port, method, f"/rooms{path}", json.dumps(body) if body else "") or "null"
+            )
+        except HTTPError as error:
+            error.close()
+            return error.code
+
+    def create(password: str) -> object:
+        return send("PUT", "/chess", password=password, seats=1)
+
+    def join(guest: str, password: str) -> object:
+        return send("POST", "/chess/guests", guest=guest, password=password)
+
+    shutil.copytree(ROOT / "examples/game_rooms", project.folder, dirs_exist_ok=True)
+    port = free_port(1)
+    server = project.start(f"-m uvicorn lobby:app --port {port} --workers 2")
+    wait_for_port(port)
+    wait_until(lambda: send("GET", "") == [])
+    assert join("eve", "") == 404
+    with ThreadPoolExecutor(4) as pool:
+        responses = list(pool.map(create, "abcd"))
+    assert responses.count(409) == 3
+    password = "abcd"[responses.index(None)]
+    assert [join("eve", ""), join("ada", password), join("bob", password)] == [403, ["ada"], 403]
+    assert (send("GET", ""), send("GET", "/chess/guests")) == (["chess"], ["ada"])
+    send("DELETE", "/chess")
+    assert (join("ada", password), send("GET", "")) == (404, [])
+    server.stop()

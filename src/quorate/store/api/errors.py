@@ -18,7 +18,8 @@ ServiceError
         PermissionDenied
         TlsError
         Diverged
-        ObjectDeleted
+        ObjectNotFound
+            ObjectDeleted
     ResultTruncated         the write was applied
     OutcomeUnknown          the write may have been applied
     LockLost
@@ -85,6 +86,7 @@ class Code(enum.IntEnum):
         LAST_ADMINISTRATOR: The command would leave no administrator who can log in.
         DIVERGED: This copy of a replicated state machine may differ from the others.
         OBJECT_DELETED: The replicated object or state machine was deleted while it was open.
+        OBJECT_NOT_FOUND: The replicated object does not exist.
     """
 
     NOT_LEADER = 1
@@ -122,6 +124,7 @@ class Code(enum.IntEnum):
     LAST_ADMINISTRATOR = 41
     DIVERGED = 42
     OBJECT_DELETED = 43
+    OBJECT_NOT_FOUND = 44
 
 
 @exported_by("quorate")
@@ -308,7 +311,18 @@ class Diverged(RequestFailed):
 
 
 @exported_by("quorate")
-class ObjectDeleted(RequestFailed):
+class ObjectNotFound(RequestFailed):
+    """The replicated object does not exist, and was opened with `create=False`.
+
+    `ObjectDeleted` is a subclass, so one handler also covers an object that is deleted while it is
+    open. A web view usually responds with the status 404.
+    """
+
+    code = Code.OBJECT_NOT_FOUND
+
+
+@exported_by("quorate")
+class ObjectDeleted(ObjectNotFound):
     """The replicated object or state machine was deleted while this copy was open.
 
     The copy stays stopped, so that a program does not silently go on with an empty state. To use
@@ -433,6 +447,7 @@ _CLASSES: dict[Code, type[ServiceError]] = {
         TlsError,
         Diverged,
         ObjectDeleted,
+        ObjectNotFound,
     )
 }
 _MESSAGES = {

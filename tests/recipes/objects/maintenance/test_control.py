@@ -113,3 +113,11 @@ async def test_a_schema_without_names_shows_the_class_of_the_manifest(site: Site
     await append_request(await site.open(), Request(1, ObjectTransaction(1, {}, writes)))
     summary = await control.summarize(site.log)
     assert (summary.class_name, summary.idempotency_bytes) == ("Bank", 0)
+
+
+@on_site
+async def test_finishing_an_interrupted_deletion_is_not_an_error(site: Site) -> None:
+    await site.client.create_object("bank", Bank())
+    await site.client.delete(site.log.head_key)
+    await control.delete_object(site.log)
+    assert await site.count() == 0

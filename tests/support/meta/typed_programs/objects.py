@@ -89,6 +89,11 @@ async def asynchronous(client: quorate.AsyncClient) -> None:
 
 
 def lobby(client: quorate.Client) -> None:
+    assert_type(client.create_object("rooms/1", Tickets()), bool)
+    try:
+        client.replicated("rooms/1", Tickets, create=False).call(Tickets.sell, 1)
+    except quorate.ObjectNotFound as error:
+        assert_type(error.retryable, bool)
     assert_type(client.object_exists("rooms/1"), bool)
     assert_type(client.list_objects("rooms/"), list[str])
     assert_type(client.delete_object("rooms/1"), bool)

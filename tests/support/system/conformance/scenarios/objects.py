@@ -9,7 +9,13 @@ from functools import partial
 import pytest
 
 from campaigns.objects import subjects
-from quorate import AsyncClient, AsyncReplicated, AsyncReplicatedMachine, ObjectDeleted
+from quorate import (
+    AsyncClient,
+    AsyncReplicated,
+    AsyncReplicatedMachine,
+    ObjectDeleted,
+    ObjectNotFound,
+)
 from quorate.client.async_client import core_of
 from quorate.recipes.objects.maintenance import control
 from quorate.recipes.state_machines.log import VALUE_BYTES, MachineLog
@@ -166,10 +172,45 @@ async def all_proposers_get_the_same_proposed_value(stage: Stage) -> None:
         assert await stage.rival.propose(name, "cake") == decision
 
 
-async def one_initial_state_wins_in_all_processes(stage: Stage) -> None:
-    async def create(client: AsyncClient, owner: str) -> list[str]:
-        async with client.replicated(stage.name, Bank, initial=Bank({owner: 1})) as bank:
-            return await bank.read_local(lambda state: list(state.balances))
+async def exactly_one_creator_wins_and_is_told_so(stage: Stage) -> None:
+    names = (f"{stage.name}-{number}" for number in itertools.count())
 
-    seen = await asyncio.gather(create(stage.client, "ada"), create(stage.rival, "grace"))
-    assert seen in ([["ada"]] * 2, [["grace"]] * 2)
+    async def create(client: AsyncClient, name: str, state: Bank) -> bool | None:
+        with stage.tolerating_unknown():
+            return await client.create_object(name, state)
+        while True:
+            with stage.tolerating_unknown():
+                return await client.create_object(name, state) or None
+
+    async def compete(padding: int = 0) -> None:
+        name = next(names)
+        states = [Bank({owner + " " * padding: 1}) for owner in ("ada", "grace")]
+        results = await asyncio.gather(
+            create(stage.client, name, states[0]), create(stage.rival, name, states[1])
+        )
+        async with stage.client.replicated(name, Bank, create=False) as bank:
+            winner = states.index(await bank.read(lambda state: state))
+        assert results[winner] is not False
+        assert results[1 - winner] is not True
+
+    await compete()
+    await compete(padding=VALUE_BYTES)
+    await stage.outage(compete)
+
+
+async def a_guest_never_creates_an_object(stage: Stage) -> None:
+    async def require_rejection(guest: AsyncReplicated[Bank]) -> None:
+        with pytest.raises(ObjectNotFound):
+            await guest.read(Bank.balance, "eve")
+        with pytest.raises(ObjectNotFound):
+            await guest.call(Bank.deposit, "eve", 1)
+        assert not await stage.client.object_exists(stage.name)
+
+    early, late = (stage.rival.replicated(stage.name, Bank, create=False) for _ in range(2))
+    await require_rejection(early)
+    assert await stage.client.create_object(stage.name, Bank({"ada": 1}))
+    assert await early.call(Bank.deposit, "ada", 1) == 2
+    await stage.client.delete_object(stage.name)
+    for guest in early, late:
+        await require_rejection(guest)
+        await guest.close()
