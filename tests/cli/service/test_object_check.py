@@ -97,8 +97,33 @@ def test_a_renamed_field_fails(quorate: Quorate, client: Client) -> None:
     assert (code, "renamed_fields" in rows["shop"]["errors"][0]) == (1, True)
 
 
+def test_all_conflicts_and_widened_types_are_listed(quorate: Quorate, client: Client) -> None:
+    def order(**fields: Any) -> Any:
+        return make_dataclass("Order", fields.items())
+
+    status = Enum("Status", "PAID")
+    old = order(a=status, b=int, c=int, d=int)
+    store(client, "shop", release(old), old(status.PAID, 1, 2, 3))
+    wider = {"a": Enum("Status", "PAID REFUNDED"), "b": float | None}
+    for other, expected in (int, (0, 0)), (str, (1, 2)):
+        code, rows = check(quorate, release(order(**wider, c=other, d=other)))
+        assert (code, len(rows["shop"]["errors"])) == expected
+        assert ("migrations=" in rows["shop"]["advice"]) == bool(code)
+        first, second = rows["shop"]["warnings"]
+        assert ("Status.REFUNDED" in first, "float" in second, "None" in second) == (True,) * 3
+
+
 Event, TracedEvent = make_dataclass("Event", []), make_dataclass("Event", [("ip", str, "")])
 REMOVE_FIELDS = "objects", "remove-fields", "release:Class"
+
+
+def test_a_field_that_is_declared_as_removed_is_deleted(quorate: Quorate, client: Client) -> None:
+    store(client, "shop", release(TracedEvent), TracedEvent("secret"))
+    event = schema_changes(removed_fields=["ip"])(make_dataclass("Event", []))
+    vars(sys.modules["release"])["Class"] = release(event)
+    assert "secret" in quorate("objects", "show", "shop")[1]
+    assert quorate(*REMOVE_FIELDS, "--yes")[0] == 0
+    assert "secret" not in quorate("objects", "show", "shop")[1]
 
 
 def test_a_rollback_can_be_completed(quorate: Quorate, client: Client) -> None:

@@ -5,6 +5,7 @@ import itertools
 import re
 from collections import OrderedDict
 from collections.abc import MutableMapping
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from typing import (
@@ -17,9 +18,10 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from quorate import IncompatibleVersion, schema_changes
+from quorate import InvalidValue, SchemaMismatch, schema_changes
 from support.recipes.releases import (
     SharedObject,
+    change_nothing,
     migrated,
     record,
     recursive,
@@ -42,7 +44,7 @@ def assert_only_the_last_is_rejected(*releases: Any, match: str) -> None:
     shared = SharedObject(*running)
     before = shared.contents()
     for use in (shared.read, shared.call):
-        with pytest.raises(IncompatibleVersion, match=match):
+        with pytest.raises(SchemaMismatch, match=match):
             use(last, repr)
     for release in running:
         shared.call(release)
@@ -109,7 +111,7 @@ def test_a_conflict_stops_the_release_that_comes_second(
     )
     has_all = "".join(f"(?=.*{re.escape(detail)})" for detail in details)
     for releases in itertools.permutations([holding(one), holding(other)]):
-        assert_only_the_last_is_rejected(*releases, match=has_all)
+        assert_only_the_last_is_rejected(*releases, match=f"(?s){has_all}")
 
 
 WIDENINGS = [
@@ -146,7 +148,7 @@ def test_an_old_release_fails_only_while_a_new_member_is_stored(
         shared.update(release, lambda _: [common])
         assert shared.read(old) == shared.read(new) == [common]
     shared.call(new, lambda it: it.value.append(added))
-    with pytest.raises(IncompatibleVersion, match=r"value\[1\]"):
+    with pytest.raises(SchemaMismatch, match=r"value\[1\]"):
         shared.call(old)
     assert shared.call(new, lambda it: it.value.pop()) == added
     assert shared.read(old) == [common]
@@ -264,14 +266,14 @@ def test_a_rollback_can_skip_several_releases_that_have_added_fields() -> None:
     ]
 
 
-def test_a_discarded_field_is_protected_again_once_a_release_declares_it() -> None:
+def test_a_deleted_field_is_protected_again_once_a_release_declares_it() -> None:
     taxed = record("Fee", cents=int, tax=(int, 0))
     old, new = holding(Fee), holding(taxed, taxed(1, 1))
     shared = SharedObject(new)
-    shared.discard("Fee", "tax")
+    shared.remove_fields(old)
     shared.update(old, lambda _: [Fee(2)])
     shared.update(new, lambda _: [taxed(3, 3)])
-    with pytest.raises(IncompatibleVersion, match=r"would lose.*Fee\.tax"):
+    with pytest.raises(SchemaMismatch, match=r"would lose.*Fee\.tax"):
         shared.update(old, lambda _: [Fee(4)])
 
 
@@ -282,9 +284,9 @@ def test_none_is_not_taken_for_a_renamed_member() -> None:
 @pytest.mark.parametrize(
     ("old", "new", "match"),
     [
-        (int, str, r"declared as str\W+undo that change"),
-        (Fee, record("Fee", price=int), "no constant default.*renamed_fields={'cents'.*otherwise"),
-        (dict[Seat, int], dict[WiderSeat, int], r"part of a key\W+undo that change"),
+        (int, str, r"declared as str\W+Where no declaration"),
+        (Fee, record("Fee", price=int), "no constant default.*renamed_fields={'cents'"),
+        (dict[Seat, int], dict[WiderSeat, int], r"part of a key\W+Where no declaration"),
     ],
 )
 def test_a_conflict_advises_only_a_declaration_that_can_help(
@@ -297,7 +299,7 @@ def test_a_record_that_lacks_a_required_field_is_reported_as_such() -> None:
     release = shop(MutableMapping[int, Fee], {0: Fee(1)})
     shared = SharedObject(release)
     shared.document.table("value")["0"] = b"{}"
-    with pytest.raises(IncompatibleVersion, match="cents has neither a stored value nor a default"):
+    with pytest.raises(SchemaMismatch, match="cents has neither a stored value nor a default"):
         shared.read(release)
 
 
@@ -321,3 +323,71 @@ def test_a_class_that_contains_itself_can_get_a_field() -> None:
     new = record("Node", parent="Node | None", weight=(int, 3))
     shared = SharedObject(shop(old, old(old(None))))
     assert shared.read(shop(new, new(None))) == new(new(None, 3), 3)
+
+
+def test_one_error_lists_all_conflicts_with_their_declarations() -> None:
+    def release(item: Any, **fields: Any) -> Any:
+        return record("Shop", **fields, items=(list[item], list))
+
+    old = release(record("Item", size=int, price=Decimal, colour=Colour, a=(int, 0)), b=(int, 0))
+    item = record("Item", price=str, colour=enum.Enum("Colour", "RED PINK"), id=(UUID, uuid4))
+    with pytest.raises(SchemaMismatch) as raised:
+        SharedObject(old, release(item, owner=str))
+    parts = [
+        "renamed_fields={'size'",
+        "removed_members=['Colour.BLUE']",
+        "lambda: deque(maxlen=10)",
+        "price is stored as Decimal",
+        "removed_fields=['b']",
+        "removed_fields=['a']",
+        "Shop.owner, which has no default",
+    ]
+    for part, line in zip(parts, str(raised.value).splitlines()[1:-1], strict=True):
+        assert part in line
+
+
+def test_a_failed_migration_names_all_fields_that_it_has_not_converted() -> None:
+    old, new = (record("Shop", a=(it, it("1.5")), b=(it, it("2.5"))) for it in (Decimal, str))
+    with pytest.raises(InvalidValue, match=re.escape("converts={change_nothing: ['a', 'b']}")):
+        SharedObject(old, migrated(new, change_nothing))
+
+
+def test_the_list_of_conflicts_is_limited() -> None:
+    wide = record("Shop", **{f"field_{number}": (int, 0) for number in range(103)})
+    with pytest.raises(SchemaMismatch, match="- and 3 more"):
+        SharedObject(wide, shop(int, 0))
+
+
+def test_the_error_names_a_way_out_for_an_object_that_an_undeclared_rename_has_created() -> None:
+    def move_back(data: Any) -> None:
+        if "value" in data:
+            data["first"] = data.pop("value")
+
+    old, faulty = record("Shop", first=(int, 1)), shop(int, 2)
+    hotfix = migrated(shop(int, 0), renamed_fields={"first": "value"})
+    for release in old, hotfix:
+        with pytest.raises(SchemaMismatch, match=r"undeclared rename.*data\.pop"):
+            SharedObject(faulty, release)
+    repaired = migrated(hotfix, move_back)
+    assert [SharedObject(creator).read(repaired) for creator in (old, faulty)] == [1, 2]
+
+
+@pytest.mark.parametrize("migrations", [[], [change_nothing]])
+def test_only_a_new_object_runs_the_constructor(migrations: list[Any]) -> None:
+    def release(**options: Any) -> Any:
+        @schema_changes(migrations=migrations)
+        @dataclass
+        class Shop:
+            seats: int = 100
+            value: int = field(init=False, **options)
+
+            def __post_init__(self) -> None:
+                self.value = self.seats
+
+        return Shop
+
+    shared = SharedObject(record("Shop", seats=(int, 4)))
+    with pytest.raises(InvalidValue if migrations else SchemaMismatch, match=r"Shop\.value"):
+        shared.read(release())
+    assert shared.read(release(default=0)) == 0
+    assert SharedObject().read(release()) == 100

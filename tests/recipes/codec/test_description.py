@@ -1,9 +1,12 @@
 """The stored schema depends only on the user's classes, and not on Python or on a library."""
 
+import collections
+import datetime
 import enum
 import functools
 import json
 import os
+import uuid
 from collections import Counter, deque
 from collections.abc import MutableMapping, Sequence
 from dataclasses import dataclass
@@ -209,6 +212,10 @@ def default_size() -> int:
         (deque[int], lambda: deque(maxlen=10), True),
         (deque[int], functools.partial(deque, maxlen=10), True),
         (list[Plan], lambda: [Plan.FREE], True),
+        (deque[int], lambda: collections.deque(maxlen=10), True),
+        (uuid.SafeUUID, lambda: uuid.SafeUUID.safe, True),
+        (date, lambda: datetime.date.today(), False),
+        (int, lambda: os.getpid() + 1, False),
         (int, os.getpid, False),
         (int, functools.partial(os.getpid), False),
         (int, lambda: date.today().year, False),

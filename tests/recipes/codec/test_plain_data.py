@@ -368,16 +368,6 @@ def test_records_may_get_one_default_object_in_a_migration() -> None:
 # The history of the fields.
 
 
-@pytest.mark.parametrize(("migrating", "currency"), [(Fee, "EUR"), (Euros, "USD")])
-def test_a_migration_drops_a_discarded_field_unless_it_is_declared(
-    migrating: Any, currency: str
-) -> None:
-    shared = SharedObject(table(Euros, Euros(1, "USD")))
-    shared.discard("Fee", "currency")
-    after(shared, migrating)
-    assert after(shared, Euros) == [Euros(1, currency)]
-
-
 def test_the_name_of_a_field_that_a_migration_has_deleted_is_free() -> None:
     shared = SharedObject(shop(int, 1), migrated(record("Shop", moved=int), move))
     assert shared.read(migrated(record("Shop", moved=int, value=(str, "new")), move)) == "new"

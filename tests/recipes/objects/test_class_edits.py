@@ -51,7 +51,7 @@ class Member:
     kind: Any
     name: str = ""
     content: list[Member] = field(default_factory=list)
-    extras: dict[str, int] = field(default_factory=lambda: {"A": 1, "B": 2})
+    extras: dict[str, Any] = field(default_factory=lambda: {"A": 1, "B": 2})
 
 
 def draw_union(draw: Any, path: str, required: Any = None) -> list[Member]:
@@ -93,7 +93,7 @@ def build_member(member: Member) -> tuple[Any, st.SearchStrategy[Any]]:
         return cls, st.sampled_from(list(cls.__members__.values()))
     content, values = build(member.content)
     if kind is object:
-        extras = {name: (int, default) for name, default in member.extras.items()}
+        extras = {name: (type(default), default) for name, default in member.extras.items()}
         cls = record(member.name, content=content, **extras)
         return cls, st.tuples(values, *[st.integers(0, 4)] * len(extras)).map(lambda it: cls(*it))
     if kind is dict:
@@ -306,6 +306,43 @@ def test_values_change_without_the_comparison_of_schemas(
     monkeypatch.setattr(Trial, "_may_fail", lambda *_: True)
     with pytest.raises(MeaningChanged):
         search()
+
+
+@pytest.mark.slow
+@settings(max_examples=settings().max_examples // 4, phases=[Phase.generate])
+@given(st.data())
+def test_after_a_completed_rollback_a_field_returns_with_another_type_or_default(
+    data: st.DataObject,
+) -> None:
+    def draw_release(union: list[Member], **fields: Any) -> Any:
+        annotation, values = build(union)
+        release = record("Shop", value=(mapping[int, annotation], dict), **fields)
+        return release, data.draw(values)
+
+    def with_field(default: Any) -> Any:
+        """Add a field to each record and to the object."""
+        union = deepcopy(original)
+        for _, member in places_in(union):
+            if member.kind is object:
+                member.extras["C"] = default
+        return draw_release(union, extra=(type(default), default))
+
+    mapping = data.draw(st.sampled_from([dict, MutableMapping]))
+    original, shared = draw_union(data.draw, "C", object), SharedObject()
+    old, canary = draw_release(original), with_field(5)
+    for key, (release, value) in enumerate(data.draw(st.permutations([old, canary]))):
+        shared.call(release, lambda state, key=key, value=value: put(state.value, key, value))
+    running, _ = old
+    before = shared.read(running)
+    shared.remove_fields(running)
+    assert shared.read(running) == before
+    shared.call(running, lambda state: rebuild(state.value, data.draw(st.integers(0, 1)), None))
+
+    default = data.draw(st.sampled_from([6, "six", True]))
+    corrected, _ = with_field(default)
+    state = shared.call(corrected, lambda state: state)
+    assert state.extra == default
+    assert means_the_same(before, state.value)
 
 
 # Sequences of releases.

@@ -9,13 +9,13 @@ from dataclasses import field, make_dataclass
 from typing import Any
 
 import quorate
+from quorate.admin.field_removal import delete_fields
 from quorate.recipes.codec.schema_changes import Migration
 from quorate.recipes.objects.calls.runner import Runner, WriteNeeded
 from quorate.recipes.objects.commit.document import Document
-from quorate.recipes.objects.commit.transactions import ObjectTransaction, SetValue, new_version
+from quorate.recipes.objects.commit.transactions import ObjectTransaction, new_version
 from quorate.recipes.objects.commit.workspace import Workspace
 from quorate.recipes.objects.schema.definition import definition_of
-from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD, decode_schema
 from support.recipes.documents import commit
 
 
@@ -82,12 +82,12 @@ class SharedObject:
         except WriteNeeded:
             return self.call(kind, function)
 
-    def discard(self, class_id: str, name: str) -> None:
-        """Mark a field of a record as removed, as `quorate objects remove-fields` does."""
-        schema = decode_schema(self.document.json(SCHEMA_FIELD) or b"")
-        schema.types.classes[class_id].discarded.append(name)
-        write = SetValue(schema.encode())
-        assert commit(self.document, ObjectTransaction(new_version(), {}, {SCHEMA_FIELD: write}))
+    def remove_fields(self, kind: type) -> None:
+        """Delete the fields that a class lacks, as `quorate objects remove-fields` does."""
+        workspace = Workspace(self.document)
+        delete_fields(workspace, self._runner(kind).migrate(workspace).unknown_fields)
+        transaction = ObjectTransaction(new_version(), workspace.reads, workspace.writes()[0])
+        assert commit(self.document, transaction)
 
     def contents(self) -> dict[str, bytes | None]:
         """Return the JSON of all fields, including the schema."""

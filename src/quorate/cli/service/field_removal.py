@@ -1,4 +1,4 @@
-"""`quorate objects remove-fields`: completes the rollback of a release that has added fields."""
+"""`quorate objects remove-fields`: deletes the stored fields that a class does not have."""
 
 from __future__ import annotations
 
@@ -41,14 +41,15 @@ def remove_fields_command(
     timeout: Timeout = 5.0,
     json: Json = False,
 ) -> int:
-    """Complete a rollback: mark the stored fields that a class does not know as removed.
+    """Delete the stored fields that a class does not have, with their values, types and defaults.
 
-    Until then, a call that could lose a value of such a field is rejected. The command lists the
-    fields, counts the values that may be lost, and asks before it changes anything. Without a
+    These are the fields of a release that you have rolled back, and those in removed_fields. The
+    command lists the fields, counts their values, and asks before it changes anything. Without a
     terminal, it needs --yes.
 
-    Stop the newer release first, because its next call protects its fields again. The older
-    release can keep running.
+    First stop each release that has these fields, because its next call adds them again. The
+    release of the class can keep running. Each object changes in one transaction, so you can run
+    the command again after an interruption.
 
     The exit code is 1 if an object was left out because of an error, or if none was found.
     """
@@ -111,7 +112,7 @@ def _print_losses(removals: list[FieldRemoval], json: bool) -> None:
 def _require_confirmation() -> None:
     if sys.stdin.isatty():
         sys.stdout.flush()
-        question = "These values may be lost permanently. Remove the fields? [y/N] "
+        question = "These values will be deleted permanently. Remove the fields? [y/N] "
         print(question, end="", file=sys.stderr, flush=True)
         if sys.stdin.readline().strip().lower() in ("y", "yes"):
             return

@@ -84,6 +84,13 @@ class PartFinder:
             if type(fields.get(name)) in _SHAPES and id(members) not in self._skipped:
                 yield from self._parts(Part(name, name, members, fields[name]), [])
 
+    def parts_of_defaults(self) -> Iterator[Part]:
+        """Yield the parts of the defaults that the schema has recorded."""
+        for described in self._schema.classes.values():
+            for name, field in described.fields.items():
+                if type(field.default) in _SHAPES:
+                    yield from self._parts(Part(name, name, field.type, field.default), [])
+
     def _parts(self, part: Part, enclosing: list[Type]) -> Iterator[Part]:
         """Complete and yield a part, and then its own. `enclosing` has the innermost type first."""
         types = [part.type, *enclosing]

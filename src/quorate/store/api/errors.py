@@ -229,8 +229,7 @@ class IncompatibleVersion(RequestFailed):
     """Stored data or another process does not fit this version of Quorate, or of your class.
 
     The call may need a newer format of the store, or two versions of Quorate may be incompatible.
-    A replicated object raises this error if its class would misread or lose stored data, or lacks
-    a migration that the object has been through. Tentative calls then stay pending.
+    If the cause is the class of a replicated object, the error is the subclass `SchemaMismatch`.
 
     Args:
         problem: A description of the incompatibility.
@@ -243,6 +242,15 @@ class IncompatibleVersion(RequestFailed):
         super().__init__(f"{problem}: {advice}" if advice else problem)
         self.problem = problem
         self.advice = advice
+
+
+@exported_by("quorate")
+class SchemaMismatch(IncompatibleVersion):
+    """The class of a replicated object does not fit the object's stored data.
+
+    The class would misread or lose stored data, or lacks a migration that the object has been
+    through. The message lists the conflicts, and how to resolve them. Tentative calls stay pending.
+    """
 
 
 @exported_by("quorate")

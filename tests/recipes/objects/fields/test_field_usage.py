@@ -14,6 +14,7 @@ FIELDS = {"a", "b", "c"}
 
 @dataclass
 class Base:
+    LIMIT = 9
     a: int = 0
     b: int = 0
     c: int = 0
@@ -51,6 +52,8 @@ class Derived(Base):
         (lambda it: sorted([], key=lambda _: any(it.c for _ in "x")), "c"),
         (Derived.after_a_store, "a"),
         (lambda it, other: (it, other.a), "abc"),
+        (lambda it: it.a >= it.LIMIT, "a"),
+        (lambda it: it.undeclared, "abc"),
         (lambda it: it, "abc"),
         (lambda it: asdict(it), "abc"),
         (lambda it: it.itself().a, "abc"),

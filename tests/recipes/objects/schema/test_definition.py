@@ -4,6 +4,7 @@ import threading
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field, make_dataclass
 from typing import Annotated, Any, NamedTuple
+from unittest import mock
 
 import attrs
 import pytest
@@ -122,3 +123,15 @@ def test_the_error_of_a_constructor_is_forgotten_once_it_succeeds() -> None:
     assert definition.constructor_error is not None
     setting = "4"
     assert (definition.defaults(), definition.constructor_error) == ({"seats": b"4"}, None)
+
+
+def test_a_mocked_method_is_not_taken_for_state() -> None:
+    @dataclass
+    class Game:
+        position: int = 0
+
+        def roll(self) -> int:
+            return 1
+
+    with mock.patch.object(Game, "roll"):
+        assert list(definition_of(Game).fields) == ["position"]

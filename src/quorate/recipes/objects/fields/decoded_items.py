@@ -9,7 +9,7 @@ from quorate.errors import BadMessage, UsageError
 from quorate.recipes.codec import NO_KEY, Codec, Context, KeyCodec, Resolution
 from quorate.recipes.codec.change_detection import Observation, observe
 from quorate.recipes.codec.converter import PartialRecord
-from quorate.store.api.errors import IncompatibleVersion
+from quorate.store.api.errors import SchemaMismatch
 
 
 class DecodedItem:
@@ -51,7 +51,7 @@ def changed_items(items: Iterable[DecodedItem]) -> set[DecodedItem]:
 
 
 class ItemDecoder:
-    """Decodes the items of one schema. Raises IncompatibleVersion if they do not fit the class."""
+    """Decodes the items of one schema. Raises SchemaMismatch if they do not fit the class."""
 
     def __init__(self, class_name: str, resolution: Resolution) -> None:
         self.resolution = resolution
@@ -104,9 +104,9 @@ class ItemDecoder:
             return True
 
 
-def does_not_fit(class_name: str, error: BadMessage) -> IncompatibleVersion:
+def does_not_fit(class_name: str, error: BadMessage) -> SchemaMismatch:
     """Return the error for stored data that the class cannot represent."""
-    return IncompatibleVersion(
+    return SchemaMismatch(
         f"the stored data does not fit {class_name} in this process, because {error}",
         "if a newer release has written it, upgrade this process; if you have changed the "
         "field, add a migration; otherwise correct the value with `quorate objects export` and "

@@ -17,7 +17,7 @@ from quorate._util.comparison import first_difference
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage
 from quorate.recipes.codec import Codec, Compiler, Context
-from quorate.recipes.codec.compatibility import SchemaConflict, SchemaMerge
+from quorate.recipes.codec.compatibility import SchemaMerge
 from quorate.recipes.codec.description import Description
 from quorate.recipes.codec.schema import Schema
 
@@ -57,10 +57,10 @@ class ArgumentCodec:
         if schema is None:
             return self._decode_plain(json)
         schema.check()
-        try:
-            context = Context(SchemaMerge(schema, self._description).resolution)
-        except SchemaConflict as conflict:
-            raise BadMessage(str(conflict)) from None
+        merge = SchemaMerge(schema, self._description)
+        if merge.conflicts:
+            raise BadMessage("; ".join(conflict.problem for conflict in merge.conflicts))
+        context = Context(merge.resolution)
         value = self._codec.decode(json, context)
         # After `Order.count` was renamed, an order for five would otherwise be committed with the
         # default of the new field.
