@@ -176,6 +176,7 @@ def nightly_offline(session: Session) -> None:
 def nightly_embedded(session: Session) -> None:
     """After changing embedded replicas. ARGS: how often each fault is injected."""
     record(session, "embedded-faults", "-m", "campaigns.embedded", *sized(session, "1"))
+    record(session, "embedded-users", "-m", "campaigns.embedded_users")
 
 
 @part
@@ -202,6 +203,12 @@ def nightly_campaigns(session: Session) -> None:
 def nightly_seeds(session: Session) -> None:
     """After changing replication with Paxos."""
     python(session, "-m", "benchmarks.campaigns", "simulated")
+
+
+@part
+def nightly_volumes(session: Session) -> None:
+    """After changing how a store is created, or how replicas and clients recognize it."""
+    python(session, "-m", "benchmarks.campaigns", "volumes")
 
 
 @part

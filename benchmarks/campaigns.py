@@ -1,7 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
 Usage: python -m benchmarks.campaigns [seeds] [walks] [traitors] [ablation] [simulated] [guards]
-       [jobs] [postgres_seeds] [liars]
+       [jobs] [postgres_seeds] [liars] [volumes]
 
 The exit code is 1 if a seed violates a property of code from which no guard was removed.
 """
@@ -35,6 +35,7 @@ LIAR_SEEDS = os.environ.get("QUORATE_BYZANTINE_SEEDS", "0:5000")
 """The first seed of the service on PBFT, and the one after the last."""
 LIAR_SEEDS_AT_ONCE = 500
 LINES_SEEDS = 20
+VOLUME_SEEDS = {"wrong_volumes": 300, "wrong_volumes_pbft": 100}
 
 
 def simulate(*arguments: str) -> tuple[str, Any]:
@@ -94,6 +95,15 @@ def simulated() -> dict[str, Any]:
         rows.append({"at_once": at_once} | added(parts))
     [lines] = beside_each_other([["tests/campaigns/lines.py", str(LINES_SEEDS)]])
     return {"machine": describe_machine(), "rows": rows, "lines": json.loads(lines)}
+
+
+def volumes() -> dict[str, Any]:
+    """Seeds in which an operator restarts replicas of Paxos and of PBFT on wrong volumes."""
+    rows = [
+        {"campaign": name} | added(in_parts(f"tests/campaigns/{name}.py", count))
+        for name, count in VOLUME_SEEDS.items()
+    ]
+    return {"machine": describe_machine(), "rows": rows}
 
 
 def jobs() -> dict[str, Any]:
@@ -199,6 +209,7 @@ if __name__ == "__main__":
         "jobs": jobs,
         "postgres_seeds": postgres_seeds,
         "liars": liars,
+        "volumes": volumes,
         "traitors": traitors,
         "ablation": ablation,
     }

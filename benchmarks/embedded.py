@@ -21,8 +21,10 @@ import psutil
 
 from benchmarks.machine import describe_machine
 from quorate.admin.cluster_init import init_embedded
+from quorate.store.config.embedded import node_name, replica_folder
+from quorate.store.config.location import resolve
 from support.servers.ports import free_port
-from support.system.embedded import kill_replicas, replica_processes
+from support.system.embedded import bootstrap, kill_replicas, replica_processes
 
 SYSTEMS: dict[str, dict[str, Any] | None] = {
     "Quorate": None,
@@ -41,11 +43,13 @@ class Host:
 
     def __init__(self, directory: Path, arguments: list[str], variables: dict[str, str]) -> None:
         directory.mkdir()
-        self._directory = directory
+        self._directory = replica_folder(
+            resolve(variables["QUORATE"]), node_name(variables["QUORATE_NODE"])
+        )
         self.process = subprocess.Popen(
             [sys.executable, "-P", Path(__file__).with_name("embedded_host.py"), *arguments],
             cwd=directory,
-            env=os.environ | variables | {"QUORATE_DIRECTORY": str(directory)},
+            env=os.environ | variables,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             text=True,
@@ -74,9 +78,9 @@ def measure(settings: dict[str, Any] | None, seconds: float) -> dict[str, float]
     """Start a cluster, load it, and crash the leader's host."""
     port = free_port()
     endpoints = [f"127.0.0.1:{port + index}" for index in range(3)]
-    string = init_embedded(endpoints).reveal()
 
     with tempfile.TemporaryDirectory() as home, contextlib.ExitStack() as stack:
+        string = init_embedded(endpoints, directory=Path(home)).reveal()
         began = time.monotonic()
         hosts = []
         for own in endpoints:
@@ -85,6 +89,8 @@ def measure(settings: dict[str, Any] | None, seconds: float) -> dict[str, float]
             )
             hosts.append(Host(Path(home, own), arguments, {"QUORATE": string, "QUORATE_NODE": own}))
             stack.callback(hosts[-1].crash)
+        if settings is None:
+            bootstrap(string)
         figures = {"first_call_s": min(ask(hosts, "call")) - began}
         figures["memory_mib"] = statistics.mean(host.memory_mib() for host in hosts)
 

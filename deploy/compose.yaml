@@ -2,6 +2,7 @@
 #     docker compose run --rm cli init n1 n2 n3
 #     docker compose run --rm copy
 #     docker compose up --detach
+#     docker compose run --rm cli bootstrap
 #     docker compose run --rm cli status
 # See docs/guides/deploy.md.
 

@@ -3,7 +3,7 @@
 #     kubectl create namespace quorate
 #     kubectl -n quorate create secret generic quorate --from-file=cluster/quorate-{0,1,2}.{toml,pem}
 #     kubectl -n quorate apply -f deploy/kubernetes.yaml
-# First set `image` below. See docs/guides/deploy.md.
+# First set `image` below. Afterwards, run `quorate bootstrap` once. See docs/guides/deploy.md.
 #
 # This is for Multi-Paxos, whose replicas trust each other. Do not run PBFT with it: the pods of a
 # StatefulSet share their Secret, so one faulty replica could sign for all.

@@ -486,7 +486,8 @@ def _embedded_faults() -> Parts:
     found = load_result("embedded-faults")
     rows = [(step, len(times), f"{max(times):.1f}") for step, times in found["resumed_s"].items()]
     headings = "event", "times", "longest wait until each working host sold a ticket (s)"
-    return {**found, "sold": f"{found['sold']:,}", "table": table(headings, rows)}
+    users = load_result("embedded-users")
+    return {**found, "users": users, "sold": f"{found['sold']:,}", "table": table(headings, rows)}
 
 
 def _decoders() -> Parts:

@@ -59,8 +59,12 @@ def test_the_new_string_is_printed_and_saved(
     file.chmod(0o640)
     mode = file.stat().st_mode
     assert run(command) == 0
-    assert capsys.readouterr().out == file.read_text() == f"{expected}\n"
+    assert file.read_text() == f"{expected}\n"
+    assert capsys.readouterr().out == f"{expected}\n".replace("token", "***")
     assert file.stat().st_mode == mode
+
+    assert run([*command, "--endpoints", OLD]) == 0
+    assert capsys.readouterr().out == f"{expected}\n"
 
 
 @pytest.mark.parametrize(
@@ -88,7 +92,7 @@ def test_a_read_only_file_does_not_make_the_change_look_failed(
     with mock.patch.object(connection_update, "write_file", side_effect=read_only):
         assert run(ADD) == 0
     printed, warnings = capsys.readouterr()
-    assert (printed.strip(), file.read_text()) == (GROWN, OLD)
+    assert (printed.strip(), file.read_text()) == (GROWN.replace("token", "***"), OLD)
     assert "Read-only" in warnings
 
 

@@ -137,3 +137,18 @@ def test_a_data_directory_of_another_cluster_is_rejected(tmp_path: Path) -> None
     with pytest.raises(UsageError, match=r"n1 .*cluster.*n1\.log"):
         other.start()
     other.stop()
+
+
+@pytest.mark.slow
+def test_variables_for_another_cluster_are_ignored(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("QUORATE_NODE", "none")
+    monkeypatch.setenv("QUORATE_DIRECTORY", str(tmp_path / "other"))
+    for revision in 1, 2:
+        with (
+            LocalCluster(tmp_path / "own", 1, port=0) as cluster,
+            cluster.client(timeout=HANG_S) as client,
+        ):
+            assert client.put("key", "value") == revision
+    assert not (tmp_path / "other").exists()

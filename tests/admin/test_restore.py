@@ -12,9 +12,18 @@ from unittest import mock
 import pytest
 from msgspec.structs import replace
 
-from quorate import AsyncClient, Client, Identity, OutcomeUnknown, PermissionDenied, UsageError
+from quorate import (
+    AsyncClient,
+    Client,
+    Identity,
+    OutcomeUnknown,
+    PermissionDenied,
+    UsageError,
+    WritesLost,
+)
 from quorate.admin import restore
 from quorate.admin.backup import save_store
+from quorate.admin.bootstrap import StoreCreation
 from quorate.admin.cluster_init import init_cluster, init_embedded
 from quorate.admin.restore import ClusterRestore
 from quorate.admin.store_admin import admin_of
@@ -90,6 +99,7 @@ def test_a_running_program_continues_with_its_connection_string(
         root, idle = (AsyncClient(connection.reveal(), timeout=HANG_S) for _ in range(2))
         async with root, idle:
             async with running(directory):
+                await StoreCreation(find_target(connection)).run(HANG_S, print)
                 await root.users.set_role("backup", read=["quorate/backup"])
                 await root.users.set("backup", roles=["backup"])
                 await root.users.set_quota("backup", 5 << 20)
@@ -110,6 +120,8 @@ def test_a_running_program_continues_with_its_connection_string(
             shutil.rmtree(directory / "n2")  # its mark stays, and the others keep their old data
             ClusterRestore(directory).write(read_backup(file)[1])
             async with running(directory):
+                with pytest.raises(WritesLost):
+                    await root.get("colour")
                 assert (await root.get("colour")).value == b"green"
                 quotas = {usage.user: usage.quota_bytes for usage in await root.users.usage()}
                 assert quotas["backup"] == 5 << 20
@@ -182,7 +194,7 @@ def test_only_the_generation_and_the_members_change(stopped: mock.Mock, tmp_path
         generations.append(load_members(directory / "cluster.toml").generation)
     assert 0 < generations[0] < generations[1]
     replicas = {node: former.replicas[node] for node in ("n2", "n3")}
-    expected = replace(former, generation=generations[1], replicas=replicas, bootstrap=False)
+    expected = replace(former, generation=generations[1], replicas=replicas)
     assert read_config(directory / "n2.toml") == expected
     changed = {file.name for file, data in contents(directory).items() if before.get(file) != data}
     assert changed == {"cluster.toml", "n2.toml", "n3.toml", "n2.restore"}
@@ -288,8 +300,8 @@ def test_a_restore_to_embedded_replicas_revokes_the_former_token_of_root(
     store = StateMachine()
     store.users.apply(messages.AdoptRootToken(hash_token(new_token())))
     assert store.users.tokens
-    monkeypatch.setenv("QUORATE_DIRECTORY", str(tmp_path))
+    connection = init_embedded(["localhost:7001"], directory=tmp_path)
     monkeypatch.setattr(restore, "read_backup", mock.Mock(return_value=(None, store)))
     monkeypatch.setattr(restore, "write_data_directory", written := mock.AsyncMock())
-    asyncio.run(restore.restore_embedded(tmp_path / "backup", init_embedded(["localhost:7001"])))
+    asyncio.run(restore.restore_embedded(tmp_path / "backup", connection))
     assert not written.call_args.args[0].users.tokens

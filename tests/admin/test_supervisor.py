@@ -16,7 +16,7 @@ import pytest
 from msgspec.structs import replace
 
 from quorate.admin.local_cluster_configs import prepare
-from quorate.admin.supervisor import Supervisor
+from quorate.admin.supervisor import BOOTSTRAPPED_FILE, Supervisor
 from quorate.errors import UsageError
 from quorate.store.api.messages import ReplicaRole, Report
 
@@ -165,8 +165,20 @@ sys.stdin.read()
 def test_the_leader_of_another_cluster_at_the_same_ports_does_not_count(tmp_path: Path) -> None:
     supervisor = supervisor_of(tmp_path, IDLE)
     ours = Report(
-        "n1", supervisor.configs[0].cluster, ReplicaRole.LEADER, "", "", 1, 1, 1, 1, 0, {}
+        "n1",
+        supervisor.configs[0].cluster,
+        ReplicaRole.LEADER,
+        "",
+        "",
+        1,
+        1,
+        1,
+        1,
+        0,
+        {},
+        store_id=1,
     )
+    (supervisor.directory / BOOTSTRAPPED_FILE).touch()
     answers = [[replace(ours, node="stranger", cluster="another")], [ours]]
     supervisor.spawn()
     with mock.patch("quorate.admin.supervisor.collect_reports", side_effect=answers):

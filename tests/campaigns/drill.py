@@ -70,6 +70,7 @@ def main() -> None:
     connection = Path("cluster/connection").read_text().strip()
     authority = Path("cluster/ca.pem").read_text()
     replicas = start_replicas(printed)
+    shell(f"quorate bootstrap --endpoints cluster --wait {HANG_S}")
     seen: dict[str, object] = {}
 
     with Client(connection, timeout=HANG_S) as client:

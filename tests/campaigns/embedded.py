@@ -75,7 +75,7 @@ class Host:
         self.endpoint = endpoint
         self.node = node_name(endpoint)
         self.home = home / self.node
-        self.state = self.home / "state"
+        self.state = home / "state/shop" / self.node
         self.program: Process | None = None
         self._workers = workers
         self._releases = itertools.count(1)
@@ -90,7 +90,7 @@ class Host:
         directory.mkdir(parents=True)
         (directory / "shop.py").write_text(PROGRAM)
 
-        environment = os.environ | {"QUORATE": string, "XDG_STATE_HOME": str(self.state)}
+        environment = os.environ | {"QUORATE": string}
         command = [sys.executable, "-m", "gunicorn", "shop", f"--workers={self._workers}"]
         command += ["--bind={}:{}".format(*self.address), f"--timeout={HANG_S:.0f}"]
         command += ["--preload"] if release % 2 == 0 else []
@@ -110,7 +110,7 @@ class Host:
 
     def replica(self) -> int:
         """Wait until the host has a replica, and return its process id."""
-        return wait_until(lambda: server_of(self.state / "quorate/shop" / self.node))
+        return wait_until(lambda: server_of(self.state))
 
     def crash(self) -> None:
         """Kill all processes of the host."""
@@ -189,13 +189,17 @@ class Campaign:
 
         guide = (ROOT / "docs/guides/run-a-cluster.md").read_text()
         (init,) = re.findall(r"^\$ quorate (init .*--embedded.*)", guide, re.MULTILINE)
+        init = init.replace("/var/lib/quorate", str(home / "state"))
         self._take_string(init.replace(" ".join(HOSTS), " ".join(endpoints[:3])))
 
     def run(self, faults: Iterable[Callable[[Campaign], None]]) -> dict[str, Any]:
         """Start the hosts, inject these faults, and check the history."""
         self._buyers = buyers = Buyers(self._all)
         try:
-            self._deploy("first start", self._hosts)
+            for host in self._hosts:
+                host.deploy(self._string)
+            assert self._quorate(f"bootstrap --wait {HANG_S}").returncode == 0
+            self._expect_sales("the store is created")
             for fault in faults:
                 fault(self)
                 wait_until(self._all_vote)
@@ -250,7 +254,7 @@ class Campaign:
             self._expect_sales("that host is connected again")
 
     def wipe_a_disk(self) -> None:
-        host = min(self._hosts, key=lambda host: host.node)  # the one that would create a store
+        host = min(self._hosts, key=lambda host: host.node)  # the one that has created the store
         host.crash()
         shutil.rmtree(host.state)
         self._expect_sales("a host crashes", without=host)

@@ -52,6 +52,7 @@ def follow(guide: str, options: str) -> None:
         assert b"serves" in replica.stdout.readline()
     (export,) = re.findall(r"export QUORATE=.*", printed)
     print(export)
+    shell(f"{export}; quorate bootstrap --wait 60")
     (paragraph,) = re.findall(r"^To try it.*?\n\n", guide, re.MULTILINE | re.DOTALL)
     for command in re.findall(r"`quorate (\w+) ([^`]*)`", paragraph):
         print(shell("{}; quorate {} --timeout 60 {}".format(export, *command)))

@@ -114,6 +114,7 @@ async def main(endpoint, directory):
     [config] = with_keys(Members(cluster="c", replicas=replicas_on([endpoint]))).configs
     server = Server(replace(config, directory=directory), print)
     await server.start()
+    server.replicator.bootstrap(1)
     async with AsyncClient(f"quorate://qrt_{64 * '0'}@{endpoint}/c", timeout=60) as client:
         await client.put("key", "")
     await server.stop()

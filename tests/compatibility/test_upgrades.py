@@ -69,6 +69,7 @@ def old_cluster(directory: Path, protocol: str, old: Release, new: Release) -> I
     with Cluster(directory, WRITERS, protocol, old) as cluster:
         for node in cluster.nodes:
             cluster.start_replica(node, old)
+        assert cluster.command(old, "bootstrap").returncode == 0
         cluster.start_program("old", old)
         cluster.start_program("new", new)
         cluster.settle()

@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from quorate import Client, Unauthenticated
+from quorate import Client, Unauthenticated, WritesLost
 from quorate.cli import run as quorate
 from quorate.store.config.addresses import DEFAULT_PORT
 from quorate.store.config.files import load_config
@@ -106,6 +106,7 @@ def test_the_replicas_form_a_secured_cluster_and_stop_on_sigterm(
         for host in hosts:
             processes.append(stack.enter_context(host.start()))
             stack.callback(processes[-1].kill)
+        assert quorate(["bootstrap", "--endpoints", connection]) == 0
         with Client(connection, timeout=HANG_S) as client, client.lock("report") as lock:
             assert lock.token > 0
         without_token = re.sub(r"qrt_\w+@", "", connection)
@@ -155,6 +156,7 @@ def test_a_backup_is_restored_into_the_volumes(describe: Describe, tmp_path: Pat
             return process
 
         processes = [start(host) for host in hosts]
+        assert quorate(["bootstrap", "--endpoints", connection]) == 0
         client.put("colour", "green")
         assert quorate(["backup", str(tmp_path / "saved"), "--endpoints", connection]) == 0
         client.put("colour", "red")
@@ -172,6 +174,8 @@ def test_a_backup_is_restored_into_the_volumes(describe: Describe, tmp_path: Pat
         first.terminate()
         first.wait(HANG_S)
         start(hosts[0])
+        with pytest.raises(WritesLost):
+            client.get("colour")
         assert client.get("colour").value == b"green"
         for host in hosts:
             wait_until(host.is_healthy)

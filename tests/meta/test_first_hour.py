@@ -25,6 +25,8 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Browser, expect
 
+from quorate.store.config.embedded import node_name, replica_folder
+from quorate.store.config.location import resolve
 from quorate.workbench.studies.lecture import find_claim
 from support.meta.source import BLOCK, ROOT, tracked
 from support.servers.ports import free_port
@@ -42,7 +44,7 @@ README = re.sub(r"(pip install '?)quorate\b", r"\1.", (ROOT / "README.md").read_
 TICKETS, PROGRAM = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
 (
     (CREATE_ENVIRONMENT, ACTIVATE, INSTALL),
-    (INSTALL_SERVER, INIT_EMBEDDED, EXPORT_EMBEDDED, SELL),
+    (INSTALL_SERVER, INIT_EMBEDDED, EXPORT_EMBEDDED, SELL, BOOTSTRAP),
     (_MAKE_RUN, _MAKE_TEST),  # test_bank_demo.py runs the program of `make run`
     (INSTALL_LAB, CHECK),
 ) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
@@ -197,25 +199,25 @@ def sell_tickets(terminal: Terminal) -> None:
 
 def test_two_of_three_machines_keep_selling(tmp_path: Path) -> None:
     (folder := tmp_path / "project").mkdir()
-    # On a busy machine, the three programs may start more than the default timeout apart.
+    # On a busy machine, an election may take longer than the default timeout.
     (folder / "tickets.py").write_text(TICKETS.replace("Client()", f"Client(timeout={HANG_S})"))
     terminal = Terminal(folder, f'PATH="{Path(sys.executable).parent}:$PATH"')
     hosts = with_free_ports(LOCAL_HOSTS)
-    printed = terminal.run(INIT_EMBEDDED.replace("host1 host2 host3", hosts))
+    printed = terminal.run(INIT_EMBEDDED.replace("host1 host2 host3", f"{hosts} --dir {tmp_path}"))
     (connection,) = re.findall(r"quorate\+embedded://\S+", printed)
     terminal = terminal.after(EXPORT_EMBEDDED.replace("quorate+embedded://…", connection))
 
     with contextlib.ExitStack() as stack:
         sellers = []
-        for number, host in enumerate(hosts.split()):
-            disk = tmp_path / f"disk{number}"
-            stack.callback(kill_replicas, disk)
-            machine = terminal.after(f"export QUORATE_NODE={host} QUORATE_DIRECTORY={disk}")
+        stack.callback(kill_replicas, tmp_path)
+        for host in hosts.split():
+            machine = terminal.after(f"export QUORATE_NODE={host}")
             sellers.append(stack.enter_context(machine.start(SELL)))
+        terminal.run(BOOTSTRAP)
         wait_until(lambda: all("sold" in seller.output for seller in sellers))
 
         sellers[0].kill()
-        kill_replicas(tmp_path / "disk0")
+        kill_replicas(replica_folder(resolve(connection), node_name(hosts.split()[0])))
         sold = {seller: seller.output.count("sold") for seller in sellers[1:]}
         wait_until(lambda: all(each.output.count("sold") > sold[each] + 1 for each in sold))
         for seller in sold:

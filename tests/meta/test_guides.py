@@ -159,5 +159,6 @@ def printed(command: str, capsys: pytest.CaptureFixture[str]) -> str:
     capsys.readouterr()
     run(words)
     out, err = capsys.readouterr()
+    err = re.sub(r"quorate: created a new, empty store .*\n", "", err)
     assert not err or "--embedded" in command, err  # that command gives its advice on stderr
     return f"$ {command}\n{out}"

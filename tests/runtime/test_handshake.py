@@ -188,3 +188,13 @@ def test_a_short_secret_is_rejected_and_a_secret_is_never_shown() -> None:
     with pytest.raises(UsageError, match=r"16.*5"):
         Cluster("c", b"short")
     assert "is long" not in repr(Cluster("c", b"a secret that is long"))
+
+
+@pytest.mark.parametrize("forged", [b"label of a", b"label of b", b"neither"])
+def test_the_proofs_cover_both_labels(forged: bytes) -> None:
+    a = AuthenticatedLink("a", CLUSTER, PEERS, dial="b", label=b"label of a", frame_bytes_max=LIMIT)
+    b = AuthenticatedLink("b", CLUSTER, PEERS, label=b"label of b", frame_bytes_max=LIMIT)
+    with contextlib.nullcontext() if forged == b"neither" else pytest.raises(BadMessage):
+        for source, target in (a, b), (b, a), (a, b):
+            receive(target, source.take_reply().replace(forged, b"label of c"))
+        assert (a.peer_label, b.peer_label) == (b.label, a.label)

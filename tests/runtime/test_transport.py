@@ -385,3 +385,21 @@ def test_a_peer_added_before_the_start_is_dialled_once() -> None:
         assert len(dialling) == 1
 
     run(main())
+
+
+def test_a_node_that_the_host_rejects_neither_delivers_nor_displaces_its_namesake() -> None:
+    async def main(a: Transport, b: Transport, inbox: Inbox, peers: dict[NodeId, Address]) -> None:
+        b.policy.admits = lambda peer, sent, received: not received
+        link = AuthenticatedLink("a", CLUSTER, None, dial="b", label=b"other", frame_bytes_max=2000)
+        reader, writer = await asyncio.open_connection(*peers["b"])
+        writer.write(link.take_reply())
+        while not link.open:
+            list(link.receive(await reader.read(2000)))
+        message = a._codec.encode("a", "b", Put(1, b"foreign"))
+        writer.write(link.take_reply() + link.seal([b"\x91", message]))
+        assert await reader.read() == b""
+        writer.close()
+        await say(a, inbox, "again")
+        assert (len(inbox.items), b.counts["links opened"]) == (2, 1)
+
+    with_pair(main)

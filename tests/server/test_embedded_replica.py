@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import os
-import re
 import shutil
 import socket
 import sys
@@ -13,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate import AsyncClient, Client, Unauthenticated
+from quorate import AsyncClient, Client, Unauthenticated, UsageError
 from quorate.cli import run as quorate
 from quorate.server.embedded_replica import RESTART_DELAY_MAX_S, RestartDelay
 from quorate.store.api import attachment
@@ -22,11 +21,16 @@ from quorate.store.config.embedded import node_name
 from quorate.store.config.location import resolve
 from quorate.store.transports.native import folder_launcher
 from support.servers.process import Process, ProcessFault
-from support.system.embedded import EmbeddedHosts, error_with, kill_replicas, replica_processes
+from support.system.embedded import (
+    EmbeddedHosts,
+    bootstrap,
+    error_with,
+    kill_replicas,
+    replica_processes,
+)
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
-CREATED = "new, empty store"
 
 
 @pytest.fixture
@@ -54,17 +58,16 @@ def colour(client: Client) -> bytes:
 
 
 @pytest.mark.essential
-def test_the_first_start_needs_all_hosts_and_later_calls_need_two(
+def test_the_bootstrap_needs_all_hosts_and_later_calls_need_two(
     hosts: EmbeddedHosts, caplog: pytest.LogCaptureFixture
 ) -> None:
     secret = resolve(hosts.init(3)).secret.reveal()
     first, second = hosts.client(0), hosts.client(1)
-    error = error_with(first, node_name(hosts.endpoints[2]))
-    assert CREATED not in caplog.text
+    error = error_with(first, "quorate bootstrap", node_name(hosts.endpoints[2]))
 
     hosts.client(2)  # makes no call
+    assert quorate(["bootstrap", "--endpoints", hosts.string]) == 0
     first.put("colour", "green")
-    wait_until(lambda: caplog.text.count(CREATED) == 3)
     first.close()
     kill_replicas(hosts.folder(0))
     assert colour(second) == b"green"
@@ -78,6 +81,7 @@ def test_the_first_start_needs_all_hosts_and_later_calls_need_two(
 def test_an_asyncio_client_starts_all_replicas_of_its_machine(hosts: EmbeddedHosts) -> None:
     async def put() -> None:
         async with AsyncClient(hosts.init(2), timeout=HANG_S) as client:
+            await asyncio.to_thread(bootstrap, hosts.string)
             await client.put("colour", "green")
 
     asyncio.run(put())
@@ -87,11 +91,10 @@ def test_an_asyncio_client_starts_all_replicas_of_its_machine(hosts: EmbeddedHos
 
 
 def test_an_idle_program_keeps_its_replica_running_until_it_closes_its_client(
-    hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+    hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     patch_replicas(monkeypatch, "embedded_replica.IDLE_TIMEOUT_S = 3")
-    client = hosts.client(0, hosts.init(1))
-    wait_until(lambda: CREATED in caplog.text)
+    (client,) = hosts.start(1)
     for fault in (ProcessFault.PAUSE.strike, lambda _: kill_replicas(hosts.state)):
         fault(pid := wait_until(lambda: hosts.pid(0)))
         wait_until(lambda pid=pid: hosts.pid(0) not in (0, pid))
@@ -99,7 +102,6 @@ def test_an_idle_program_keeps_its_replica_running_until_it_closes_its_client(
 
     client.close()
     wait_until(lambda: not replica_processes(hosts.state))
-    assert caplog.text.count(CREATED) == 1
 
 
 def test_a_replica_is_upgraded_once_no_program_has_the_old_release(
@@ -110,7 +112,7 @@ def test_a_replica_is_upgraded_once_no_program_has_the_old_release(
         patch_replicas(
             old_release, "attachment.__version__ = '0.0.1'; embedded_replica.RESTART_STAGGER_S = 0"
         )
-        old = hosts.client(0, hosts.init(1))
+        (old,) = hosts.start(1)
         old.put("colour", "green")
     pid = hosts.pid(0)
 
@@ -143,13 +145,13 @@ def test_a_busy_port_fails_calls_until_it_is_free(hosts: EmbeddedHosts, offset: 
     with socket.create_server((host, port + offset)):
         client = hosts.client(0, hosts.init(1))
         error_with(client, f"port {port + offset}")
+    bootstrap(hosts.string)
     assert client.get("colour") is None
 
 
 def test_a_host_with_a_mistake_gets_an_error_while_the_others_work(hosts: EmbeddedHosts) -> None:
     other_secret = hosts.init(3)
-    hosts.init(3)
-    first, _, third = map(hosts.client, range(3))
+    first, _, third = hosts.start(3)
     first.put("colour", "green")
 
     third.close()
@@ -169,53 +171,56 @@ def test_an_edited_list_of_hosts_creates_no_store(
     hosts: EmbeddedHosts, caplog: pytest.LogCaptureFixture
 ) -> None:
     first = hosts.client(0, hosts.init(2))
-    for listed in (hosts.endpoints[1:2], hosts.endpoints[:3]):
-        with hosts.client(1, re.sub("@.*/", f"@{','.join(listed)}/", hosts.string)) as edited:
-            error_with(edited, "quorate init")
-            error_with(first, node_name(hosts.endpoints[1]))
-        kill_replicas(hosts.folder(1))
-    assert CREATED not in caplog.text
+    with (
+        hosts.client(1, hosts.string.replace(f"{hosts.endpoints[0]},", "")),
+        pytest.raises(UsageError, match="the same members"),
+    ):
+        bootstrap(hosts.string)
+    kill_replicas(hosts.folder(1))
 
-    hosts.client(1).put("colour", "green")
+    second = hosts.client(1)
+    bootstrap(hosts.string)
+    second.put("colour", "green")
     assert colour(first) == b"green"
 
     assert colour(hosts.client(2, hosts.string.replace("@", f"@{hosts.endpoints[2]},"))) == b"green"
-    assert f"member add {hosts.endpoints[2]}" in caplog.text
+    wait_until(lambda: f"member add {hosts.endpoints[2]}" in caplog.text)
 
 
-def test_the_string_can_forbid_an_empty_store(hosts: EmbeddedHosts) -> None:
-    hosts.client(0, hosts.init(1)).put("colour", "green")
+def test_only_the_string_says_where_the_data_is(hosts: EmbeddedHosts, tmp_path: Path) -> None:
+    hosts.start(1)[0].put("colour", "green")
     hosts.stop()
-    client = hosts.client(0, f"{hosts.string}?bootstrap=false")
+    for variable in "HOME", "XDG_STATE_HOME", "QUORATE_DIRECTORY":
+        os.environ[variable] = str(tmp_path / "other")  # `hosts` restores it
+    client = hosts.client(0)
     assert colour(client) == b"green"
 
     hosts.folder(0).rename(hosts.state / "moved")
     wait_until(lambda: hosts.pid(0))  # the replica has noticed, and another has been started
-    error_with(client, "bootstrap=false", str(hosts.folder(0)))
+    error_with(client, "mount the volumes", str(hosts.folder(0)))
 
 
-def test_a_program_with_another_directory_never_creates_a_second_store(
-    hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+def test_a_new_cluster_is_created_from_the_folder_of_a_survivor(
+    hosts: EmbeddedHosts, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    with hosts.client(0, hosts.init(1)) as client:
-        client.put("colour", "green")
-    patch_replicas(monkeypatch, "embedded_replica.STANDBY_S = 0.5")
-    os.environ["QUORATE_DIRECTORY"] = other = str(hosts.state / "other")  # `hosts` restores it
+    hosts.start(2)[0].put("colour", "green")
+    file = str(tmp_path / "saved")
+    backup = ["backup", file, "--survivor", str(hosts.folder(0))]
+    assert quorate(backup) != 0
+    hosts.stop()
+    assert quorate(backup) == 0
+    assert "one minute after the last program" in " ".join(capsys.readouterr().err.split())
 
-    client = hosts.client(0)
-    assert colour(client) == b"green"
-    assert other in caplog.text
-    kill_replicas(hosts.folder(0))
-    error_with(client, other)
+    assert quorate(["restore", file, hosts.endpoints[0], "--embedded", f"--dir={hosts.state}"]) == 0
+    assert colour(hosts.client(0, capsys.readouterr().out)) == b"green"
 
 
 def test_a_new_secret_keeps_the_data_and_excludes_the_old_token(hosts: EmbeddedHosts) -> None:
-    leaked = resolve(hosts.init(1)).credentials
-    with hosts.client(0) as client:
-        client.put("colour", "green")
+    hosts.start(1)[0].put("colour", "green")
+    leaked = resolve(hosts.string).credentials
     hosts.stop()
 
-    assert colour(hosts.client(0, hosts.init(1) + "?bootstrap=false")) == b"green"
+    assert colour(hosts.client(0, hosts.init(1))) == b"green"
     (ca,) = resolve(hosts.string).credentials.ca
     thief = Client(f"quorate://{leaked.token}@{hosts.endpoints[0]}?ca={ca}", timeout=HANG_S)
     with thief, pytest.raises(Unauthenticated):
@@ -232,10 +237,7 @@ def test_commands_that_inspect_start_no_replica(hosts: EmbeddedHosts, tmp_path: 
 
 
 def test_the_data_of_a_folder_moves_to_a_cluster_on_which_the_commands_work(
-    hosts: EmbeddedHosts,
-    tmp_path: Path,
-    capsys: pytest.CaptureFixture[str],
-    caplog: pytest.LogCaptureFixture,
+    hosts: EmbeddedHosts, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     def run(*arguments: object) -> str:
         capsys.readouterr()
@@ -245,11 +247,11 @@ def test_the_data_of_a_folder_moves_to_a_cluster_on_which_the_commands_work(
     with Client(tmp_path / "folder", timeout=HANG_S) as client:
         client.put("colour", "green")
     run("backup", tmp_path / "first", "--retire", "--endpoints", tmp_path / "folder")
-    hosts.string = run("restore", tmp_path / "first", *hosts.endpoints[1::-1], "--embedded")
-    assert not resolve(hosts.string).bootstrap
+    hosts.string = run(
+        "restore", tmp_path / "first", *hosts.endpoints[1::-1], "--embedded", "--dir", hosts.state
+    )
     hosts.client(0)
     assert colour(hosts.client(1)) == b"green"
-    assert CREATED not in caplog.text
 
     os.environ.update(QUORATE=hosts.string, QUORATE_NODE="none")
     assert "1 key" in run("backup", tmp_path / "second")
@@ -262,7 +264,7 @@ def test_the_data_of_a_folder_moves_to_a_cluster_on_which_the_commands_work(
 def test_serve_takes_over_from_a_program_and_hands_back(
     hosts: EmbeddedHosts, tmp_path: Path
 ) -> None:
-    client = hosts.client(0, hosts.init(1))
+    (client,) = hosts.start(1)
     client.put("colour", "green")
     command = [sys.executable, "-m", "quorate", "serve"]
     environment = os.environ | {"QUORATE": hosts.string}

@@ -21,7 +21,6 @@ from quorate import UsageError
 from quorate._platform import local_sockets
 from quorate.admin.cluster_init import init_embedded
 from quorate.errors import DataLost, StorageError
-from quorate.protocols.paxos.reconfigurable_paxos import Member, Members
 from quorate.server import embedded_replica
 from quorate.server.attached_programs import AttachedPrograms
 from quorate.server.embedded_replica import (
@@ -29,12 +28,11 @@ from quorate.server.embedded_replica import (
     IDLE_TIMEOUT_S,
     RESTART_DELAY_MAX_S,
     RESTART_STAGGER_S,
-    STANDBY_S,
     EmbeddedReplica,
     replica_config,
 )
 from quorate.store.api.attachment import Attach, LocalStatus, decode_line, encode_line
-from quorate.store.api.errors import TlsError, Unavailable
+from quorate.store.api.errors import Unavailable
 from quorate.store.api.folder_layout import SOCKET
 from quorate.store.api.messages import MemberRole
 from quorate.store.config.connection_string import ConnectionString
@@ -45,8 +43,6 @@ from support.simulator import World, simulate
 
 HOSTS = "host1", "host2", "host3"
 CONNECTION = init_embedded(HOSTS, name="shop")
-NO_BOOTSTRAP = replace(CONNECTION, bootstrap=False)
-EDITED = replace(CONNECTION, endpoints=CONNECTION.endpoints[1:2])
 LOCAL_SOCKET = "127.0.0.1", 9000
 """Replaces the socket in the replica's folder, because simulated hosts have no Unix sockets."""
 MOMENT_S = CHECK_S / 10
@@ -80,24 +76,19 @@ class Machine:
     """The surroundings of the replica of host2.
 
     Attributes:
-        has_data: Whether the replica has joined a store earlier.
         port_errors: The error number for each port on which the replica cannot listen.
-        other_process: The replica that responds at host2's address, if any.
         cluster: The result of a survey of the cluster.
         config: The settings of the server, while that runs.
         stop_signal: Ends the server.
     """
 
-    def __init__(self, *, has_data: bool = False) -> None:
-        self.has_data = has_data
+    def __init__(self) -> None:
         self.port_errors: dict[int, int] = {}
-        self.other_process = ""
         self.cluster = [ReplicaStatus("host1:7001", error=Unavailable("it is down"))]
         self.config: Config | None = None
         self.stop_signal: asyncio.Future[None] = asyncio.Future()
         self.on_settled = mock.Mock()
         self.replicator = mock.Mock(PaxosReplicator, node=mock.Mock())
-        self.replicator.replica = mock.Mock(disk="own", members=Members(0, ()))
         self.replicator.members.return_value = dict.fromkeys(HOSTS, MemberRole.VOTER)
         self.replicator.node.transport.linked = {"host1", "host3"}
 
@@ -107,9 +98,7 @@ class Machine:
     ) -> AsyncIterator[None]:
         stubs = mock.patch.multiple(
             embedded_replica,
-            has_joined=lambda *_: self.has_data,
             listen=self._listen,
-            collect_reports=self._collect_reports,
             survey_cluster=self._survey_cluster,
             serve=self._serve,
             gc=mock.DEFAULT,
@@ -146,9 +135,6 @@ class Machine:
         self.port_errors[port] = errno.EADDRINUSE
         return mock.Mock(close=lambda: self.port_errors.pop(port))
 
-    async def _collect_reports(self, *_: object, **_options: object) -> list[Any]:
-        return [mock.Mock(node=self.other_process)] if self.other_process else []
-
     async def _survey_cluster(self, _connection: object) -> list[ReplicaStatus]:
         return self.cluster
 
@@ -178,13 +164,16 @@ def test_only_a_cluster_on_loopback_is_hidden_from_other_machines(
     assert "CERTIFICATE" in (tmp_path / embedded_replica.CERTIFICATE_FILE).read_text()
 
 
-def test_the_environment_adjusts_a_replica_but_cannot_allow_an_empty_store(
+def test_the_environment_adjusts_a_replica_but_cannot_move_its_data(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("QUORATE_LISTEN_CLIENT", "10.0.0.2:8001")
-    monkeypatch.setenv("QUORATE_BOOTSTRAP", "true")
-    config = replica_config(NO_BOOTSTRAP, "host2", tmp_path)
-    assert (config.client_listener(), config.bootstrap) == (("10.0.0.2", 8001), False)
+    monkeypatch.setenv("QUORATE_DIRECTORY", "/elsewhere")
+    config = replica_config(CONNECTION, "host2", tmp_path)
+    assert (config.client_listener(), Path(config.directory).parent) == (
+        ("10.0.0.2", 8001),
+        tmp_path,
+    )
 
     monkeypatch.setenv("QUORATE_LISTEN_ETCD", "10.0.0.2:2379")
     with pytest.raises(UsageError, match="etcd"):
@@ -206,120 +195,52 @@ def test_a_replica_that_has_lost_data_says_which_folder_to_move(tmp_path: Path) 
 
 
 @simulate(seeds=1)
-async def test_one_program_learns_that_a_store_was_created(world: World) -> None:
+async def test_a_replica_needs_no_other_host_to_start(world: World) -> None:
     machine = Machine()
     async with machine.running():
-        assert machine.config.bootstrap
-        machine.replicator.replica.members = Members(1, (Member("host2", "own"),))
-        await asyncio.sleep(2 * CHECK_S)
-        first, second = await machine.attach(), await machine.attach()
-        assert ["new, empty store" in status.warning for status in first.statuses] == [True]
-        assert second.statuses == [LocalStatus()]
-        machine.on_settled.assert_called_once()
-
-
-@pytest.mark.parametrize(
-    ("has_data", "version", "disk", "is_new"),
-    [
-        pytest.param(False, 1, "own", True, id="first start"),
-        pytest.param(True, 1, "own", False, id="restart"),
-        pytest.param(False, 1, "lost", False, id="new disk"),
-        pytest.param(False, 2, "own", False, id="new member"),
-    ],
-)
-@simulate(seeds=1)
-async def test_a_store_is_reported_as_new_only_by_its_creators(
-    world: World, has_data: bool, version: int, disk: str, is_new: bool
-) -> None:
-    machine = Machine(has_data=has_data)
-    async with machine.running():
-        program = await machine.attach()
-        machine.replicator.replica.members = Members(version, (Member("host2", disk),))
-        await asyncio.sleep(MOMENT_S if is_new else 2 * CHECK_S)
-        assert ("new, empty store" in program.statuses[-1].warning) == is_new
-
-
-@pytest.mark.parametrize(
-    ("connection", "reason"), [(NO_BOOTSTRAP, "bootstrap=false"), (EDITED, "list of hosts differs")]
-)
-@simulate(seeds=1)
-async def test_a_replica_that_may_not_create_a_store_waits_for_one(
-    world: World, connection: ConnectionString, reason: str
-) -> None:
-    machine = Machine()
-    async with machine.running(connection):
-        program = await machine.attach()
-        await asyncio.sleep(2 * CHECK_S)
-        assert [reason in status.problem for status in program.statuses] == [True]
-
-        machine.cluster.append(ReplicaStatus("host3:7001", error=TlsError("another secret")))
-        await asyncio.sleep(2 * CHECK_S)
-        assert machine.config is None
-
-        machine.cluster = store_with(*HOSTS)
-        await asyncio.sleep(2 * CHECK_S)
-        assert program.statuses[1:] == [LocalStatus("another secret"), LocalStatus()]
-        assert not machine.config.bootstrap
-
-
-@simulate(seeds=1)
-async def test_a_replica_with_data_needs_no_other_host_to_start(world: World) -> None:
-    machine = Machine(has_data=True)
-    async with machine.running(NO_BOOTSTRAP):
         assert machine.config is not None
         machine.on_settled.assert_called_once()
+
+
+@simulate(seeds=1)
+async def test_a_member_gets_no_warning(world: World) -> None:
+    machine = Machine()
+    lagging = ReplicaStatus("host3:7001", mock.Mock(members=(), leads=False))
+    machine.cluster = [*store_with(*HOSTS), lagging]
+    async with machine.running():
+        assert (await machine.attach()).statuses == [LocalStatus()]
 
 
 @simulate(seeds=1)
 async def test_a_host_that_is_no_member_learns_how_to_become_one(world: World) -> None:
     machine = Machine()
     machine.cluster = store_with("host1", "host3")
-    async with machine.running(EDITED):
+    async with machine.running():
         (status,) = (await machine.attach()).statuses
         assert "quorate member add host2:7001" in status.warning
+        assert (await machine.attach()).statuses == [LocalStatus()]
         assert machine.config is not None
 
 
 @pytest.mark.parametrize(
-    ("port", "error", "other_process", "problem"),
+    ("port", "error", "problem"),
     [
-        (7001, errno.EADDRINUSE, "host3", "port 7001 is in use"),
-        (7101, errno.EADDRINUSE, "", "port 7101 is in use"),
-        (7001, errno.EACCES, "", "cannot listen on port 7001"),
+        (7001, errno.EADDRINUSE, "port 7001 is in use"),
+        (7101, errno.EADDRINUSE, "port 7101 is in use"),
+        (7001, errno.EACCES, "cannot listen on port 7001"),
     ],
 )
 @simulate(seeds=1)
 async def test_a_replica_waits_for_its_ports(
-    world: World, port: int, error: int, other_process: str, problem: str
+    world: World, port: int, error: int, problem: str
 ) -> None:
     machine = Machine()
-    machine.port_errors[port], machine.other_process = error, other_process
+    machine.port_errors[port] = error
     async with machine.running():
         assert problem in (await machine.attach()).statuses[0].problem
         machine.port_errors.clear()
         await asyncio.sleep(2 * CHECK_S)
-        assert machine.config.bootstrap
-
-
-@pytest.mark.parametrize("has_data", [False, True])
-@simulate(seeds=1)
-async def test_a_second_directory_is_used_only_after_a_delay_and_never_for_an_empty_store(
-    world: World, has_data: bool
-) -> None:
-    machine = Machine(has_data=has_data)
-    machine.port_errors[7001], machine.other_process = errno.EADDRINUSE, "host2"
-    async with machine.running():
-        program = await machine.attach()
-        await asyncio.sleep(0.9 * STANDBY_S)
-        machine.port_errors, machine.other_process = {}, ""
-        await asyncio.sleep(STANDBY_S / 2)  # the other process may only be restarting
-        (status,) = program.statuses
-        assert "already running" in status.warning
-        assert (status.problem, machine.config) == ("", None)
-
-        await asyncio.sleep(STANDBY_S)
-        assert (machine.config is not None) == has_data
-        assert ("has the store; start the hosts" in program.statuses[-1].problem) != has_data
+        assert machine.config is not None
 
 
 # Ending.
@@ -327,7 +248,7 @@ async def test_a_second_directory_is_used_only_after_a_delay_and_never_for_an_em
 
 @simulate(seeds=1)
 async def test_a_replica_ends_a_while_after_its_last_program(world: World) -> None:
-    machine = Machine(has_data=True)
+    machine = Machine()
     async with machine.running():
         program = await machine.attach()
         assert not await machine.ends_within(IDLE_TIMEOUT_S + 1)
@@ -340,7 +261,7 @@ async def test_a_replica_ends_a_while_after_its_last_program(world: World) -> No
 async def test_a_permanent_replica_ignores_programs_but_not_the_loss_of_its_folder(
     world: World,
 ) -> None:
-    machine = Machine(has_data=True)
+    machine = Machine()
     async with machine.running(is_permanent=True):
         await machine.attach(takes_over=True)
         assert not await machine.ends_within(2 * CHECK_S)
@@ -350,7 +271,7 @@ async def test_a_permanent_replica_ignores_programs_but_not_the_loss_of_its_fold
 
 @simulate(seeds=1)
 async def test_a_replica_ends_with_the_error_of_its_server(world: World) -> None:
-    machine = Machine(has_data=True)
+    machine = Machine()
     async with machine.running():
         machine.stop_signal.set_exception(StorageError("the disk has failed"))
         with pytest.raises(StorageError):
@@ -359,7 +280,7 @@ async def test_a_replica_ends_with_the_error_of_its_server(world: World) -> None
 
 @simulate(seeds=1)
 async def test_serve_takes_over_although_a_program_is_attached(world: World) -> None:
-    machine = Machine(has_data=True)
+    machine = Machine()
     async with machine.running():
         await machine.attach()
         await machine.attach(takes_over=True)
@@ -368,7 +289,7 @@ async def test_serve_takes_over_although_a_program_is_attached(world: World) -> 
 
 @simulate(seeds=1)
 async def test_a_new_secret_takes_effect_once_no_program_has_the_old_one(world: World) -> None:
-    machine = Machine(has_data=True)
+    machine = Machine()
     async with machine.running():
         old = await machine.attach(version="another")
         await machine.attach(ca="another")
@@ -385,7 +306,7 @@ async def test_a_new_secret_takes_effect_once_no_program_has_the_old_one(world: 
 async def test_a_voter_waits_for_its_turn_to_restart(
     world: World, linked: set[str], delay_s: float
 ) -> None:
-    machine = Machine(has_data=True)
+    machine = Machine()
     async with machine.running():
         machine.replicator.node.transport.linked = linked
         await machine.attach(version="another")
@@ -401,9 +322,10 @@ async def test_a_voter_waits_for_its_turn_to_restart(
 async def test_a_replica_that_does_not_vote_restarts_at_once(
     world: World, has_started: bool
 ) -> None:
-    machine = Machine(has_data=has_started)
+    machine = Machine()
+    machine.port_errors = {} if has_started else {7001: errno.EADDRINUSE}
     machine.replicator.members.return_value["host2"] = MemberRole.LEARNER
-    async with machine.running(NO_BOOTSTRAP):
+    async with machine.running():
         await machine.attach(version="another")
         assert await machine.ends_within(MOMENT_S)
 

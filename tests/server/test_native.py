@@ -24,7 +24,7 @@ from support.simulator import World, simulate
 
 
 def fake_handler() -> Any:
-    handler = mock.Mock(cluster="c", node="n1", leads=True, generation=0)
+    handler = mock.Mock(cluster="c", node="n1", leads=True)
     handler.leader_address.return_value = ""
     handler.greeting.return_value = messages.Hello(cluster="c", node="n1", leads=True)
     return handler

@@ -75,6 +75,9 @@ def test_each_change_is_written_once_with_its_origin(tmp_path: Path, protocol: A
             lambda: events(cluster, "n1", audit="login.rejected", token=token.id, address=HOST)
         )
         written = events(cluster, "n1", user="root", address=HOST)
+        # A PBFT replica records each attempt of the bootstrap that has reached it.
+        assert written[0]["audit"] == "store.created"
+        written = [event for event in written if event["audit"] != "store.created"]
         assert [event["audit"] for event in written] == [
             *("role.set", "quota.set", "user.set", "token.created"),
             *("lock.broken", "lock.broken", "lease.revoked", "limits.set", "backup.started"),

@@ -58,6 +58,7 @@ from quorate.server.replica import initial_state
 from quorate.server.tls import ReplicaTls
 from quorate.store.api import messages, store_format, values
 from quorate.store.api.pbft import signed_config
+from quorate.store.api.pbft.labels import StoreLabel, decode_label
 from quorate.store.api.pbft.signatures import public_key
 from quorate.store.api.pbft.watch_messages import Push
 from quorate.store.api.users import Role, User
@@ -66,6 +67,7 @@ from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Members, Tls, load_config
 from quorate.store.etcd import grpc, schema
 from quorate.store.health.registry import HealthRegistry
+from quorate.store.replication.pbft import store_record
 from quorate.store.replication.pbft.access import AccessControl
 from quorate.store.replication.pbft.execution import Executor, _decode_requests
 from quorate.store.replication.pbft.reads import FastReads
@@ -84,7 +86,7 @@ from support.recipes.documents import Script
 from support.recipes.releases import SharedObject, change_nothing, migrated
 from support.server.etcd_wire import Front, grpc_headers, post
 from support.server.secured import SecuredReplica
-from support.store.fakes import config_of, first_write
+from support.store.fakes import config_of, first_write, paxos_replicator
 from support.system.fuzzing import damaged
 
 pack = msgspec.msgpack.encode
@@ -339,6 +341,31 @@ def rosters(_: Path) -> list[bytes]:
 @fuzzed("store/api/pbft/signed_config.py", rosters)
 def roster_of_another_operator(data: bytes, _: Path) -> None:
     assert signed_config.decode_config(data, public_key("01" * 32)) is None
+
+
+def paxos_policy() -> Any:
+    return paxos_replicator(config_of("n2"))[1].transport.policy
+
+
+@fuzzed("store/replication/paxos/store_check.py", lambda _: [paxos_policy().label()], BadMessage)
+def paxos_label(data: bytes, _: Path) -> None:
+    policy = paxos_policy()
+    policy.admits("n2", policy.label(), data)
+
+
+@fuzzed("store/api/pbft/labels.py", lambda _: [pack(StoreLabel())])
+def pbft_label(data: bytes, _: Path) -> None:
+    decode_label(data)
+
+
+@fuzzed(
+    "store/replication/pbft/store_record.py",
+    lambda _: [msgspec.json.encode(store_record.StoreRecord())],
+    StorageError,
+)
+def pbft_store_record(data: bytes, directory: Path) -> None:
+    (directory / store_record.RECORD_FILE).write_bytes(data)
+    store_record.read_record(directory, has_voted=True)
 
 
 def handshake_frames(_: Path) -> list[bytes]:

@@ -12,13 +12,13 @@ from msgspec.structs import replace
 import quorate
 from quorate import AsyncClient, Code, RequestFailed, ServiceError
 from quorate.admin.local_cluster_configs import prepare
-from quorate.server.main import serve
 from quorate.store.api.errors import error_for
 from quorate.store.api.messages import VALUE_BYTES_MAX
 from quorate.store.config.files import load_config
 from quorate.store.replication.paxos import replicator
 from quorate.store.replication.paxos.proposals import Proposals
 from support.simulator import World, simulate, start_service
+from support.system.bootstrap import serve_on
 
 NAMES = ("n1", "n2", "n3")
 
@@ -77,7 +77,7 @@ def test_an_unsupported_call_never_succeeds(tmp_path: Path) -> None:
         for config in configs:
             host = world.host(config.node)
             data = str(host.directory / "data")
-            host.run(serve, replace(config, replicas=replicas, directory=data))
+            host.run(serve_on, host, replace(config, replicas=replicas, directory=data))
         async with AsyncClient([replica.client for replica in replicas.values()]) as client:
             assert await failure(client) == (quorate.Unsupported, Code.UNSUPPORTED, False)
 

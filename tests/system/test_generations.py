@@ -5,12 +5,13 @@ from __future__ import annotations
 import asyncio
 import sys
 import threading
+from functools import partial
 from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
 
-from quorate import AsyncClient, OutcomeUnknown, Unavailable, UsageError
+from quorate import AsyncClient, OutcomeUnknown, Unavailable, UsageError, WritesLost
 from quorate.admin.backup import save_store
 from quorate.admin.store_admin import admin_of
 from quorate.server import generation_check
@@ -23,6 +24,7 @@ from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import status
 from support.simulator import Host, World, simulate
+from support.system.bootstrap import bootstrap_once
 from support.system.simulated import ENDPOINTS, NAMES
 from support.waiting import eventually
 
@@ -46,12 +48,17 @@ class Cluster:
         generation = self.generations[host.name]
         members = Members(cluster="orders", generation=generation, replicas=replicas)
         config = members.of(host.name, "a secret of all replicas")
-        config = replace(config, directory=str(host.directory / "data"), bootstrap=not generation)
+        config = replace(config, directory=str(host.directory / "data"))
         if host.name == "n1" and self._store is not None:
             save_store(self._store, members.instance, host.directory / "n1.restore")
             self._store = None
         try:
-            await serve(config, check_invariants=True, check_generation=True)
+            await serve(
+                config,
+                ready=partial(bootstrap_once, host),
+                check_invariants=True,
+                check_generation=True,
+            )
         except UsageError as error:
             self.errors.append(host.name)
             sys.exit(str(error))
@@ -91,6 +98,8 @@ def test_a_program_continues_with_the_data_of_the_backup_and_higher_tokens() -> 
             cluster.hosts["n2"].crash()
             cluster.hosts["n2"].disk.empty()
             cluster.restore(*NAMES)
+            with pytest.raises(WritesLost):
+                await client.get("colour")
             assert (await client.get("colour")).value == b"green"
             async with client.lock("report") as lock:
                 assert lock.token > token
@@ -118,6 +127,8 @@ def test_a_write_in_doubt_that_is_in_the_backup_is_not_resolved_as_not_applied()
                 await asyncio.sleep(5)
                 with pytest.raises(OutcomeUnknown):
                     await client.resolve(caught.value, timeout=20)
+                with pytest.raises(WritesLost):
+                    await client.get("colour")
                 assert (await client.get("colour")).value == b"green"
 
         is_in_doubt = threading.Event()
@@ -191,6 +202,13 @@ def test_the_restore_file_does_no_harm_when_it_is_copied_again(is_emptied: bool)
             await client.put("colour", "red")
         assert (await status("n1:7001", 5.0)).revision == revision
         world.heal()
+        if is_emptied:  # n1 has restored a second store, and is rejected until that is removed
+            await asyncio.sleep(5)
+            assert (await status("n2:7001", 5.0)).foreign == ["n1"]
+            first.crash()
+            first.disk.empty()
+            first.restart()
+            await asyncio.sleep(1)
         await eventually(all_vote)
         assert (await status("n1:7001", 5.0)).keys == 1
 

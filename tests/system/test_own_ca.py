@@ -10,10 +10,10 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient, TlsError
 from quorate.admin.cluster_init import init_cluster
-from quorate.server.main import serve
 from quorate.store.config.files import Tls, load_config
 from support.prerequisites import program
 from support.simulator import World, simulate
+from support.system.bootstrap import serve_on
 
 HOSTS = ["n1", "n2", "n3"]
 
@@ -54,7 +54,9 @@ def test_replicas_and_a_user_with_certificates_from_openssl(tmp_path: Path) -> N
             host = world.host(name)
             tls = Tls(*(str(tmp_path / file) for file in (f"{name}.crt", f"{name}.key", "ca.crt")))
             config = load_config(tmp_path / f"cluster/{name}.toml")
-            host.run(serve, replace(config, tls=tls, directory=str(host.directory / "data")))
+            host.run(
+                serve_on, host, replace(config, tls=tls, directory=str(host.directory / "data"))
+            )
         await world.host("client").run(program)
 
     simulate(scenario, seeds=1)

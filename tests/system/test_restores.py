@@ -9,6 +9,8 @@ from unittest import mock
 
 import pytest
 
+from quorate import WritesLost
+from quorate.admin.bootstrap import StoreCreation
 from quorate.admin.store_admin import admin_of
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.recipes.keys.transaction import AsyncTransaction
@@ -76,6 +78,8 @@ def test_a_cluster_restored_from_backups_of_different_days_has_the_latest_state(
             hosts[2].isolate()
             await asyncio.sleep(5)
             hosts[2].heal()
+            with pytest.raises(WritesLost):
+                await client.get("key 0")
             item = await client.get("key 0")
             assert item is not None
             assert item.value == b"1" * 500
@@ -128,6 +132,8 @@ def test_tokens_still_increase_after_a_cluster_was_restored_from_backups() -> No
             for host in hosts:
                 host.disk.restore()
                 host.restart()
+            with pytest.raises(WritesLost):
+                await client.get("key")
             async with client.lock("lock", ttl=5) as lock:
                 assert lock.token > token
                 assert lock.held
@@ -187,6 +193,8 @@ def test_clients_notice_that_their_store_was_replaced() -> None:
             for name in NAMES:
                 world.host(name).restart()
             other = world.host("other").run(latter)
+            with pytest.raises(WritesLost):
+                await client.get("first")
             await asyncio.sleep(10)
             assert not lock.held
             assert mirror.value == {"key": "new"}
@@ -203,6 +211,7 @@ def test_clients_notice_that_their_store_was_replaced() -> None:
         return client.atomic(read_and_wait)()
 
     async def latter() -> int:
+        await StoreCreation(find_target(ENDPOINTS)).run(10, lambda _: None)
         async with AsyncClient(ENDPOINTS, timeout=10) as client:
             await client.put("first", "new")
             await client.put("a/key", "new")

@@ -13,13 +13,13 @@ from msgspec.structs import replace
 
 from quorate.admin.cluster_init import init_cluster
 from quorate.errors import UsageError
-from quorate.server.main import serve
 from quorate.store.config import environment
 from quorate.store.config.files import Config, Limits, Timing, load_config, save_config
 from quorate.store.transports.native.admin import status
 from support.meta.source import ROOT
 from support.simulator import World, simulate
 from support.store.fakes import config_of
+from support.system.bootstrap import serve_on
 
 NAMES = ("n1", "n2", "n3")
 
@@ -63,7 +63,7 @@ def start(world: World, **settings: object) -> None:
     for name in NAMES:
         host = world.host(name)
         config = replace(config_of("n2", "n3"), node=name, directory=str(host.directory / "data"))
-        host.run(serve, replace(config, **settings))
+        host.run(serve_on, host, replace(config, **settings))
 
 
 @simulate(seeds=2)

@@ -16,7 +16,6 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient, HealthReason, LocalCluster, ServiceError, UsageError
-from quorate.server.main import serve
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.messages import VALUE_BYTES_MAX
 from quorate.store.config.connection_string import ConnectionString
@@ -26,6 +25,7 @@ from quorate.store.state.rules import RESERVE_BYTES
 from support.client.helpers import logged_problems
 from support.meta.source import ROOT
 from support.simulator import World, simulate, start_service
+from support.system.bootstrap import serve_on
 from support.system.mistakes.programs import WAYS, Program, async_lifespan, async_run
 from support.system.mistakes.table import MISTAKES, Mistake, Site
 from support.waiting import HANG_S, eventually
@@ -72,7 +72,7 @@ async def test_a_mistake_is_named_within_20_seconds(world: World, name: str, way
     config = members.of("n1", "a secret of all replicas")
     host = world.host("n1")
     auth = Auth(hash_token("qrt_root"))
-    host.run(serve, replace(config, directory=str(host.directory / "data"), auth=auth))
+    host.run(serve_on, host, replace(config, directory=str(host.directory / "data"), auth=auth))
     full = ""
     if mistake.expected is HealthReason.STORE_FULL:
         (full,) = start_service(world, ["full"])

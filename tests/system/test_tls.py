@@ -23,7 +23,6 @@ from quorate.cli import run
 from quorate.errors import UsageError
 from quorate.server.auth import Principal
 from quorate.server.connection_limits import HANDSHAKE_S
-from quorate.server.main import serve
 from quorate.server.replica import load_tls
 from quorate.server.tls import ReplicaTls
 from quorate.store.api import messages
@@ -34,6 +33,7 @@ from quorate.store.config.files import Tls, load_config, save_config
 from quorate.store.transports.native.admin import collect_reports, send_request, status
 from quorate.store.transports.native.connection import ReplicaConnection
 from support.simulator import World, run_seed, simulate, start_service
+from support.system.bootstrap import serve_on
 from support.waiting import wait_until
 
 pytestmark = pytest.mark.slow
@@ -269,7 +269,7 @@ def test_a_handshake_has_a_time_limit(tmp_path: Path) -> None:
 
     async def scenario(world: World) -> float:
         host = world.host("n1")
-        host.run(serve, replace(config, directory=str(host.directory / "data")))
+        host.run(serve_on, host, replace(config, directory=str(host.directory / "data")))
         return await world.host("client").run(program)
 
     assert run_seed(scenario, 0).result == pytest.approx(HANDSHAKE_S, abs=1)

@@ -17,13 +17,13 @@ from msgspec.structs import replace
 import quorate
 from quorate import AsyncClient, PermissionDenied, Unauthenticated
 from quorate.cli.service import users
-from quorate.server.main import serve
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.messages import RevokeToken
 from quorate.store.config.files import Auth, Members, Replica
 from support.meta.source import ROOT
 from support.simulator import World, simulate
 from support.store.audit_events import AuditEvents
+from support.system.bootstrap import serve_on
 from support.system.simulated import ENDPOINTS, NAMES
 
 ROOT_TOKEN = "qrt_root"
@@ -42,7 +42,7 @@ def start_secured(world: World) -> AsyncClient:
         host = world.host(name)
         host.restart_s = 1.0
         config = members.of(name, "a secret of all replicas")
-        host.run(serve, replace(config, directory=str(host.directory / "data"), auth=AUTH))
+        host.run(serve_on, host, replace(config, directory=str(host.directory / "data"), auth=AUTH))
     return connect(ROOT_TOKEN)
 
 

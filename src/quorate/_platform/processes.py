@@ -113,6 +113,16 @@ def user_id(*, effective: bool = False) -> int | None:
     return os.geteuid() if effective else os.getuid()
 
 
+def user_name(number: int) -> str:
+    """Return the name of a user, or else the user's number."""
+    if sys.platform != "win32":
+        import pwd
+
+        with contextlib.suppress(KeyError):
+            return pwd.getpwuid(number).pw_name
+    return str(number)
+
+
 def kill(pid: int) -> None:
     """End a process, which cannot prevent that. The process may take a moment to exit."""
     if sys.platform == "win32":

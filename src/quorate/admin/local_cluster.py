@@ -15,7 +15,6 @@ from quorate.admin.local_cluster_configs import prepare
 from quorate.admin.supervisor import Supervisor
 from quorate.client.blocking.client import Client
 from quorate.store.api.values import Duration
-from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import CLUSTER_FILE, Config, Protocol
 
 
@@ -99,10 +98,7 @@ class LocalCluster:
     @property
     def connection_string(self) -> str:
         """The value of QUORATE for this cluster. For a secure cluster, it contains root's token."""
-        credentials = self._supervisor.credentials
-        return ConnectionString(
-            tuple(self.endpoints), self.configs[0].cluster, credentials
-        ).reveal()
+        return self._supervisor.connection.reveal()
 
     @property
     def addresses(self) -> dict[str, str]:
@@ -128,14 +124,15 @@ class LocalCluster:
         """Start every replica that is not running.
 
         Args:
-            wait: Whether to wait until there is a leader.
+            wait: Whether to wait until there is a leader. The first start of a cluster always
+                waits, because it also creates the store.
 
         Raises:
-            UsageError: If a port is in use, another process runs this cluster, or no leader is
-                elected within 30 seconds.
+            UsageError: If a port is in use, another process runs this cluster, the replicas' data
+                is missing, or no leader is elected within 30 seconds.
         """
         self._supervisor.spawn()
-        if wait:
+        if wait or self._supervisor.is_new:
             self.leader()
 
     def stop(self) -> None:

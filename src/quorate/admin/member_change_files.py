@@ -67,8 +67,8 @@ def create_config_file(
     """
     config = read_config(template)
     # Add the new member to the existing files, too. Suppose that n1's file lists only n1, n2 and n3
-    # join, and n1 later loses its disk. Knowing of no other member, n1 would bootstrap a second,
-    # empty cluster of the same name, and grant locks that the real one has already granted.
+    # join, and n1 later loses its disk. Knowing of no other member, n1 would let an operator
+    # bootstrap a second store of the same name, and would grant locks that are already held.
     for file in {template, *template.parent.glob("*.toml")}:
         add_replicas(config.cluster, replicas, file)
     new = replace(config, node=node, directory=node, replicas=replicas, listen=Listen())

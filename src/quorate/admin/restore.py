@@ -15,7 +15,6 @@ from quorate._platform.files import make_private_directory
 from quorate._util.files import (
     check_links,
     explain_os_errors,
-    make_directory,
     temporary_beside,
     write_file,
 )
@@ -34,7 +33,7 @@ from quorate.store.api.messages import LEASED_PREFIXES, RevokeToken
 from quorate.store.api.pbft import size_limits
 from quorate.store.api.values import prefix_end
 from quorate.store.config.connection_string import ConnectionString
-from quorate.store.config.embedded import own_nodes, replica_folder
+from quorate.store.config.embedded import own_nodes, prepare_folder
 from quorate.store.config.files import (
     CLUSTER_FILE,
     RESTORE_SUFFIX,
@@ -113,11 +112,9 @@ async def restore_embedded(
             cannot be written.
     """
     node = own_nodes(connection)[0]
-    folder = replica_folder(connection.cluster, node)
+    folder = prepare_folder(connection, node)
     info, store = read_backup(file, on_progress=on_progress)
 
-    with explain_os_errors(f"cannot create {folder}"):
-        make_directory(folder.parent)
     with _staged(folder) as staging:
         config = replica_config(connection, node, staging)
         _revoke_former_root(store, config)
@@ -216,10 +213,7 @@ class ClusterRestore:
             return
         with explain_os_errors(f"cannot write to {self._directory}"):
             for config in self._configs:
-                # Blank replicas must wait for the one with the data, and not found an empty store.
-                new = replace(
-                    config, generation=generation, replicas=members.replicas, bootstrap=False
-                )
+                new = replace(config, generation=generation, replicas=members.replicas)
                 save_config(new, self._directory / f"{config.node}.toml")
             save_config(members, self._directory / CLUSTER_FILE)
 

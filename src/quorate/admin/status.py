@@ -22,6 +22,7 @@ from quorate.store.api.messages import (
 from quorate.store.api.name_patterns import NamePattern
 from quorate.store.api.store_format import FORMAT
 from quorate.store.api.users import Identity
+from quorate.store.replication import foreign_replicas
 from quorate.store.transports.etcd.url import EtcdUrl
 from quorate.store.transports.native.admin import reports_in
 from quorate.store.transports.postgres.url import PostgresUrl
@@ -83,6 +84,8 @@ async def cluster_status(target: StoreTarget) -> StatusTable:
         warnings=[
             *sorted({replica.rejection for replica in replicas if replica.rejection}),
             *transfers,
+            *(f"{it}; {foreign_replicas.REMEDY}" for it in foreign_replicas.problems_in(reports)),
+            *[report.problem for report in reports if report.problem and leader is None][:1],
             *sorted({report.warning for report in reports if report.warning}),
             *([str(retirement)] if retirement else []),
         ],
@@ -120,6 +123,8 @@ def _row(endpoint: str, report: Report | None, leader: Report | None) -> tuple[s
     names = {address: node for node, address in leader.endpoints.items()} if leader else {}
     node = report.node if report else names.get(endpoint, "–")
     role = report.role if report else "no response"
+    if leader and node in leader.foreign:
+        role = "other store"
     if leader and node != "–" and leader.members.get(node) != MemberRole.VOTER:
         role += f" ({leader.members.get(node, 'not a member')})"
     if report is None:

@@ -84,7 +84,7 @@ class Callbacks(NamedTuple):
 
     # Called with the node that is dialled, or with None for an incoming connection.
     new_link: Callable[[NodeId | None], AuthenticatedLink]
-    admit: Callable[[NodeId], bool]  # whether to use a connection that is now authenticated
+    admit: Callable[[AuthenticatedLink], bool]  # whether to use a link that is now authenticated
     on_writable: Callable[[NodeId], None]
     is_peer: Callable[[NodeId], bool]
     account_of: Callable[[NodeId], str | None]  # of a client; None if it is unknown
@@ -212,8 +212,8 @@ class ConnectionPool:
     def establish(self, connection: PeerConnection) -> None:
         """Use a connection that is now authenticated, instead of any older one to that peer."""
         peer = connection.peer
-        if not self.callbacks.admit(peer):
-            return connection.abort()
+        if not self.callbacks.admit(connection.link):
+            return connection.close()
         if (earlier := self.established.get(peer)) is not None:
             earlier.abort()
         self.established[peer] = connection
@@ -239,10 +239,10 @@ class PeerConnection(asyncio.Protocol):
         self.closed: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._pool = pool
         self._callbacks = pool.callbacks
-        self._link = pool.callbacks.new_link(dial)
+        self.link = pool.callbacks.new_link(dial)
         self._meter = meter
         if meter is not None:
-            self._link.on_open = partial(self._classify, meter)
+            self.link.on_open = partial(self._classify, meter)
         self._reassembler = Reassembler()
         self._congested = False
         self._established = False
@@ -250,12 +250,12 @@ class PeerConnection(asyncio.Protocol):
     @property
     def peer(self) -> NodeId:
         """The node at the other end; "" until a caller has named itself."""
-        return self._link.peer
+        return self.link.peer
 
     @property
     def authenticated(self) -> bool:
         """Whether the handshake is complete."""
-        return self._link.open
+        return self.link.open
 
     @property
     def host(self) -> str:
@@ -266,26 +266,30 @@ class PeerConnection(asyncio.Protocol):
     @property
     def writable(self) -> bool:
         """Whether a frame can be sent without piling up in memory."""
-        return self._link.open and not self._congested and not self._socket.is_closing()
+        return self.link.open and not self._congested and not self._socket.is_closing()
 
     def send(self, body: list[bytes]) -> None:
         """Send one frame."""
-        self._socket.write(self._link.seal(body))
+        self._socket.write(self.link.seal(body))
 
     def abort(self) -> None:
         """Close the connection at once."""
         self._socket.abort()
 
+    def close(self) -> None:
+        """Close the connection once the other end has been sent the rest of the handshake."""
+        self._socket.close()
+
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         limits = self._pool.limits
         self._socket = cast("asyncio.Transport", transport)  # uvloop's only has the methods
-        self._link.channel_binding = partial(channel_binding, transport)
+        self.link.channel_binding = partial(channel_binding, transport)
         self._handshake_timeout = asyncio.get_running_loop().call_later(
             limits.handshake_s, self._reject, Rejection.HANDSHAKE_TIMEOUT
         )
         self._pool.add(self)
         _tune(transport, limits.silence_ms)
-        self._socket.write(self._link.take_reply())
+        self._socket.write(self.link.take_reply())
 
     def data_received(self, data: bytes) -> None:
         if self._meter is not None and self._established:
@@ -301,23 +305,25 @@ class PeerConnection(asyncio.Protocol):
                 if self._meter is not None and self._meter.must_yield():
                     return self._meter.defer(partial(self._run, steps))
         except BadMessage as error:
-            if not self._link.open:
+            if not self.link.open:
                 self._callbacks.on_failed_handshake(self.host, str(error))
             self._reject(str(error))
 
     def _receive(self, data: bytes) -> Iterator[None]:
         """Handle the messages that `data` completes. Yields after each step for a client."""
-        for body in self._link.receive(data):
+        for body in self.link.receive(data):
             if not self._established:  # the end of the handshake may come with the first frames
                 self._continue_handshake()
-            whole = self._reassembler.join(body, self._link.frame_bytes_max)
+            if self._socket.is_closing():  # the other end was not admitted, or no longer is
+                return
+            whole = self._reassembler.join(body, self.link.frame_bytes_max)
             if self._meter is None:
                 if whole is not None:
-                    self._callbacks.on_frame(self._link.peer, whole)
+                    self._callbacks.on_frame(self.link.peer, whole)
                 continue
             yield
             for message in () if whole is None else split_frame(whole):
-                self._callbacks.on_client_message(self._link.peer, message, self._meter)
+                self._callbacks.on_client_message(self.link.peer, message, self._meter)
                 yield
         if not self._established:
             self._continue_handshake()
@@ -329,9 +335,9 @@ class PeerConnection(asyncio.Protocol):
             meter.exempt()
             self._meter = None
         elif (account := self._callbacks.account_of(self.peer)) is None:
-            self._link.frame_bytes_max = limits.unknown_frame_bytes
+            self.link.frame_bytes_max = limits.unknown_frame_bytes
         else:
-            self._link.frame_bytes_max = limits.client_frame_bytes
+            self.link.frame_bytes_max = limits.client_frame_bytes
             meter.log_in(account)
 
     def pause_writing(self) -> None:
@@ -339,20 +345,20 @@ class PeerConnection(asyncio.Protocol):
 
     def resume_writing(self) -> None:
         self._congested = False
-        if self._link.open:
+        if self.link.open:
             self._callbacks.on_writable(self.peer)
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._handshake_timeout.cancel()
-        self._link.on_open = lambda: None  # it refers back to this connection and its buffers
+        self.link.on_open = lambda: None  # it refers back to this connection and its buffers
         self._pool.remove(self)
         if not self.closed.done():
             self.closed.set_result(None)
 
     def _continue_handshake(self) -> None:
-        if reply := self._link.take_reply():
+        if reply := self.link.take_reply():
             self._socket.write(reply)
-        if self._link.open:
+        if self.link.open:
             self._established = True
             self._handshake_timeout.cancel()
             self._pool.establish(self)

@@ -35,6 +35,8 @@ def placeholder(head: bytes) -> messages.Request:
             return messages.Query(_numbers(head, 1)[0][0], [])
         case "v" | "k" | "u" | "c":
             return messages.Unwatch(_numbers(head, 1)[0][0])
+        case "n":
+            return messages.Bootstrap(0)
         case "m":
             return messages.Reconfigure(messages.MemberAction.LEAD, "")
         case "s":

@@ -13,7 +13,7 @@ from quorate.server.embedded_replica import EmbeddedReplica
 from quorate.store.api.attachment import Attach, encode_line
 from quorate.store.api.folder_layout import SOCKET, lock_directory
 from quorate.store.config.connection_string import ConnectionString
-from quorate.store.config.embedded import NODE_VARIABLE, own_nodes, replica_folder
+from quorate.store.config.embedded import NODE_VARIABLE, own_nodes, prepare_folder
 from quorate.store.config.files import LogFormat
 
 
@@ -30,7 +30,7 @@ def run_permanent(connection: ConnectionString, log_format: LogFormat | None) ->
             f"{', '.join([node, *others])}"
         )
 
-    path = replica_folder(connection.cluster, node)
+    path = prepare_folder(connection, node)
     with explain_os_errors(f"cannot use the folder {path}"):
         make_directory(path)
         folder, lock = folder_daemon.enter_folder(path)

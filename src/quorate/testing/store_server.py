@@ -26,10 +26,10 @@ import msgspec
 from quorate._platform.processes import enter_directory
 from quorate.runtime.disk import Disk
 from quorate.runtime.event_loop import run
+from quorate.server import replica
 from quorate.server.folder_daemon import folder_config
 from quorate.server.replica import Server
 from quorate.store.api import store_ids
-from quorate.store.replication.paxos import proposals
 
 LINEAGE = 1
 """The random part of the id of every temporary store. A fence accepts tokens of only one lineage,
@@ -76,7 +76,7 @@ async def serve(root: Path) -> None:
 if __name__ == "__main__":
     with (
         tempfile.TemporaryDirectory(prefix="quorate-", ignore_cleanup_errors=True) as directory,
-        mock.patch.object(proposals, "new_origin", _new_origin),
+        mock.patch.object(replica, "new_origin", _new_origin),
         # No data has to survive a crash, and waiting for the disk would slow down every test.
         mock.patch.multiple(Disk, sync=lambda *_: None, sync_directory=lambda *_: None),
     ):

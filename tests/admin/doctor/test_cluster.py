@@ -202,7 +202,7 @@ def test_a_new_cluster_waits_for_all_replicas() -> None:
     new = msgspec.structs.replace(HEALTHY, role="joining", leader="", members={})
     first, _ = diagnose([ReplicaStatus("a:1", new), ReplicaStatus("b:1")])
     assert_is(first, FindingCode.NOT_BOOTSTRAPPED, "n1")
-    assert "n1" in first.remedy
+    assert "`quorate bootstrap`" in first.remedy
 
 
 def test_a_replica_with_two_addresses_counts_once() -> None:

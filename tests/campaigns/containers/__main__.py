@@ -80,7 +80,12 @@ class Deployment:
 
     def start(self) -> None:
         """Create the cluster, and start the programs."""
-        for pattern in ("run --rm cli init", "run --rm copy", "up --detach"):
+        for pattern in (
+            "run --rm cli init",
+            "run --rm copy",
+            "up --detach",
+            "run --rm cli bootstrap",
+        ):
             self.run(from_guide("deploy", f"`(docker compose {pattern}[^`]*)`"))
         self.wait_until_healthy()
         self.connection = self.read("connection")
@@ -226,6 +231,7 @@ def serve_without_ipv6(deployment: Deployment) -> None:
     script = """
         quorate init localhost
         quorate serve --config cluster/n1.toml &
+        quorate bootstrap --endpoints cluster/connection --wait 120
         quorate put colour green --endpoints cluster/connection --timeout 120
     """
     (deployment.machine.work / "hosts").write_text("127.0.0.1 localhost\n::1 localhost\n")

@@ -5,10 +5,11 @@ It prints a line of JSON for each event. Any error but the loss of the lock ends
 
 from __future__ import annotations
 
+import contextlib
 import json
 import time
 
-from quorate import Client, LockLost, OutcomeUnknown
+from quorate import Client, LockLost, OutcomeUnknown, WritesLost
 
 TTL_S = 30
 TIMEOUT_S = 600
@@ -26,7 +27,8 @@ def main() -> None:
                     emit("acquired", lock.token)
                     while True:
                         lock.check()
-                        emit("counted", client.update("count", lambda old: old + 1, 0))
+                        with contextlib.suppress(WritesLost):  # once, after the restore
+                            emit("counted", client.update("count", lambda old: old + 1, 0))
                         time.sleep(0.2)
             except (LockLost, OutcomeUnknown):
                 emit("lost")

@@ -19,6 +19,7 @@ from quorate.server.replica import Server
 from quorate.store.config.files import load_config
 from support.server.etcd_wire import GrpcClient
 from support.servers.etcd import Etcd
+from support.system.bootstrap import bootstrap
 from support.waiting import HANG_S
 
 
@@ -124,6 +125,7 @@ async def _start_replicas(stack: contextlib.AsyncExitStack) -> list[str]:
         await server.start()
         stack.push_async_callback(server.stop)
     async with asyncio.timeout(HANG_S):
+        await bootstrap(servers)
         while any(server.replicator.unready_reason() for server in servers):
             await asyncio.sleep(0.05)
     return configs[0].etcd_urls()

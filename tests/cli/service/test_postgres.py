@@ -330,3 +330,21 @@ def test_tables_that_a_publication_would_include_are_not_created(
     assert quorate("put", "a", "1")[0] == 0
     database.sql("CREATE PUBLICATION everything FOR ALL TABLES")
     assert quorate("put", "a", "2")[0] == 0
+
+
+def test_keep_leaves_the_backups_of_the_store_from_which_this_one_was_restored(
+    quorate: Quorate, database: Database, tmp_path: Path
+) -> None:
+    first = tmp_path / "quorate-20010101T000000Z.backup"
+    second = tmp_path / "quorate-20020101T000000Z.backup"
+    staging = f"{role_url(database)}?store=staging"
+    quorate("put", "a", "1")
+    assert quorate("backup", first)[0] == 0
+    assert quorate("restore", first, staging)[0] == 0
+    for command in (
+        ("backup", second),
+        ("raise-tokens", 1 << 52),
+        ("backup", tmp_path, "--keep", 1),
+    ):
+        assert quorate(*command, "--endpoints", staging)[0] == 0
+    assert (first.exists(), second.exists()) == (True, False)

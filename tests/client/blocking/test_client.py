@@ -30,6 +30,7 @@ from quorate.store.api.errors import Fenced, OutcomeUnknown, Unavailable
 from quorate.store.config.files import load_config
 from quorate.store.transports.native.dispatcher import TIMED_OUT
 from support.servers.ports import free_port
+from support.system.bootstrap import bootstrap
 from support.waiting import wait_until
 
 
@@ -224,6 +225,7 @@ def test_a_cluster_that_replaces_the_named_one_is_not_used(tmp_path: Path) -> No
         (path,), _ = (prepare(tmp_path / name, 1, port, None, signed=False) for name in "ab")
         server = Server(load_config(path), lambda _: None)
         await server.start()
+        await bootstrap([server])
         try:
             async with AsyncClient(tmp_path / "a") as client:
                 assert await client.put("a", "1") == 1
@@ -245,6 +247,7 @@ def test_threads_and_forks_share_state(tmp_path: Path, work: Callable[[str], Non
         config = load_config(path)
         server = Server(config, lambda _: None)
         await server.start()
+        await bootstrap([server])
         try:
             endpoint = config.replicas[config.node].client
             async with AsyncClient([endpoint]) as client, client.join_group("web", "me"):

@@ -282,3 +282,30 @@ def test_quorate_worker_names_the_command_for_django(tmp_path: Path) -> None:
     ran = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
     assert "quorate_worker" in ran.stderr
     assert "Traceback" not in ran.stderr
+
+
+REPORTS = """
+from django.test import RequestFactory
+from django.views.debug import ExceptionReporter
+
+secret = "sword" + "fish"
+for url in "quorate+embedded://qrt_{}@host/shop", "postgresql://app:{}@host/shop":
+    settings.QUORATE = {"ENDPOINTS": url.format(secret)}
+    request = RequestFactory().get("/", QUORATE=url.format(secret))
+
+    def view(environ):
+        try:
+            raise ValueError
+        except ValueError as error:
+            return ExceptionReporter(request, ValueError, error, error.__traceback__)
+
+    reporter = view(request.environ)
+    for report in reporter.get_traceback_text(), reporter.get_traceback_html():
+        print(secret in report, "***@host/shop" in report)
+"""
+
+
+@pytest.mark.slow
+def test_error_reports_show_no_secret_in_settings_requests_or_variables(tmp_path: Path) -> None:
+    setup = "settings.SECRET_KEY = 'x'; settings.ROOT_URLCONF = '__main__'; urlpatterns = []"
+    assert run_with_django(setup + REPORTS, tmp_path) == ["False True"] * 4

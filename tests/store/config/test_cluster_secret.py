@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import contextlib
+import os
 import pickle
 import socket
 import sys
@@ -20,7 +22,7 @@ from quorate.store.config.location import resolve
 
 STRING = (
     "quorate+embedded://qrt_2c63e2ea862f9550b7351e39270fa5b28b1720dacd6d29fb872c2cafa"
-    "4f36d0b27618706a6614b40@host1:7001,host2:7001,host3:7001/shop"
+    "4f36d0bba7e11f6@host1:7001,host2:7001,host3:7001/shop?dir=/var/lib/quorate"
 )
 SECRET = STRING.partition("qrt_")[2].partition("@")[0]
 
@@ -28,12 +30,10 @@ SECRET = STRING.partition("qrt_")[2].partition("@")[0]
 def test_every_release_derives_the_same_credentials() -> None:
     connection = resolve(STRING)
     assert connection.credentials.ca == (
-        "sha256:28d5551a93f74b49a9891fe7d7e5d78358f7df6e815cd382340ccc11a857e0cc",
+        "sha256:2c2dd3387b5d0d01b5fec5f9d5013444d9ed993cda590b2f6b65c34ced8514ee",
     )
-    assert connection.credentials.token.endswith("cb0a578fa71ab224")
-    assert connection.secret.peer_secret().endswith("17580aa92e0f3023")
-    assert connection.secret.was_generated_for(["host3", "host1:7001", "host2"])
-    assert not connection.secret.was_generated_for(["host1", "host2"])
+    assert connection.credentials.token.endswith("a36c0b9b970bcf36")
+    assert connection.secret.peer_secret().endswith("5229a9508d122140")
 
 
 def test_only_a_derived_certificate_has_a_constant_serial_number() -> None:
@@ -43,9 +43,9 @@ def test_only_a_derived_certificate_has_a_constant_serial_number() -> None:
 
 
 def test_a_string_survives_a_file_and_a_pickle_and_shows_no_secret(tmp_path: Path) -> None:
-    (tmp_path / "connection").write_text(f"{STRING}?bootstrap=false\n")
+    (tmp_path / "connection").write_text(f"{STRING}/a%20%26%40b\n")
     connection = pickle.loads(pickle.dumps(resolve(tmp_path / "connection")))
-    assert connection.reveal() == f"{STRING}?bootstrap=false"
+    assert connection.reveal() == f"{STRING}/a%20%26%40b"
     assert resolve(STRING).reveal() == STRING
     assert SECRET[:16] not in f"{connection} {connection!r} {connection.__rich_repr__()}"
 
@@ -56,7 +56,9 @@ MISTAKES = {
     "changed name": ("/shop", "/shops", "--embedded"),
     "no name": ("/shop", "", "/CLUSTER"),
     "no separator": ("@", ",", "SECRET@"),
-    "unknown option": ("/shop", "/shop?bootstrap=no", "bootstrap=false"),
+    "unknown option": ("lib/quorate", "lib/quorate&insecure", "no other option"),
+    "no directory": ("?dir=/var/lib/quorate", "", "dir=PATH"),
+    "relative directory": ("=/var", "=var", "absolute path"),
     "misspelled scheme": ("embedded", "embeded", "quorate init"),
 }
 
@@ -116,12 +118,57 @@ def test_a_machine_finds_its_entry_or_is_told(monkeypatch: pytest.MonkeyPatch) -
         Client(STRING)
 
 
-def test_the_data_never_depends_on_the_working_directory(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_init_fixes_the_directory_for_all_users(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("XDG_STATE_HOME", raising=False)
-    assert embedded.replica_folder("shop", "a") == Path.home() / ".local/state/quorate/shop/a"
-    monkeypatch.setenv("QUORATE_DIRECTORY", "data")
-    with pytest.raises(UsageError, match="QUORATE_DIRECTORY"):
-        embedded.replica_folder("shop", "a")
+    expected = Path.home() / ".local/state/quorate/shop/a"
+    string = init_embedded(["a"], name="shop").reveal()
+    monkeypatch.setenv("HOME", "/another")
+    assert embedded.replica_folder(resolve(string), "a") == expected
+    with pytest.raises(UsageError, match="--dir"):
+        embedded.replica_folder(resolve(STRING.replace("=/var", "=C:/var")), "a")
+
+
+ROOT, APP, WORKER = 0, 61001, 61002
+
+
+@pytest.mark.parametrize(
+    ("nearest", "owner", "mode", "is_sudo", "allowed"),
+    [
+        ("/var/lib/quorate/shop/a", APP, 0o700, False, {APP}),
+        ("/var/lib/quorate", APP, 0o777, False, {APP}),
+        ("/var/lib/quorate", ROOT, 0o755, True, {ROOT}),
+        ("/var/lib", APP, 0o755, False, {APP}),
+        ("/var/lib", ROOT, 0o700, False, {ROOT}),
+        ("/var/lib", ROOT, 0o755, False, {ROOT, APP, WORKER}),
+        ("/var/lib", ROOT, 0o755, True, {APP, WORKER}),
+        ("/var/lib", ROOT, 0o775, False, {APP, WORKER}),
+    ],
+)
+def test_only_the_owner_may_try_to_start_a_replica(
+    nearest: str, owner: int, mode: int, is_sudo: bool, allowed: set[int]
+) -> None:
+    def stat(path: Path) -> object:
+        if path == Path(nearest):
+            return mock.Mock(st_uid=owner, st_mode=mode)
+        raise FileNotFoundError if mode & 1 or user in (ROOT, owner) else PermissionError
+
+    connection = resolve(STRING)
+    for user in ROOT, APP, WORKER:
+        with (
+            mock.patch.dict(os.environ, {"SUDO_UID": "1"} if is_sudo else {}, clear=True),
+            mock.patch.object(embedded, "user_id", return_value=user),
+            mock.patch.object(embedded, "make_directory") as create,
+            mock.patch.object(Path, "stat", stat),
+            contextlib.suppress(UsageError),
+        ):
+            embedded.prepare_folder(connection, "a")
+        assert create.called == (user in allowed)
+
+
+def test_a_directory_that_cannot_be_created_names_the_option(tmp_path: Path) -> None:
+    (tmp_path / "file").touch()
+    with pytest.raises(UsageError, match=r"cannot create .*--dir"):
+        embedded.prepare_folder(init_embedded(["a"], directory=tmp_path / "file"), "a")
 
 
 def test_a_machine_owns_only_the_address_from_which_it_would_send() -> None:

@@ -213,12 +213,12 @@ def test_endpoints_are_read_as_people_type_them(typed: str) -> None:
 
 def test_the_environment_overrides_the_file(tmp_path: Path) -> None:
     save_config(GOOD, tmp_path / "n1.toml")
-    environ = {"QUORATE_BOOTSTRAP": "false", "QUORATE_LISTEN_CLIENT": "*", "QUORATE_PORT": "other"}
+    environ = {"QUORATE_INSECURE": "true", "QUORATE_LISTEN_CLIENT": "*", "QUORATE_PORT": "other"}
     config = load_config(tmp_path / "n1.toml", environ)
-    assert (config.bootstrap, config.client_listener()) == (False, ("", 7001))
+    assert (config.insecure, config.client_listener()) == (True, ("", 7001))
     assert config.secret not in repr(config)
-    with pytest.raises(UsageError, match=r"\$QUORATE_BOOTSTRAP: Expected `bool`"):
-        load_config(tmp_path / "n1.toml", {"QUORATE_BOOTSTRAP": "perhaps"})
+    with pytest.raises(UsageError, match=r"\$QUORATE_INSECURE: Expected `bool`"):
+        load_config(tmp_path / "n1.toml", {"QUORATE_INSECURE": "perhaps"})
 
 
 def test_the_environment_may_have_all_settings() -> None:

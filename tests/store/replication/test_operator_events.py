@@ -76,6 +76,7 @@ async def test_snapshots_and_slow_disks_are_told_of(world: World) -> None:
                 await client.put("key", bytes(1_000))
                 await asyncio.sleep(0.1)
             assert "wrote a snapshot of slot" in (await texts(leader, EventKind.SNAPSHOT))[0]
+            world.host(away).disk.empty()  # or the messages that are queued for it may suffice
             world.host(away).restart()
             await asyncio.sleep(3)
             fetching, installed, *_ = await texts(away, EventKind.SNAPSHOT)

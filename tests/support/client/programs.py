@@ -57,5 +57,6 @@ class Program:
         assert self.process.stdout is not None
         with self.process.stdout as output:
             for line in output:
-                self._lines.put(line.rstrip("\n"))
+                if not line.startswith("quorate: created a new, empty store"):
+                    self._lines.put(line.rstrip("\n"))
         self._lines.put(None)

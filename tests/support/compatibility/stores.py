@@ -11,13 +11,13 @@ from typing import Any, TypeVar
 from unittest import mock
 
 from quorate import AsyncClient
-from quorate.server.main import serve
 from quorate.sql.status import read_statuses
 from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.config.files import CLUSTER_FILE, load_config, load_members
 from support.compatibility.formats import ROOT_TOKEN
 from support.compatibility.versions import meaning
 from support.simulator import World, run_seed
+from support.system.bootstrap import serve_on
 
 T = TypeVar("T")
 
@@ -53,7 +53,7 @@ def beside_cluster(
         for name in load_members(directory / CLUSTER_FILE).replicas:
             host = world.host(name)
             shutil.copytree(directory / name, host.directory, dirs_exist_ok=True)
-            host.run(serve, load_config(host.directory / f"{name}.toml"))
+            host.run(serve_on, host, load_config(host.directory / f"{name}.toml"))
         return await world.host("client").run(work, world)
 
     # A replica tells copies of its files by their inodes. These stand for the originals.

@@ -180,6 +180,7 @@ def server(*ports: str) -> None:
     with contextlib.ExitStack() as stack:
         for node in ("n1", "n2", "n3"):
             stack.enter_context(running("serve", "--config", f"cluster/{node}.toml"))
+        run("bootstrap", "--endpoints", where)
         use_service(where)
         run("user", "set", "web", "--role", "admin", "--endpoints", where)
         assert "quorate://" in run("token", "create", "web", "--endpoints", where)

@@ -22,6 +22,7 @@ from quorate.store.etcd.errors import EtcdError
 from quorate.store.etcd.grpc import GrpcError
 from quorate.store.etcd.schema import Method
 from support.simulator import World, run_seed
+from support.system.bootstrap import bootstrap_once
 from support.system.simulated import ENDPOINTS, NAMES
 
 ROOT_TOKEN = "qrt_" + "0" * 64
@@ -142,6 +143,7 @@ def run(body: Body, *, leads: bool = False, has_users: bool = False, seed: int =
         )
         servers[name] = Server(config, lambda _: None)
         await servers[name].start()
+        bootstrap_once(world.host(name), servers[name])
         await asyncio.Event().wait()
 
     async def within(world: World, name: str) -> None:

@@ -14,6 +14,7 @@ from quorate.admin.local_cluster_configs import prepare
 from quorate.server.monitoring import serving
 from quorate.server.replica import Server
 from quorate.store.config.files import CONNECTION_FILE, load_config
+from support.system.bootstrap import bootstrap
 from support.waiting import HANG_S
 
 
@@ -56,6 +57,8 @@ async def monitored_replica(directory: Path, nodes: int = 1) -> AsyncIterator[Mo
     address = server.config.http_listener()
     assert address is not None
     await server.start()
+    if nodes == 1:
+        await bootstrap([server])
     try:
         async with serving(server, address):
             yield MonitoredReplica(server, (directory / CONNECTION_FILE).read_text().strip())

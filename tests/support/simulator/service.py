@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Sequence
+from functools import partial
 
 import msgspec
 
@@ -13,6 +14,7 @@ from quorate.server.main import serve
 from quorate.store.config.files import Etcd, Limits, Members, Replica
 from support.simulator.host import Host
 from support.simulator.world import World
+from support.system.bootstrap import bootstrap_once
 
 MEMORY_BYTES = 64 << 30
 """The memory size of a simulated replica. It is fixed, so that runs are equal on all machines."""
@@ -71,7 +73,7 @@ async def run_replica(host: Host, members: Members, etcd: bool = False) -> None:
     if etcd:
         config = msgspec.structs.replace(config, etcd=Etcd())
     try:
-        await serve(config, check_invariants=True)
+        await serve(config, ready=partial(bootstrap_once, host), check_invariants=True)
     except ProtocolBug:
         raise  # fail the run: a restart would hide the violated invariant
     except QuorateError as error:

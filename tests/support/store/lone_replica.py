@@ -16,6 +16,8 @@ from quorate.store.api import messages
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.errors import Code
 from quorate.store.api.pbft.credentials import Responses, client_name
+from quorate.store.api.pbft.labels import Stage, StoreHistory, StoreLabel
+from quorate.store.api.store_ids import new_id
 from quorate.store.api.users import Role, User
 from quorate.store.config.files import Auth
 from quorate.store.replication.pbft import state_tree
@@ -28,6 +30,8 @@ from support.store.fakes import FakeNode, config_of, first_write
 M = TypeVar("M", bound=Message)
 
 PEERS = ("n2", "n3", "n4")
+STORE_ID = new_id(1_700_000_000_000, 7)
+MEMBER = StoreLabel(Stage.MEMBER, StoreHistory(STORE_ID, STORE_ID))
 
 
 def client_with(token: str) -> NodeId:
@@ -69,6 +73,9 @@ class LoneReplica:
         config = replace(config, protocol="pbft", auth=Auth(hash_token("root")) if auth else None)
         self.node = PbftNode(PbftReplicator.initial_state(config))
         self.replicator = PbftReplicator(config, lambda _: cast("Any", self.node))
+        self.replicator.store_check.own = MEMBER
+        for peer in PEERS:
+            self.replicator.on_message(peer, MEMBER)
         self.machine = self.replicator.machine
         self.clock = self.node.actor.group.clock
         self._sessions = itertools.count(1)

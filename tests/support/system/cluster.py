@@ -13,6 +13,7 @@ from quorate.kernel import NodeId
 from quorate.server.replica import Server
 from quorate.store.config.files import CLUSTER_FILE, Members, load_config, load_members
 from support.servers.ports import free_port
+from support.system.bootstrap import bootstrap
 
 
 class Replicas:
@@ -22,8 +23,9 @@ class Replicas:
         self.members, self.servers = members, servers
 
     def sent(self) -> int:
-        """How many messages the replicas have sent, to each other and to clients."""
-        return sum(server.node.transport.sent.total() for server in self.servers.values())
+        """How many protocol messages the replicas have sent, to each other and to clients."""
+        counts = [server.node.transport.sent for server in self.servers.values()]
+        return sum(sent.total() - sent["StoreLabel"] for sent in counts)
 
 
 @contextlib.asynccontextmanager
@@ -46,6 +48,7 @@ async def replicas(
         servers[config.node] = Server(config, lambda _: None, record, wrap_actor)
     for server in servers.values():
         await server.start()
+    await bootstrap(servers.values())
     try:
         yield Replicas(load_members(directory / CLUSTER_FILE), servers)
     finally:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import os
 from pathlib import Path
@@ -12,9 +13,11 @@ import psutil
 
 from campaigns.counting import server_of
 from quorate import Client, RequestFailed
+from quorate.admin.bootstrap import StoreCreation
 from quorate.admin.cluster_init import init_embedded
 from quorate.store.config.embedded import node_name
 from quorate.store.config.location import resolve
+from quorate.store.transports.kinds import find_target
 from support.servers.ports import free_port
 from support.servers.process import is_alive
 from support.waiting import HANG_S, wait_until
@@ -38,6 +41,11 @@ def kill_replicas(directory: Path) -> None:
             with contextlib.suppress(psutil.NoSuchProcess):
                 action(process)
     wait_until(lambda: not any(is_alive(process.pid) for process in processes))
+
+
+def bootstrap(string: str) -> None:
+    """Create the store, once programs have started all replicas."""
+    asyncio.run(StoreCreation(find_target(string)).run(HANG_S, lambda _reason: None))
 
 
 def error_with(client: Client, *parts: str) -> str:
@@ -72,7 +80,7 @@ class EmbeddedHosts:
         self.endpoints = [f"127.0.0.1:{port + index}" for index in range(4)]
         self.string = ""
         self._clients: list[Client] = []
-        self._environment = mock.patch.dict(os.environ, QUORATE_DIRECTORY=str(state))
+        self._environment = mock.patch.dict(os.environ)
 
     def __enter__(self) -> Self:
         self._environment.start()
@@ -84,7 +92,9 @@ class EmbeddedHosts:
 
     def init(self, count: int) -> str:
         """Create a connection string for the first hosts, with a new secret."""
-        self.string = init_embedded(self.endpoints[:count], name="shop").reveal()
+        self.string = init_embedded(
+            self.endpoints[:count], name="shop", directory=self.state
+        ).reveal()
         return self.string
 
     def client(self, index: int, string: str = "") -> Client:
@@ -92,6 +102,13 @@ class EmbeddedHosts:
         with mock.patch.dict(os.environ, QUORATE_NODE=self.endpoints[index]):
             self._clients.append(Client(string or self.string, timeout=HANG_S))
         return self._clients[-1]
+
+    def start(self, count: int) -> list[Client]:
+        """Create a cluster with its store, and return a client on each host."""
+        self.init(count)
+        clients = [self.client(index) for index in range(count)]
+        bootstrap(self.string)
+        return clients
 
     def folder(self, index: int) -> Path:
         """Return the folder of one host's replica."""

@@ -20,6 +20,7 @@ from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.config.files import Auth, Members, Replica
 from quorate.store.replication.pbft.replicator import PbftReplicator
 from support.simulator import SimulationError, World, run_seed
+from support.system.bootstrap import bootstrap_once
 
 NAMES = ("n1", "n2", "n3", "n4")
 WAIT_S = 10.0
@@ -93,6 +94,7 @@ class SimulatedCluster:
         if name in self._liars:
             self._liars[name](server)
         await server.start()
+        bootstrap_once(self._world.host(name), server)
         try:
             error = await errors.get()
             if isinstance(error, UsageError):  # its key was replaced

@@ -13,6 +13,7 @@ from quorate.store.api.errors import IncompatibleVersion, TlsError
 from quorate.store.api.messages import MemberRole, ReplicaRole, Report
 from quorate.store.config.addresses import is_path
 from quorate.store.config.connection_string import ConnectionString
+from quorate.store.replication import foreign_replicas
 from quorate.store.transports.native.admin import reports_in
 from quorate.store.transports.replica_status import ReplicaStatus
 
@@ -60,8 +61,15 @@ def diagnose(
             "embeds a replica on each host; or correct --endpoints",
         )
         return
-    yield from _leadership(reports)
     leader = next((report for report in reports if report.leads), None)
+    if foreign := foreign_replicas.problems_in(reports):
+        # The other checks compare the replicas, and would suggest remedies for a single store.
+        for problem in foreign:
+            yield Finding(FindingCode.FOREIGN_STORE, problem, foreign_replicas.REMEDY)
+        if leader is None:
+            return
+        reports = [report for report in reports if report.node not in leader.foreign]
+    yield from _leadership(reports)
     names = {at: node for report in reports for node, at in report.endpoints.items()}
     all_respond = leader is not None and leader.members.keys() <= {
         report.node for report in reports
@@ -128,6 +136,17 @@ def diagnose_each_replica(reports: Sequence[Report]) -> Iterator[Finding]:
     yield from dict.fromkeys(found for report in reports for found in _diagnose_replica(report))
 
 
+def not_bootstrapped(running: Sequence[str]) -> Finding:
+    """Return the finding that none of the running replicas has a store."""
+    return Finding(
+        FindingCode.NOT_BOOTSTRAPPED,
+        f"no replica has a store; running so far: {', '.join(running)}",
+        "if this is the cluster's first start, start all replicas, and run `quorate "
+        "bootstrap`. After a restore, give the first replica its restore file. Otherwise, "
+        "mount the volumes that have the data, or run `quorate restore` with a backup",
+    )
+
+
 def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
     """Yield the reason why there is no leader, if there is none."""
     if any(report.leads for report in reports):
@@ -144,14 +163,7 @@ def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
     # Replicas on copies of their data need all voters, and a majority of all members.
     copies_must_wait = len(up) < len(voters) or 2 * len(absent) >= len(known)
     if not voters:
-        yield Finding(
-            FindingCode.NOT_BOOTSTRAPPED,
-            f"the cluster has not been bootstrapped; running so far: {', '.join(joining)}",
-            "start all replicas, because a new cluster needs every one. If it was created from a "
-            "folder, start n1 in that folder, which has the data. If all are running, compare the "
-            "`peer` addresses and `secret` in their files. If all disks are empty, run "
-            "`quorate restore` with a backup",
-        )
+        yield not_bootstrapped(joining)
     elif len(up) < needed:
         advice = f"start at least {needed - len(up)} of: {down}"
         if not faults_max:  # with PBFT, no single disk can be trusted

@@ -18,11 +18,13 @@ from quorate.admin.doctor.cluster import (
     TLS_ADVICE,
     diagnose_each_replica,
     diagnose_versions,
+    not_bootstrapped,
 )
 from quorate.admin.doctor.findings import Finding, FindingCode
 from quorate.store.api.errors import TlsError, Unauthenticated
 from quorate.store.api.messages import ReplicaRole, Report
 from quorate.store.config.files import Members
+from quorate.store.replication import foreign_replicas
 from quorate.store.transports.native.admin import reports_in
 from quorate.store.transports.replica_status import ReplicaStatus
 from quorate.store.transports.untrusted_status import reached_by_a_correct_one
@@ -51,6 +53,12 @@ def diagnose_byzantine(
     """
     reports = reports_in(statuses)
     faults_max = members.faults_max
+    yield from _stores(reports, faults_max)
+    # The other checks would call these replicas faulty or slow, and suggest the wrong remedy.
+    excluded = {node for report in reports for node in report.foreign}
+    excluded |= {report.node for report in reports if report.role is ReplicaRole.JOINING}
+    reports = [report for report in reports if report.node not in excluded]
+    statuses = [it for it in statuses if it.report is None or it.report.node not in excluded]
     yield from _differing(results, faults_max, "a different result for the same request")
     yield from _states(reports, faults_max)
     yield from _checkpoints(reports, faults_max)
@@ -75,6 +83,24 @@ def _warnings(reports: Sequence[Report], faults_max: int) -> Iterator[Finding]:
         if report.warning and texts[report.node] not in confirmed:
             advice = "read that replica's log; too few replicas have confirmed this warning"
             yield Finding(FindingCode.REPLICA_WARNING, report.warning, advice)
+
+
+def _stores(reports: Sequence[Report], faults_max: int) -> Iterator[Finding]:
+    """Report the replicas that have no store, another store, or no vote yet."""
+    if len(reports) > faults_max and not any(report.store_id for report in reports):
+        yield not_bootstrapped([report.node for report in reports])
+        return
+    for node in sorted({node for report in reports for node in report.foreign}):
+        witnesses = ", ".join(report.node for report in reports if node in report.foreign)
+        problem = foreign_replicas.describe(node, witnesses)
+        yield Finding(FindingCode.FOREIGN_STORE, problem, foreign_replicas.REMEDY)
+    for report in reports:
+        if report.role is ReplicaRole.JOINING:
+            yield Finding(
+                FindingCode.NOT_VOTING,
+                report.problem or f"{report.node} says that it does not vote",
+                "start all replicas, each on its latest volume, and wait until it has caught up",
+            )
 
 
 def _recover(node: str) -> str:

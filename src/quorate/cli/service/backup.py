@@ -191,6 +191,14 @@ def restore_command(
             "without a folder, and run the command on one of them.",
         ),
     ] = False,
+    directory: Annotated[
+        Path | None,
+        Option(
+            "--dir",
+            help="With --embedded, the absolute path below which each host keeps its data.",
+            show_default="~/.local/state/quorate",
+        ),
+    ] = None,
     wait: Annotated[
         float | None,
         time_option(
@@ -220,6 +228,8 @@ def restore_command(
 
     Locks and group memberships are not restored.
     """
+    if directory is not None and not embedded:
+        raise UsageError("--dir requires --embedded; otherwise, pass the folder as an argument")
     folder = Path(destination)
     if not hosts and not embedded and (folder / CLUSTER_FILE).exists():
         if insecure or protocol != "multi_paxos":
@@ -235,7 +245,8 @@ def restore_command(
 
     if embedded:
         hosts = split_endpoints(" ".join([destination, *(hosts or [])]))
-        return _restore_embedded(file, init_embedded(hosts, insecure=insecure, protocol=protocol))
+        connection = init_embedded(hosts, directory=directory, insecure=insecure, protocol=protocol)
+        return _restore_embedded(file, connection)
     if URL.match(destination) or destination.startswith("env:"):  # a typo must not become a folder
         if hosts or protocol != "multi_paxos":
             raise UsageError("hosts and --protocol are for a cluster; pass a folder, not a URL")
@@ -290,14 +301,11 @@ def _restore_new_cluster(
 
 
 def _restore_embedded(file: Path, connection: ConnectionString) -> None:
-    # If the programs run as another user than this command, no replica finds the restored data.
-    # They must then report an error, and not continue with an empty store.
-    connection = replace(connection, bootstrap=False)
     with progress_on_stderr() as on_progress:
         info, folder = asyncio.run(restore_embedded(file, connection, on_progress=on_progress))
     with contextlib.redirect_stdout(sys.stderr):
         _print_restored(folder, info)
-    print_embedded(connection)
+    print_embedded(connection, "The first start needs all hosts. After that, a majority is enough.")
 
 
 def _where_the_data_is(file: Path) -> str:

@@ -83,7 +83,8 @@ class JobMonitor:
 
     async def _keep_probing(self, key: bytes) -> None:
         core = self._core
-        timeout_s = min(max(core.timeout, PROBE_TIMEOUT_MIN_S), STALL_S)
+        # A probe must fail even before a bootstrap, for which the default timeout waits.
+        timeout_s = min(max(float(core.timeout), PROBE_TIMEOUT_MIN_S), STALL_S)
         responded_at = clock.now()
         while True:
             await asyncio.sleep(INTERVAL_S)

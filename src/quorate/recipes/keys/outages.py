@@ -12,6 +12,7 @@ from weakref import WeakValueDictionary, ref
 
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.errors import PermissionDenied, RequestFailed, Unavailable
+from quorate.store.health.problems import HealthReason
 from quorate.store.health.registry import STALL_S, HealthIndicator
 
 PROBE_S = 5.0
@@ -25,7 +26,11 @@ async def confirm_or_report(
 
     def report(error: RequestFailed) -> None:
         for indicator in indicators:
-            indicator.report_error(error, "may be out of date")
+            if core.awaits_bootstrap:
+                remedy = "run `quorate bootstrap` at the first start, or else mount the volumes"
+                indicator.report(HealthReason.STORE_UNAVAILABLE, "has no store yet", remedy)
+            else:
+                indicator.report_error(error, "may be out of date")
 
     # The request has the client's timeout, which may be minutes.
     loop = asyncio.get_running_loop()

@@ -1,22 +1,20 @@
 """The secret of an embedded cluster, and the credentials that are derived from it.
 
-A secret looks like a token, so it is redacted wherever tokens are. It has three parts, in
-hexadecimal: 32 random bytes, a checksum of the hosts for which the secret was generated, and a
-checksum of those two parts and the cluster's name. The checksums detect mistakes, and not attacks.
+A secret looks like a token, so it is redacted wherever tokens are. It has two parts, in
+hexadecimal: 32 random bytes, and a checksum of those bytes and the cluster's name. The checksum
+detects mistakes, and not attacks.
 """
 
 from __future__ import annotations
 
 import secrets
 import zlib
-from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 import msgspec
 
 from quorate._util.redaction import Redacted
 from quorate.errors import UsageError
-from quorate.store.config.addresses import client_address
 from quorate.store.config.files import KEY_BYTES
 from quorate.store.config.token_format import TOKEN_PREFIX
 
@@ -24,7 +22,7 @@ if TYPE_CHECKING:
     from quorate.store.config.certificates import Authority
 
 CHECKSUM_DIGITS = 8
-LENGTH = len(TOKEN_PREFIX) + 2 * KEY_BYTES + 2 * CHECKSUM_DIGITS
+LENGTH = len(TOKEN_PREFIX) + 2 * KEY_BYTES + CHECKSUM_DIGITS
 
 
 class ClusterSecret(Redacted, msgspec.Struct, frozen=True):
@@ -33,9 +31,9 @@ class ClusterSecret(Redacted, msgspec.Struct, frozen=True):
     secret: str
 
     @classmethod
-    def generate(cls, cluster: str, endpoints: Iterable[str]) -> ClusterSecret:
-        """Generate the secret of a new cluster with this name and these client addresses."""
-        body = TOKEN_PREFIX + secrets.token_hex(KEY_BYTES) + _hosts_checksum(endpoints)
+    def generate(cls, cluster: str) -> ClusterSecret:
+        """Generate the secret of a new cluster with this name."""
+        body = TOKEN_PREFIX + secrets.token_hex(KEY_BYTES)
         return cls(body + _checksum(body + cluster))
 
     @classmethod
@@ -45,7 +43,7 @@ class ClusterSecret(Redacted, msgspec.Struct, frozen=True):
         if len(text) != LENGTH:
             raise UsageError(f"the secret must have {LENGTH} characters, got {len(text)}; {advice}")
         # The name selects the data directory. If a deployment misspelled the name on all hosts,
-        # the replicas would find no data, and would create a second, empty store.
+        # the replicas would find no data, and would ask the operator for a second bootstrap.
         if text[-CHECKSUM_DIGITS:] != _checksum(text[:-CHECKSUM_DIGITS] + cluster):
             raise UsageError(
                 f"the secret or the cluster's name in the connection string was changed; {advice}"
@@ -55,10 +53,6 @@ class ClusterSecret(Redacted, msgspec.Struct, frozen=True):
     def reveal(self) -> str:
         """Return the secret as it appears in a connection string."""
         return self.secret
-
-    def was_generated_for(self, endpoints: Iterable[str]) -> bool:
-        """Return whether these are the addresses that `generate` was given, in any order."""
-        return self.secret[:-CHECKSUM_DIGITS].endswith(_hosts_checksum(endpoints))
 
     def root_token(self) -> str:
         """Derive the token of the user root."""
@@ -84,11 +78,6 @@ class ClusterSecret(Redacted, msgspec.Struct, frozen=True):
                 "an embedded cluster requires an extra: pip install 'quorate[server]'"
             ) from error
         return HKDF(SHA256(), KEY_BYTES, salt=None, info=purpose).derive(self.secret.encode())
-
-
-def _hosts_checksum(endpoints: Iterable[str]) -> str:
-    addresses = sorted(map(client_address, endpoints))
-    return _checksum(",".join(f"{host}:{port}" for host, port in addresses))
 
 
 def _checksum(text: str) -> str:

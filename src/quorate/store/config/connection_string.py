@@ -6,7 +6,7 @@ Every part except the hosts is optional. The string for a Byzantine cluster also
 `operator=EPOCH:KEY`. The string for a cluster whose replicas are started by programs has a secret,
 from which the token and the CA are derived; see `cluster_secret`:
 
-    quorate+embedded://SECRET@host1:7001,host2:7001,host3:7001/CLUSTER?bootstrap=false
+    quorate+embedded://SECRET@host1:7001,host2:7001,host3:7001/CLUSTER?dir=/var/lib/quorate
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ from __future__ import annotations
 import functools
 import os
 import re
+from pathlib import PureWindowsPath
 from typing import Any
 from urllib.parse import parse_qsl, quote, unquote
 
@@ -27,7 +28,6 @@ from quorate.store.config.files import Members
 
 SCHEME = "quorate://"
 EMBEDDED_SCHEME = "quorate+embedded://"
-NO_BOOTSTRAP = "bootstrap=false"
 FILE_OPTIONS = "ca_file", "cert", "key"
 NO_CLIENT_CERTIFICATES = (
     "client certificates are not supported by a Byzantine cluster, because a replica cannot prove "
@@ -85,24 +85,36 @@ class ConnectionString(msgspec.Struct, frozen=True):
         cluster: The name of the cluster; "" accepts any.
         credentials: The token and the options.
         secret: The secret of an embedded cluster, with which a client can start a replica.
-        bootstrap: False if such a replica must not create an empty store.
+        directory: The absolute path below which such a replica keeps its data, on each host.
     """
 
     endpoints: tuple[str, ...]
     cluster: str = ""
     credentials: Credentials = NO_CREDENTIALS
     secret: ClusterSecret | None = None
-    bootstrap: bool = True
+    directory: str = ""
 
     @classmethod
     def embedded(
-        cls, endpoints: tuple[str, ...], cluster: str, secret: ClusterSecret, *, bootstrap: bool
+        cls, endpoints: tuple[str, ...], cluster: str, secret: ClusterSecret, directory: str
     ) -> ConnectionString:
-        """Build the string of an embedded cluster. Raises UsageError without `cryptography`."""
+        """Build the string of an embedded cluster.
+
+        Raises:
+            UsageError: If the directory is not an absolute path, or `cryptography` is missing.
+        """
+        # Many deployments put each release into a new directory. With a relative path, all replicas
+        # would then start without their data. The hosts may have another system than this machine.
+        is_absolute = directory.startswith("/") or PureWindowsPath(directory).is_absolute()
+        if not is_absolute or "\0" in directory:
+            raise UsageError(
+                "the directory of embedded replicas must be an absolute path, such as "
+                f"/var/lib/quorate, got {redact(directory)!r}"
+            )
         credentials = Credentials(
             token=secret.root_token(), ca=(secret.authority().fingerprint,), is_derived=True
         )
-        return cls(endpoints, cluster, credentials, secret, bootstrap)
+        return cls(endpoints, cluster, credentials, secret, directory)
 
     @classmethod
     def of(cls, members: Members) -> ConnectionString:
@@ -131,7 +143,7 @@ class ConnectionString(msgspec.Struct, frozen=True):
         """Return the whole string, including the token or the secret."""
         if self.secret is not None:
             hosts = ",".join(self.endpoints)
-            query = "" if self.bootstrap else f"?{NO_BOOTSTRAP}"
+            query = f"?dir={quote(self.directory, safe='/:')}"
             return f"{EMBEDDED_SCHEME}{self.secret.reveal()}@{hosts}/{self.cluster}{query}"
 
         credentials = self.credentials
@@ -167,17 +179,18 @@ def _parse_embedded(text: str) -> ConnectionString:
     if parts is None or not parts["token"] or not parts["cluster"]:
         raise UsageError(
             f"invalid connection string; expected {EMBEDDED_SCHEME}SECRET@host1:7001,host2:7001,"
-            "host3:7001/CLUSTER, as printed by `quorate init --embedded`"
+            "host3:7001/CLUSTER?dir=PATH, as printed by `quorate init --embedded`"
         )
-    if parts["options"] not in (None, NO_BOOTSTRAP):
+    options = parts["options"] or ""
+    if not options.startswith("dir=") or "&" in options:
         raise UsageError(
-            f"the only option of an embedded cluster is {NO_BOOTSTRAP}, got "
-            f"{redact(parts['options'])!r}"
+            "the string of an embedded cluster must end with ?dir=PATH and have no other option, "
+            f"got {redact(options)!r}; copy the whole string that `quorate init` has printed"
         )
 
     secret = ClusterSecret.parse(parts["token"], parts["cluster"])
     return ConnectionString.embedded(
-        _endpoints(parts["hosts"]), parts["cluster"], secret, bootstrap=not parts["options"]
+        _endpoints(parts["hosts"]), parts["cluster"], secret, unquote(options.removeprefix("dir="))
     )
 
 

@@ -6,9 +6,11 @@ import contextlib
 import os
 import re
 import socket
+import stat
 from pathlib import Path
 
-from quorate._platform.files import state_directory
+from quorate._platform.processes import user_id, user_name
+from quorate._util.files import explain_os_errors, make_directory
 from quorate.errors import UsageError
 from quorate.store.config.addresses import DEFAULT_PORT, client_address, is_loopback
 from quorate.store.config.connection_string import ConnectionString
@@ -17,10 +19,12 @@ from quorate.store.config.files import Replica
 NODE_VARIABLE = "QUORATE_NODE"
 NO_NODE = "none"
 """The value of NODE_VARIABLE with which a program starts no replica."""
-DIRECTORY_VARIABLE = "QUORATE_DIRECTORY"
+DATA_DIRECTORY = "data"
+CERTIFICATE_FILE = "replica.pem"
 SETTING_PREFIXES = "QUORATE_LISTEN_", "QUORATE_TIMING_", "QUORATE_LIMITS_", "QUORATE_LOG_"
 """The variables of those settings that the connection string does not determine."""
 LOOKUP_ERRORS = OSError, UnicodeError
+_OTHER_DIRECTORY = "choose another path with `quorate init --embedded --dir PATH`"
 
 
 def node_name(endpoint: str) -> str:
@@ -83,17 +87,65 @@ def own_nodes(connection: ConnectionString) -> list[str]:
     return nodes
 
 
-def replica_folder(cluster: str, node: str) -> Path:
+def replica_folder(connection: ConnectionString, node: str) -> Path:
     """Return the folder with a replica's data, sockets and log. Raises UsageError."""
-    root = os.path.expanduser(os.environ.get(DIRECTORY_VARIABLE) or state_directory("quorate"))
-    # Many deployments put each release into a new directory. With a relative path, all replicas
-    # would then start without their data, and a counter would begin again at 1.
-    if not os.path.isabs(root):
-        raise UsageError(
-            f"the directory for a replica's data must be an absolute path, got {root}; set "
-            f"{DIRECTORY_VARIABLE} to a path such as /var/lib/quorate"
+    folder = Path(connection.directory, connection.cluster, node)
+    if not folder.is_absolute():  # the string was made for another operating system
+        raise UsageError(f"{connection.directory} is not an absolute path here; {_OTHER_DIRECTORY}")
+    return folder
+
+
+def ownership_problem(connection: ConnectionString, node: str) -> str | None:
+    """Return why this process's user must leave a replica to another user, or None if it need not.
+
+    A folder that does not exist yet belongs to the owner of its nearest parent that does.
+    """
+    if (me := user_id(effective=True)) is None:
+        return None
+    folder = replica_folder(connection, node)
+    is_hidden = False
+    for nearest in (folder, *folder.parents):
+        try:
+            found = nearest.stat()
+            break
+        except OSError as error:
+            is_hidden |= isinstance(error, PermissionError)
+
+    is_missing = not is_hidden and not nearest.is_relative_to(connection.directory)
+    if is_missing and found.st_uid == 0:
+        # Root owns /var/lib and /var/tmp whoever runs the service. If `sudo manage.py check` ran
+        # first on a new host and created the directory there, the service's programs could never
+        # start the replica, and the host would have none once that command had ended.
+        is_shared = found.st_mode & (stat.S_IWGRP | stat.S_IWOTH)
+        if me == 0 and (is_shared or "SUDO_UID" in os.environ):
+            return f"{connection.directory} does not exist; {_directory_advice(connection)}"
+    elif found.st_uid != me:
+        return (
+            f"only programs of the user {user_name(found.st_uid)}, who owns {nearest}, may start "
+            f"the replica; run one as that user, or {_directory_advice(connection)}"
         )
-    return Path(root, cluster, node)
+    return None
+
+
+def prepare_folder(connection: ConnectionString, node: str) -> Path:
+    """Create the parents of a replica's folder, and return the folder's path.
+
+    Raises:
+        UsageError: If the folder belongs to another user, or its parents cannot be created.
+    """
+    if problem := ownership_problem(connection, node):
+        raise UsageError(problem)
+    folder = replica_folder(connection, node)
+    with explain_os_errors(f"cannot create {folder}", _directory_advice(connection)):
+        make_directory(folder.parent)
+    return folder
+
+
+def _directory_advice(connection: ConnectionString) -> str:
+    return (
+        f"make {connection.directory} a directory that belongs to the service's user, with all "
+        f"its contents. For a new cluster, you can also {_OTHER_DIRECTORY}"
+    )
 
 
 def setting_variables() -> dict[str, str]:

@@ -17,6 +17,8 @@ from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 
 PREFIX = "QUORATE"
+TUNING_PREFIXES = "QUORATE_TIMING_", "QUORATE_CLOCKS_", "QUORATE_LIMITS_", "QUORATE_LOG_"
+"""The variables that may have the same value for any replicas on a machine."""
 
 
 def variables(cls: type[msgspec.Struct]) -> dict[str, tuple[tuple[str, ...], Any]]:
@@ -39,6 +41,14 @@ def override(fields: dict[str, Any], cls: type[msgspec.Struct], environ: Mapping
                 table[name] = msgspec.to_builtins(_parse(text, hint))
             except DECODE_ERRORS as error:
                 raise UsageError(f"${variable}: {error}") from error
+
+
+def only_tuning(cls: type[msgspec.Struct], environ: Mapping[str, str]) -> dict[str, str]:
+    """Return an environment for the replicas of a local cluster, which its own files describe."""
+    # QUORATE_NODE or QUORATE_DIRECTORY may have been exported for another cluster. All replicas
+    # would inherit the same name, or would write into that cluster's directory.
+    ignored = {name for name in variables(cls) if not name.startswith(TUNING_PREFIXES)}
+    return {name: text for name, text in environ.items() if name not in ignored}
 
 
 def _settings(

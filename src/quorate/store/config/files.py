@@ -7,7 +7,6 @@ secret = "…"                       # at least 16 characters, the same on every
 directory = "data/n1"              # relative to the file
 cluster = "orders"                 # unique: clients tell clusters apart by their names
 protocol = "multi_paxos"           # the protocol that orders commands
-bootstrap = false                  # the cluster exists: an empty replica must not create a new one
 insecure = true                    # allows addresses other than loopback without [tls]
 
 [tls]                              # see `Tls`
@@ -239,6 +238,7 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
     cluster: str
     protocol: Protocol = "multi_paxos"
     signed: bool = False
+    fast_reads: bool = True
     insecure: bool = False
     clocks: Clocks = Clocks()
     operator: str = ""
@@ -291,7 +291,6 @@ class Config(Redacted, Members, frozen=True, forbid_unknown_fields=True, kw_only
     secret: str
     directory: str
     accepted_secrets: tuple[str, ...] = ()
-    bootstrap: bool = True
     first_state: str = ""
     listen: Listen = Listen()
     tls: Tls | None = None

@@ -18,7 +18,7 @@ BURST = 10
 """How many events of one kind are logged in quick succession, and kept for the status."""
 INTERVAL_S = 10.0
 """After a burst, one event of that kind is logged per interval. The others are only counted."""
-TEXT_MAX = 300
+TEXT_MAX = 500
 
 
 class _RateLimitedEvents:

@@ -35,6 +35,7 @@ from quorate.store.api.errors import OutcomeUnknown, outcome_of
 from quorate.store.api.items import Item, KeyEvent
 from quorate.store.api.results import RangeResult, WriteResult
 from quorate.store.api.values import as_str, prefix_end, qualified_name
+from quorate.store.transports.start_wait import StartWait
 from quorate.store.transports.transport import ClientTransport
 from quorate.store.transports.watch import WatchBuffer, WatchSpec
 
@@ -178,9 +179,8 @@ class NamespacedTransport(ClientTransport):
     def timeout_message(self) -> str:
         return self._transport.timeout_message
 
-    @property
-    def start_deadline(self) -> float:
-        return self._transport.start_deadline
+    def start_deadline(self, wait: StartWait) -> float:
+        return self._transport.start_deadline(wait)
 
     def when_closed(self) -> asyncio.Future[None]:
         return self._transport.when_closed()

@@ -12,6 +12,7 @@ from typing import Any, Protocol
 from quorate._util.fork import ProcessToken
 from quorate.store.api import messages
 from quorate.store.api.results import RangeResult, WriteResult
+from quorate.store.transports.start_wait import StartWait
 from quorate.store.transports.watch import WatchBuffer, WatchSpec
 
 
@@ -40,8 +41,7 @@ class ClientTransport(Protocol):
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
 
-    @property
-    def start_deadline(self) -> float:
+    def start_deadline(self, wait: StartWait) -> float:
         """Until when calls wait for a server that this client has started; otherwise -inf."""
 
     def when_closed(self) -> asyncio.Future[None]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import math
 import time
+from collections import Counter
 from collections.abc import Sequence
 from itertools import islice
 
@@ -54,6 +55,8 @@ def sanitized(report: Report, members: Members) -> Report:
         members=dict.fromkeys(sorted(members.replicas), MemberRole.VOTER),
         leader=report.leader if report.leader in members.replicas else "",
         linked=sorted(members.replicas.keys() & report.linked),
+        foreign=sorted(members.replicas.keys() & report.foreign),
+        problem=report.problem and f"{report.node} says: {printable(report.problem)}",
         ballot=printable(report.ballot)[:20],
         version=printable(report.version)[:20],
         warning=report.warning and f"{report.node} says: {printable(report.warning)}",
@@ -81,8 +84,13 @@ def sanitized(report: Report, members: Members) -> Report:
     )
 
 
-def with_confirmed_role(report: Report, reports: Sequence[Report], faults_max: int) -> Report:
-    """Return the report, with a claim to lead removed unless f + 1 replicas name that leader."""
+def with_confirmed_claims(report: Report, reports: Sequence[Report], faults_max: int) -> Report:
+    """Return the report, without the claims that fewer than f + 1 replicas make.
+
+    These are the claims that the replica leads, and that a peer has another store.
+    """
+    witnesses = Counter(node for other in reports for node in other.foreign)
+    report = replace(report, foreign=[it for it in report.foreign if witnesses[it] > faults_max])
     followers = sum(other.leader == report.node for other in reports)
     if report.leads and followers <= faults_max:
         return replace(report, role=ReplicaRole.CANDIDATE)

@@ -18,6 +18,7 @@ from quorate.store.api import messages
 from quorate.store.api.errors import Code, RequestFailed, ServiceError, Unavailable
 from quorate.store.api.items import Change, Item, KeyEvent
 from quorate.store.api.messages import NO_REVISION
+from quorate.store.transports.start_wait import StartWait
 
 UNREAD_BYTES_MAX = 64 << 20
 """A watch is suspended while its unread changes use more memory than this."""
@@ -70,7 +71,7 @@ class WatchBuffer:
         changes: The unread changes.
         is_established: Whether a replica has responded to the watch.
         deadline: When the watch fails unless it is established, on the event loop's clock.
-        waits_for_start: Whether the deadline is extended while the client starts a server.
+        waits_for_start: What extends the deadline while the store is starting.
         is_catching_up: Whether earlier changes may still be in flight.
         is_paced: Whether the store may hold back changes; see `messages.Pace`.
         resume: Set while the watch is suspended, and called once all changes have been read.
@@ -83,7 +84,7 @@ class WatchBuffer:
         self.changes: deque[Change] = deque()
         self.is_established = False
         self.deadline = math.inf
-        self.waits_for_start = False
+        self.waits_for_start = StartWait.NOTHING
         self.is_catching_up = True
         self.is_paced = False
         self.resume: Callable[[WatchBuffer], None] | None = None

@@ -21,6 +21,7 @@ from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.client.async_client import AsyncClient
+from quorate.errors import StorageError
 from quorate.protocols.paxos import reconfigurable_paxos
 from quorate.protocols.paxos.reconfigurable_paxos import (
     AddLearner,
@@ -42,7 +43,7 @@ from quorate.store.replication.paxos.membership import (
 from quorate.store.transports.native.admin import status
 from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history, report
 from support.servers.ports import free_port
-from support.store.fakes import config_of, fake_node
+from support.store.fakes import config_of, paxos_replicator
 from support.system.reports import reported
 from support.virtual_time import in_virtual_time
 
@@ -202,7 +203,7 @@ def everybody_responds() -> Any:
 @pytest.mark.slow
 def test_the_response_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPatch) -> None:
     """A client that was told that the change may still happen asks again, and gets the file."""
-    node = fake_node()
+    node = paxos_replicator(config_of())[1]
     membership = Membership(config_of(), node, everybody_responds(), OperatorEvents())
     members = Member("n1", "a disk"), Member("n2", "", False, "h:3 h:4")
     membership.adopt(value_of(reconfigurable_paxos.Members(2, members)))
@@ -222,7 +223,7 @@ def test_the_response_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyP
 @pytest.mark.slow
 def test_a_member_that_returns_at_another_address_is_reached_there() -> None:
     """The files of the other replicas still have the old address."""
-    node = fake_node()
+    node = paxos_replicator(config_of())[1]
     membership = Membership(config_of("n2"), node, everybody_responds(), OperatorEvents())
     first = Member("n1", "a disk", True, "0.0.0.0:1 0.0.0.0:2")
     membership.adopt(value_of(reconfigurable_paxos.Members(2, (first,))))
@@ -252,7 +253,7 @@ class Cluster:
     """The membership at the leader n1, and a health check to which `healthy` respond."""
 
     def __init__(self, voters: str = "n1 n2 n3", healthy: str = "n1 n2 n3") -> None:
-        self.node = fake_node()
+        self.node = paxos_replicator(config_of())[1]
         self.events = OperatorEvents()
         self.leader = "n1"
         self.checks: list[bool] = []  # whether each check would have ended early
@@ -423,3 +424,29 @@ async def test_the_outcome_is_unknown_after_the_timeout(change: Reconfigure) -> 
         await Cluster().change(change)
     assert time.monotonic() - began == pytest.approx(CHANGE_TIMEOUT_S, abs=2 * RESUBMIT_S)
     assert ("n2" in str(raised.value)) == (change is LEAD_N2)
+
+
+@pytest.mark.parametrize(
+    ("own", "other", "disk", "starts"),
+    [
+        ("old1:1 old1:2", "old2:1 old2:2 added", "a disk", False),
+        ("old1:1 old1:2 added", "old2:1 old2:2", "a disk", False),
+        ("old1:1 old1:2", "old2:1 old2:2", "a disk", True),  # the settings override both
+        ("old1:1 old1:2", "n2:1 n2:2 added", "a disk", True),
+        ("n1:1 n1:2", "new2:1 new2:2 added", "a disk", True),  # the data has not moved
+        ("old1:1 old1:2", "new2:1 new2:2 added", "a new disk", True),
+    ],
+)
+def test_a_copy_with_edited_addresses_never_dials_the_original(
+    own: str, other: str, disk: str, starts: bool
+) -> None:
+    member = reconfigurable_paxos.Member
+    members = reconfigurable_paxos.Members(
+        2, (member("n1", "a disk", address=own), member("n2", address=other))
+    )
+    replicator, node = paxos_replicator(config_of("n2"), members=members, disk=disk)
+    with contextlib.nullcontext() if starts else pytest.raises(StorageError, match="old"):
+        replicator.on_output(
+            "n1", reconfigurable_paxos.MembersChanged(0, reconfigurable_paxos.value_of(members))
+        )
+    assert node.transport.set_peers.called == starts

@@ -44,7 +44,7 @@ class Leader:
         self.proposals = Proposals(
             self.node.submitted.append,
             lambda: (0, Stamp()),
-            lambda: False,
+            lambda: 0,
             lambda: 1,
             Statistics(),
             ClientMemory(StateMachine()),
@@ -111,14 +111,16 @@ WRITTEN = messages.Written(WRITE.session, WRITE.first, [])
 class BoundedLeader:
     """Proposals, whose queue has room for QUEUE_SHARE writes."""
 
-    def __init__(self, is_copy: bool = False) -> None:
+    def __init__(
+        self,
+    ) -> None:
         self.node = FakeNode()
         self.statistics = Statistics()
         self.memory = ClientMemory(StateMachine())
         self.proposals = Proposals(
             self.node.submitted.append,
             lambda: (0, Stamp()),
-            lambda: is_copy,
+            lambda: 0,
             lambda: 1,
             self.statistics,
             self.memory,
@@ -259,13 +261,6 @@ def test_a_client_gets_only_the_outcome_of_its_own_entry() -> None:
         proposals.applied(other, [[]])
     assert (len(aborted.received), client.received) == (1, [])
     assert proposals.requester_of(own, 0) is client
-
-
-def test_only_the_entry_for_a_new_id_makes_a_copy_another_store() -> None:
-    leader = BoundedLeader(is_copy=True)
-    leader.proposals.propose_drop_history()
-    leader.proposals.applied(leader.node.entries()[0], [])
-    assert leader.proposals.needs_store_id
 
 
 def test_an_entry_without_a_number_ends_no_round() -> None:

@@ -24,7 +24,6 @@ from support.store.lone_replica import ALICE, ANONYMOUS, ROOT, LoneReplica
 def admission(*, auth: bool = False) -> Admission:
     """The policy that a replica gives to its transport."""
     replica = LoneReplica(auth=auth)
-    replica.replicator.start()
     policy = replica.node.transport.clients
     assert isinstance(policy, Admission)
     return policy

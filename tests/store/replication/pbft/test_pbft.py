@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import logging
 import subprocess
 import sys
 from collections import Counter
@@ -21,16 +20,15 @@ from quorate.errors import UsageError
 from quorate.kernel import Receive
 from quorate.kernel.events import core
 from quorate.protocols.byzantine import pbft
-from quorate.protocols.byzantine.pbft.messages import Executed, Group, Ordered
+from quorate.protocols.byzantine.pbft.messages import Executed, Group
 from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime import run
 from quorate.store.api import messages
 from quorate.store.api.messages import RequestKind
 from quorate.store.api.pbft import size_limits
-from quorate.store.api.pbft.credentials import Responses, agreed_clock, replica_group
+from quorate.store.api.pbft.credentials import Responses, replica_group
 from quorate.store.config.files import Members, load_config, load_members
 from quorate.store.replication.pbft.replicator import PbftReplicator
-from quorate.store.replication.pbft.ticker import time_of_day_ms
 from quorate.store.transports.pbft.target import PbftCluster
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
@@ -54,20 +52,6 @@ async def settled(cluster: Replicas, requests: int) -> None:
     """Wait until every replica has executed this number of requests."""
     while any(server.replicator.machine.slot < requests for server in cluster.servers.values()):
         await asyncio.sleep(0.005)
-
-
-@pytest.mark.parametrize(("age_ms", "count"), [(0, 1), (3_600_000, 0)])
-def test_a_new_store_is_logged_once_and_not_when_its_log_is_replayed(
-    tmp_path: Path, caplog: pytest.LogCaptureFixture, age_ms: int, count: int
-) -> None:
-    caplog.set_level(logging.INFO, PbftReplicator.__module__)
-    replicator = backend_in(tmp_path)
-    stamp = agreed_clock(replicator.config).stamp(time_of_day_ms() - age_ms)
-    with mock.patch.object(replicator, "status"), mock.patch.object(replicator, "checkpoints"):
-        for seq in (1, 2):
-            replicator.on_output("n1", Ordered(seq, seq, (), False, stamp))
-    assert replicator.machine.store_id
-    assert [record.args for record in caplog.records].count((replicator.config.cluster,)) == count
 
 
 @pytest.mark.parametrize("signed", [False, True])

@@ -25,7 +25,8 @@ async def value_of(client: AsyncClient, key: str) -> bytes | None:
     return item and item.value
 
 
-def test_reads_are_not_ordered() -> None:
+@pytest.mark.parametrize(("fast_reads", "batches"), [(True, 0), (False, 3)])
+def test_reads_are_not_ordered_unless_the_cluster_says_so(fast_reads: bool, batches: int) -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         revision = await client.put("k", "v")
         await asyncio.sleep(0.1)
@@ -36,10 +37,10 @@ def test_reads_are_not_ordered() -> None:
         assert ([item.value for item in items], items.revision) == ([b"v"], revision)
         assert (await client.info()).revision == revision
         await asyncio.sleep(0.1)
-        assert machine.slot == before
+        assert machine.slot - before == batches
         assert cluster.replicator("n1").statistics.reads == 3
 
-    beside_cluster(work)
+    beside_cluster(work, fast_reads=fast_reads)
 
 
 def test_most_reads_stay_unordered_while_others_write() -> None:

@@ -21,7 +21,6 @@ from quorate.recipes.jobs.wall_clock import WallClock
 from quorate.runtime import run
 from quorate.runtime.rejections import Rejection
 from quorate.store.api.messages import Command, KeepAlive, OpenSession, Put, Write, encode_body
-from quorate.store.api.store_ids import EPOCH_MS, RANDOM_BITS
 from quorate.store.config.files import Clocks
 from quorate.store.state import sessions
 from store.replication.pbft.test_pbft import backend_in
@@ -129,18 +128,6 @@ def test_a_client_cannot_make_one_backup_suspect_the_primary() -> None:
     assert simulated(work) == [0] * 4
     with without("a backup times only signed requests"):
         assert simulated(work) == [0, 1, 0, 0]
-
-
-@pytest.mark.parametrize("liar", ["", "time behind"])
-def test_the_store_id_is_agreed_and_has_the_true_time(liar: str) -> None:
-    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
-        began_ms = 1000 * time.time() - EPOCH_MS
-        await client.put("key", "value")
-        await asyncio.sleep(0.5)
-        [store_id] = {cluster.replicator(name).machine.store_id for name in NAMES}
-        assert 0 <= (store_id >> RANDOM_BITS) - began_ms < (2000 if liar else 1000)  # a view change
-
-    simulated(work, liar)
 
 
 def test_an_old_request_is_not_executed_again_after_its_session_was_dropped(tmp_path: Path) -> None:

@@ -20,7 +20,7 @@ from quorate.store.replication.pbft.replicator import DIGEST_BYTES_SHOWN
 from quorate.store.replication.pbft.ticker import time_of_day_ms
 from quorate.store.state.state_machine import StateMachine
 from support.store.audit_events import AuditEvents
-from support.store.lone_replica import ALICE, ANONYMOUS, PEERS, ROOT, LoneReplica, tree_of
+from support.store.lone_replica import ALICE, ANONYMOUS, PEERS, ROOT, STORE_ID, LoneReplica, tree_of
 from support.virtual_time import in_virtual_time
 
 
@@ -151,7 +151,7 @@ def test_a_batch_that_is_replayed_after_a_restart_is_not_audited_again(
 def test_the_empty_batch_of_a_view_change_can_be_the_first() -> None:
     replica = LoneReplica()
     replica.replicator.on_output("n1", Ordered(1, 1, (), False))
-    assert (replica.machine.slot, replica.machine.store_id) == (1, 0)
+    assert (replica.machine.slot, replica.machine.store_id) == (1, STORE_ID)
 
 
 @in_virtual_time

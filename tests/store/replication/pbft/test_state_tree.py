@@ -89,6 +89,7 @@ def test_each_field_of_the_header_counts() -> None:
     header = store_of(3).header()
     others: dict[str, Any] = {"members": b"other", "stamp": Stamp(1), "has_evicted": True}
     others |= {"memory_limits": {"n1": 1}, "announced_formats": (("n1", 2),)}
+    others |= {"new_id_requests": (("n1", 2),)}
     headers = [
         replace(header, **{field: others.get(field) or getattr(header, field) + 1})
         for field in Header.__struct_fields__

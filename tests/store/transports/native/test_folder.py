@@ -58,8 +58,11 @@ def test_an_empty_directory_overrides_the_guess_unless_it_is_a_failed_mount(tmp_
 
 
 @pytest.mark.slow
-def test_the_default_folder_is_logged_when_created_and_warns_once_in_a_container(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+def test_the_default_folder_is_announced_when_created_and_warns_once_in_a_container(
+    tmp_path: Path,
+    capsys: pytest.CaptureFixture[str],
+    monkeypatch: pytest.MonkeyPatch,
+    caplog: pytest.LogCaptureFixture,
 ) -> None:
     def levels_logged(**environment: str) -> list[int]:
         caplog.clear()
@@ -75,7 +78,11 @@ def test_the_default_folder_is_logged_when_created_and_warns_once_in_a_container
     monkeypatch.chdir(tmp_path)
     monkeypatch.delenv("QUORATE", raising=False)
     caplog.set_level(logging.INFO, "quorate")
-    assert levels_logged() == [logging.INFO]
+    assert levels_logged() == []
+    (line,) = capsys.readouterr().err.splitlines()
+    assert f"new, empty store in {tmp_path}" in line
+    location.announce_new_store(str(tmp_path / "named by the program"))
+    assert not capsys.readouterr().err
     assert levels_logged(container="podman") == [logging.WARNING]
     assert levels_logged(container="podman", QUORATE="./.quorate") == []
     monkeypatch.delenv("container")
@@ -83,22 +90,22 @@ def test_the_default_folder_is_logged_when_created_and_warns_once_in_a_container
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("is_relative", "level"), [(True, logging.WARNING), (False, logging.INFO)])
-def test_a_relative_path_in_the_environment_warns_only_when_it_creates_a_store(
+@pytest.mark.parametrize("is_relative", [True, False])
+def test_a_folder_in_the_environment_is_announced_only_when_it_is_created(
     is_relative: bool,
-    level: int,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
-    caplog: pytest.LogCaptureFixture,
+    capsys: pytest.CaptureFixture[str],
 ) -> None:
     folder = str(tmp_path / ".quorate")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("QUORATE", ".quorate" if is_relative else folder)
-    caplog.set_level(logging.INFO, "quorate")
     for _ in range(2):
         with Client(timeout=HANG_S) as client:
             client.get("key")
-    assert [each.levelno for each in caplog.records if folder in each.getMessage()] == [level]
+    (line,) = capsys.readouterr().err.splitlines()
+    assert folder in line
+    assert ("relative path" in line) == is_relative
 
 
 @pytest.mark.slow

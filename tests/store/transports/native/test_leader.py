@@ -217,6 +217,23 @@ class ScriptedSearch(LeaderSearch):
 DOWN = ConnectionRefusedError()
 
 
+@pytest.mark.parametrize(("second", "hint"), [(Hello(store_id=7), None), (DOWN, ("t1", 7001))])
+@simulate(seeds=1)
+async def test_a_follower_of_another_store_is_followed_only_if_the_own_store_is_gone(
+    world: World, second: Hello | Exception, hint: tuple[str, int] | None
+) -> None:
+    search = ScriptedSearch("n1", "n2")
+    stray = Hello(leader="t1:7001", members={"t1": "t1:7001"}, members_version=9, store_id=8)
+    await search.attempt(Hello(leads=True, members={"n1": "n1:7001"}, store_id=7))
+    await search.attempt(stray)
+    assert search.hint is None
+    await search.attempt(second)
+    await search.attempt(stray)
+    assert search.hint == hint
+    await search.attempt(Hello(leads=True, store_id=7))
+    assert search.take_discontinuity() is None
+
+
 def hello_with(*members: str) -> Hello:
     return Hello(members={name: f"{name}:7001" for name in members}, members_version=1)
 

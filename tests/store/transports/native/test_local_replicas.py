@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import os
 import socket
 import sys
 from collections.abc import Callable, Iterator
@@ -108,6 +110,11 @@ async def test_a_program_uses_the_cluster_only_once_its_own_replica_has_run(
 # Keeping a replica running.
 
 RUNS = encode_line(LocalStatus())
+SLEEPS_MAX = 3
+
+
+class KeepsRetrying(Exception):
+    """Ends a thread that has slept SLEEPS_MAX times."""
 
 
 class Program:
@@ -135,7 +142,9 @@ class Program:
         """Let the program receive this from its replica, and then close its last client."""
         self._received = mock.Mock(side_effect=received)
         for thread in self.threads:
-            thread()
+            self._sleeps = 0
+            with contextlib.suppress(KeepsRetrying):
+                thread()
 
     def _receive(self, _size: int) -> bytes:
         self._note_state()
@@ -145,7 +154,7 @@ class Program:
             self.local = None
             raise TimeoutError from None
 
-    def _start(self, _folder: object, _connection: object, node: str) -> None:
+    def _start(self, _connection: object, node: str) -> None:
         self.events.append(f"start {node}")
         if self.start_errors:
             raise self.start_errors.pop()
@@ -153,6 +162,9 @@ class Program:
     def _sleep(self, _seconds: float) -> None:
         self._note_state()
         self.events.append("sleep")
+        self._sleeps += 1
+        if self._sleeps == SLEEPS_MAX:
+            raise KeepsRetrying
 
     def _note_state(self) -> None:
         local = self.local
@@ -181,19 +193,26 @@ def test_a_replica_is_started_until_it_runs_and_again_when_it_ends(
 def test_a_machine_starts_its_replica_once_its_name_resolves(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    lookups = mock.Mock(side_effect=[False, False, socket.gaierror, True])
+    lookups = mock.Mock(side_effect=[*[False] * 2 * SLEEPS_MAX, socket.gaierror, False, True])
     monkeypatch.setattr(embedded_config, "is_this_machine", lookups)
     program = Program(monkeypatch, None)
     assert program.local.is_starting
     program.run(OSError, b"\n", RUNS)
-    assert program.events == ["usable", "sleep", "starting", "start host3", "usable"]
+    assert program.events[2 * SLEEPS_MAX :] == [
+        "usable",
+        "sleep",
+        "sleep",
+        "starting",
+        "start host3",
+        "usable",
+    ]
 
 
 def test_a_machine_without_a_replica_says_so(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(embedded_config, "is_this_machine", lambda _: False)
     program = Program(monkeypatch, None)
     program.run()
-    assert (program.events, program.local.has_failed) == ([], False)
+    assert set(program.events) == {"sleep", "usable"}
     assert "QUORATE_NODE" in program.local.problem
 
 
@@ -220,3 +239,35 @@ def test_clients_share_their_replicas_only_if_they_choose_the_same() -> None:
     with mock.patch.object(local_replicas, "start_thread"):
         shared = [LocalReplicas.shared(CONNECTION, chosen) for chosen in (None, None, ["host1"])]
     assert shared[0] is shared[1] is not shared[2]
+
+
+@pytest.mark.parametrize("is_running", [False, True])
+def test_another_users_program_is_a_client_and_warns_if_there_is_no_replica(
+    monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture, is_running: bool
+) -> None:
+    monkeypatch.setattr(embedded_config, "ownership_problem", lambda *_: "app owns it")
+    connect = mock.Mock(side_effect=None if is_running else OSError)
+    monkeypatch.setattr(socket, "create_connection", connect)
+    program = Program(monkeypatch, ["host2"])
+    program.run()
+    assert set(program.events) == {"usable", "sleep"}
+    assert caplog.text.count("app owns it") == (0 if is_running else 1)
+    assert (program.local.problem is None) == is_running
+
+
+@pytest.mark.parametrize(
+    ("is_root", "has_started", "attaches"),
+    [(True, False, True), (True, True, False), (False, False, False)],
+)
+def test_a_child_of_root_attaches_without_a_call_if_its_parent_could_not(
+    local: Any, monkeypatch: pytest.MonkeyPatch, is_root: bool, has_started: bool, attaches: bool
+) -> None:
+    monkeypatch.setattr(embedded, "is_root", lambda: is_root)
+    local.has_started = has_started
+    cluster = find_target(CONNECTION)
+    cluster.attach()
+    LocalReplicas.shared.return_value = mock.Mock()
+    if not (child := os.fork()):
+        os._exit(cluster.local is not local)
+    cluster.detach()
+    assert bool(os.waitpid(child, 0)[1]) == attaches

@@ -66,6 +66,16 @@ def test_only_a_leader_replaces_the_members_by_an_earlier_version() -> None:
     assert hosts(members) == ["gateway", "n1"]
 
 
+@pytest.mark.parametrize("other_id", [0, 6, 8])
+def test_the_members_of_the_clients_store_outrank_those_of_another(other_id: int) -> None:
+    own = Hello(members={"n1": "n1:7001"}, members_version=1, store_id=7)
+    other = Hello(members={"t1": "t1:7001"}, members_version=9, store_id=other_id)
+    members = MemberAddresses()
+    for greeting in (other, own, other):
+        members.learn(GIVEN, greeting, 7)
+    assert hosts(members) == ["gateway", "n1"]
+
+
 def test_a_member_that_responds_at_a_given_address_gets_no_second_one() -> None:
     members = MemberAddresses()
     members.learn(GIVEN, hello(1, "n1", "n2", node="n1"))

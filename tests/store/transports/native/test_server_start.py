@@ -5,8 +5,9 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import dataclasses
+import logging
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterator
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -16,12 +17,16 @@ import pytest
 import quorate
 from quorate import AsyncClient, Unavailable
 from quorate.client.async_client import core_of
+from quorate.store.replication.replicator import Replicator
 from quorate.store.transports.native import dispatcher, folder_launcher
+from quorate.store.transports.native.embedded import _EmbeddedSearch
 from quorate.store.transports.native.leader import LeaderSearch
 from quorate.store.transports.native.server_start import AFTER_START_S, START_MAX_S, ServerStart
+from quorate.store.transports.native.target import NativeTarget
+from quorate.store.transports.start_wait import StartWait
 from support.client.scripted import ScriptedClient, ScriptedConnector
 from support.simulator import World, simulate
-from support.system.simulated import ENDPOINTS, start_replicas
+from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 from support.virtual_time import in_virtual_time
 
 
@@ -48,6 +53,8 @@ CALLS: dict[str, Callable[[AsyncClient], Awaitable[object]]] = {
     "read": lambda client: client.get("key"),
     "watch": lambda client: anext(client.watch("key")),
     "lock": lambda client: enter(client.lock("invoices", wait=0)),
+    "patient lock": lambda client: enter(client.lock("invoices")),
+    "proposal": lambda client: client.propose("colour", "green"),
     "listing": lambda client: client.locks(),
     "mirror": lambda client: client.mirror("config/", dict),
     "group": lambda client: enter(client.join_group("workers", "first")),
@@ -116,7 +123,7 @@ def test_a_blocking_client_waits_for_the_server_of_its_folder(
 
     monkeypatch.setattr(folder_launcher, "ATTEMPTS", 0)
     monkeypatch.setattr(folder_launcher, "start_server", start_slowly)
-    monkeypatch.setattr(dispatcher, "waits_for_start", lambda _: True)
+    monkeypatch.setattr(dispatcher, "waits_for_start", lambda _: StartWait.SERVER)
     with quorate.Client(tmp_path / "folder") as client:
         assert client.put("key", "value", timeout=0.5) == 1
 
@@ -161,3 +168,74 @@ async def test_a_time_limit_works_without_a_connection_and_ends_with_its_block(
 async def test_the_error_of_a_start_reaches_the_caller() -> None:
     with pytest.raises(OSError, match="damaged"), ServerStart().running():
         raise OSError("damaged disk")
+
+
+@contextlib.contextmanager
+def embedded_replicas(world: World, bootstrap_at_s: float) -> Iterator[None]:
+    """Start replicas that get their store late, and that clients take for embedded ones."""
+    bootstrap = Replicator.bootstrap
+    cluster = mock.Mock(local=mock.Mock(is_starting=False, has_failed=False, problem=None))
+
+    def bootstrap_late(replicator: Replicator, store_id: int) -> None:
+        if world.now < bootstrap_at_s:
+            raise Unavailable("the operator is on the way")
+        bootstrap(replicator, store_id)
+
+    def connector(target: NativeTarget) -> LeaderSearch:
+        return _EmbeddedSearch(target._addresses, target._pin, cluster)
+
+    with (
+        mock.patch.object(Replicator, "bootstrap", bootstrap_late),
+        mock.patch.object(NativeTarget, "connector", connector),
+    ):
+        start_replicas(world)
+        yield
+
+
+@pytest.mark.parametrize("call", sorted(CALLS.keys() - {"lock"}))
+@simulate(seeds=1)
+async def test_a_call_without_a_timeout_waits_for_the_bootstrap_and_says_so_once(
+    world: World, call: str
+) -> None:
+    with (
+        embedded_replicas(world, 18),
+        mock.patch.object(logging.getLogger("quorate"), "handle") as logged,
+    ):
+        async with AsyncClient(ENDPOINTS, namespace="shop") as client:
+            await CALLS[call](client)
+    assert world.now > 18
+    messages = [each.args[0].getMessage() for each in logged.call_args_list]
+    assert ["quorate bootstrap" in it for it in messages if it.startswith("waiting")] == [True]
+    assert not any("out of date" in message for message in messages)
+
+
+@simulate(seeds=1)
+async def test_each_timeout_that_a_program_sets_holds_before_the_bootstrap(world: World) -> None:
+    with embedded_replicas(world, 40):
+        async with AsyncClient(ENDPOINTS) as client, AsyncClient(ENDPOINTS, timeout=5) as limited:
+            for call in limited.get("key"), client.get("key", timeout=8), CALLS["lock"](client):
+                with pytest.raises(Unavailable, match="quorate bootstrap"):
+                    await call
+
+
+@simulate(seeds=1)
+async def test_the_wait_for_the_bootstrap_ends_with_the_replicas(world: World) -> None:
+    with embedded_replicas(world, 999):
+        async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(30):
+            reading = asyncio.create_task(client.get("key"))
+            await asyncio.sleep(2)
+            for name in NAMES:
+                world.host(name).pause()
+            with pytest.raises(Unavailable):
+                await reading
+
+
+@simulate(seeds=1)
+async def test_a_client_that_has_seen_a_store_never_waits_for_a_bootstrap(world: World) -> None:
+    search = _EmbeddedSearch([("n1", 7001)], mock.Mock(store_id=None), mock.Mock())
+    with mock.patch.object(LeaderSearch, "_keep_if_leader"):
+        for store_id in 0, 7, 0:
+            link = mock.Mock(hello=mock.Mock(store_id=store_id))
+            await search._keep_if_leader(link, ("n1", 7001), 0)
+    later = asyncio.get_running_loop().time() + 60
+    assert search.server_start.deadline(later, StartWait.SERVER_AND_BOOTSTRAP) < later

@@ -6,6 +6,8 @@ Read `replicator` first.
 meaning:
 
 - `replicator` connects the protocol's outputs with the parts below.
+- `store_check` keeps different stores apart, and keeps a replica from voting until it has the data.
+  `store_record` is its file.
 - `admission` limits what clients may send.
 - `execution` applies ordered operations to the store, with the permission checks of `access`.
 - `ticker` requests an empty operation when a lease is due, so that the agreed time advances.

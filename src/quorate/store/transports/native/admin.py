@@ -108,7 +108,7 @@ async def survey_members(
         replace(
             status,
             report=status.report
-            and untrusted_status.with_confirmed_role(status.report, reports, members.faults_max),
+            and untrusted_status.with_confirmed_claims(status.report, reports, members.faults_max),
             faults_max=members.faults_max,
         )
         for status in statuses
@@ -168,7 +168,7 @@ async def _leader_through(others: Sequence[str], credentials: Credentials) -> Re
 
 async def send_request(
     endpoint: str,
-    message: messages.Status | messages.Reconfigure,
+    message: messages.Status | messages.Reconfigure | messages.Bootstrap,
     timeout_s: float,
     relay: bool = False,
     pin: ClusterPin | None = None,

@@ -1,13 +1,17 @@
-"""Binds a client to one cluster, even if another cluster later listens at the same addresses."""
+"""Binds a client to one cluster, and notices if that cluster later serves another store."""
 
 from __future__ import annotations
 
 import contextlib
+import logging
 
 from quorate.errors import UsageError
 from quorate.store.config.connection_string import NO_CREDENTIALS, Credentials
 from quorate.store.config.location import NativeWhere, resolve
+from quorate.store.transports.native.loss_notice import LossNotice
 from quorate.store.transports.native.member_addresses import MemberAddresses
+
+log = logging.getLogger("quorate")
 
 
 class WrongCluster(UsageError):
@@ -32,11 +36,15 @@ class ClusterPin:
     Attributes:
         cluster: The name of the cluster; "" until the first check.
         members: The members of that cluster, which outlast an event loop and a fork.
+        store_id: The `Hello.store_id` of the store that the client uses; None until its first link.
+        loss_notice: Rejects one request after that id has changed.
     """
 
     def __init__(self, location: NativeWhere = (), cluster: str = "") -> None:
         self.cluster = cluster
         self.members = MemberAddresses()
+        self.store_id: int | None = None
+        self.loss_notice = LossNotice("the cluster's store was restored or replaced")
         self._generation = 0
         self._location = location
         self._credentials = NO_CREDENTIALS
@@ -56,7 +64,21 @@ class ClusterPin:
         if cluster != self.cluster:
             raise WrongCluster(endpoint, cluster, self.cluster)
         # Two replicas from before a restore may still be running, and have a leader. A client that
-        # went back to them would take locks that the restored cluster knows nothing about.
+        # went back to them would take locks that the restored cluster knows nothing about. Store
+        # ids cannot decide this: after a rehearsal on copies, the right store has the lower id.
         if cluster == known[0] and generation < known[1]:
             raise WrongCluster(endpoint, "a replica from before its restore", self.cluster)
         self._generation = generation
+
+    def note_store(self, store_id: int) -> None:
+        """Record the store that the client uses from now on, and report a change."""
+        # The replicas restart on the volumes of a trial, or `git clean` deletes a folder. Without
+        # this check, a counter would start from 0 again, and the program would never learn why.
+        if self.store_id not in (None, store_id):
+            log.error(
+                "%s while this program was using it; keys, locks and jobs continue from what it "
+                "holds now",
+                self.loss_notice.cause,
+            )
+            self.loss_notice.note_loss()
+        self.store_id = store_id

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import functools
-import logging
 import os
 import re
 from pathlib import Path
@@ -12,15 +10,10 @@ from quorate._platform import shell
 from quorate._platform.file_locks import DIRECTORY_LOCK_FILE
 from quorate.errors import UsageError
 from quorate.store.api import folder_layout, messages
-from quorate.store.config.addresses import Address
 from quorate.store.config.files import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
-from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import Receiver, ReplicaConnection
 from quorate.store.transports.native.leader import LeaderSearch
-from quorate.store.transports.native.loss_notice import LossNotice
 from quorate.store.transports.native.target import NativeTarget
-
-log = logging.getLogger("quorate")
 
 FILES_OF_A_NEW_FOLDER = {
     ".gitignore",
@@ -41,32 +34,8 @@ SETTINGS_DIRECTORIES = {"etc", "secrets", ".secrets", "credentials"}
 """Directories that hold files with settings, and no data."""
 
 
-class _FolderPin:
-    """Remembers which store a client has found in its folder, on whichever event loop."""
-
-    def __init__(self, path: str) -> None:
-        self.loss_notice = LossNotice(f"the folder {path} was deleted or replaced")
-        self._generation: int | None = None
-
-    def check(self, generation: int) -> None:
-        # After `git clean`, the next connection creates an empty store at the same path. Without
-        # this check, a counter would start from 0 again, and the program would never learn why.
-        if self._generation not in (None, generation):
-            log.error(
-                "%s while this program was using it; keys, locks and jobs continue from what the "
-                "folder holds now",
-                self.loss_notice.cause,
-            )
-            self.loss_notice.note_loss()
-        self._generation = generation
-
-
 class _FolderSearch(LeaderSearch):
-    """Connects to a folder's server, and notices if that serves another store than before."""
-
-    def __init__(self, addresses: list[Address], pin: ClusterPin, folder: _FolderPin) -> None:
-        super().__init__(addresses, pin)
-        self._folder = folder
+    """Connects to a folder's server, which may have to start first."""
 
     async def connect(self, receiver: Receiver) -> ReplicaConnection | None:
         # A call may time out during the attempt, which includes the start of the server.
@@ -74,9 +43,6 @@ class _FolderSearch(LeaderSearch):
         link = await super().connect(receiver)
         if link is None:
             self._explain_delay()
-        else:
-            self._folder.check(link.hello.generation)
-            link.loss_notice = self._folder.loss_notice
         return link
 
     def _explain_delay(self) -> None:
@@ -85,10 +51,6 @@ class _FolderSearch(LeaderSearch):
             f"cannot connect to {self._addresses[0][0]} yet. Its server may still be starting, "
             "which is slow the first time and on a busy machine; try again, or use a longer timeout"
         )
-
-    def take_discontinuity(self) -> str | None:
-        cause = self._folder.loss_notice.cause
-        return super().take_discontinuity() and f"{cause} before a response arrived"
 
 
 class Folder(NativeTarget):
@@ -99,12 +61,9 @@ class Folder(NativeTarget):
         """The path of the folder."""
         return self.endpoints[0]
 
-    @functools.cached_property
-    def _folder_pin(self) -> _FolderPin:
-        return _FolderPin(self.path)
-
     def connector(self) -> LeaderSearch:
-        return _FolderSearch(self._addresses, self._pin, self._folder_pin)
+        self._pin.loss_notice.cause = f"the folder {self.path} was deleted or replaced"
+        return _FolderSearch(self._addresses, self._pin)
 
     def check_client(self) -> None:
         # QUORATE=/etc/quorate/connection names a file, which was not copied to hosts A and B. If

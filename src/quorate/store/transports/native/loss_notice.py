@@ -10,6 +10,14 @@ from quorate.store.api import messages
 from quorate.store.api.errors import WritesLost
 
 
+class BackgroundGet(messages.Get, frozen=True, tag=1):
+    """A Get whose result the program never sees. It is encoded like any other.
+
+    A mirror reads its prefix at intervals. If that read received the only WritesLost, the program's
+    next call would get the data of another store without an error.
+    """
+
+
 class LossNotice:
     """Rejects a client's first request for the program's own keys after a loss, with WritesLost.
 
@@ -66,6 +74,8 @@ class LossNotice:
 
 
 def _names_own_key(request: messages.Command | messages.Read) -> bool:
+    if isinstance(request, BackgroundGet):
+        return False
     parts = messages.parts_of(request) if isinstance(request, messages.Txn) else [request]
     keys = [getattr(part, "key", getattr(part, "start", None)) for part in parts]
     # A lost decision of `propose` cannot be recovered: the next proposal would silently replace it.

@@ -15,21 +15,27 @@ class MemberAddresses:
 
     def __init__(self) -> None:
         self._members: dict[str, Address] = {}
-        self._version = (0, 0)  # the cluster's generation, and the version of its members
+        self._store_id = 0  # of the replica that has reported them
+        self._version = 0
         self._node_at: dict[Address, str] = {}
 
-    def learn(self, source: Address, hello: Hello) -> None:
-        """Record the members in a Hello from a verified replica of the client's cluster."""
+    def learn(self, source: Address, hello: Hello, store_id: int | None = None) -> None:
+        """Record the members in a Hello from a verified replica of the client's cluster.
+
+        `store_id` names the store that the client uses. Its members outrank those of other stores.
+        """
         self._node_at[source] = hello.node
-        version = hello.generation, hello.members_version
+        version = hello.store_id == store_id, hello.members_version
+        known = self._store_id == store_id, self._version
         # Suppose that n3 was down while n4 and n5 replaced n1 and n2. If the client believed n3
         # when it came back, it would forget the only members that can serve it.
-        if hello.members and (hello.leads or version > self._version):
+        if hello.members and (hello.leads or version > known):
             self._members = {}
             for node, endpoint in hello.members.items():
                 with contextlib.suppress(UsageError):  # only host:port is of use to other machines
                     self._members[node] = address(endpoint)
-            self._version = version
+            self._store_id = hello.store_id
+            self._version = hello.members_version
 
     def added_to(self, configured: Sequence[Address]) -> list[Address]:
         """Return the configured addresses, followed by those of all other members."""

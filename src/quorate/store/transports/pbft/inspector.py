@@ -20,6 +20,7 @@ from quorate.runtime.transport import Transport
 from quorate.store.api import messages
 from quorate.store.api.pbft.credentials import Requests, node_credentials, replica_group
 from quorate.store.transports.pbft.client_auth import ClientAuth
+from quorate.store.transports.pbft.store_choice import StoreChoice
 
 RESEND_S = 0.5
 POLL_S = 0.05
@@ -47,6 +48,8 @@ class Inspector:
             authenticator=authenticator,
             secure=auth.secure,
         )
+        needed = len(members.replicas) - members.faults_max
+        self._choice = self._transport.policy = StoreChoice(self._transport, needed, lambda: None)
         auth.follow(self._transport, lambda: None)
 
     async def __aenter__(self) -> Self:
@@ -80,6 +83,8 @@ class Inspector:
         request = Request(Signed(self._name, operation))
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(timeout_s):
+                while not self._choice.store_id:
+                    await asyncio.sleep(POLL_S)
                 while not enough(set(self._results)):
                     for node in self._transport.linked - self._results.keys():
                         self._transport.send(node, self._name, node, request)

@@ -1,0 +1,13 @@
+"""The reasons for which a call may outlast its timeout; see `native.server_start`."""
+
+from __future__ import annotations
+
+import enum
+
+
+class StartWait(enum.Enum):
+    """What a call waits for beyond its timeout."""
+
+    NOTHING = enum.auto()
+    SERVER = enum.auto()
+    SERVER_AND_BOOTSTRAP = enum.auto()

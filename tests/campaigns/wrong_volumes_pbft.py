@@ -1,0 +1,65 @@
+"""The campaign `wrong_volumes` on four PBFT replicas.
+
+To find failing seeds: `PYTHONPATH=tests python -m campaigns.wrong_volumes_pbft FROM TO`.
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Iterable
+from functools import partial
+from typing import Any
+
+from msgspec.structs import replace
+
+from campaigns import wrong_volumes
+from campaigns.seeded_faults import summary
+from campaigns.wrong_volumes import PRODUCTION, PaxosSite, Volume
+from quorate.store.api.pbft.labels import Stage, StoreLabel
+from quorate.store.api.pbft.signatures import public_key
+from quorate.store.api.pbft.signed_config import new_private_key, signed_by
+from quorate.store.config.files import Config
+from support.simulator import World, run_seed
+
+
+class PbftSite(PaxosSite):
+    """PBFT replicas whose volumes are directories on their hosts."""
+
+    def __init__(self, world: World) -> None:
+        super().__init__(world, 4)
+        self._keys = {name: new_private_key() for name in self.names}
+        replicas = {
+            name: replace(replica, key=public_key(self._keys[name]))
+            for name, replica in self.members.replicas.items()
+        }
+        members = replace(self.members, protocol="pbft", replicas=replicas)
+        self.members = signed_by(new_private_key(), members)
+        self._admitted = {name: [PRODUCTION] for name in self.names}
+
+    def config(self, name: str) -> Config:
+        return self.members.of(name, self._keys[name])
+
+    def label(self, name: str) -> StoreLabel:
+        """The label of the mounted volume, which is blank until a replica has started on it."""
+        server: Any = self.servers[name].get(self.mounted.get(name, ""))
+        return StoreLabel() if server is None else server.replicator.store_check.own
+
+    def latest(self, name: str) -> str:
+        label = self.label(name)
+        if label.stage is Stage.MEMBER and label.store_id == self.store_id:
+            self._admitted[name].append(self.mounted[name])
+        return self._admitted[name][-1]
+
+    def mount(self, names: Iterable[str], volume: str) -> None:
+        for name in names:
+            # The operator deletes a volume that has been replaced, as the guide requires.
+            is_former = volume != self.latest(name) and volume in self._admitted[name]
+            super().mount([name], Volume.NONE if is_former else volume)
+
+
+scenario = partial(wrong_volumes.scenario, site_class=PbftSite)
+
+if __name__ == "__main__":
+    seeds = range(*map(int, sys.argv[1:3]))
+    print(json.dumps(summary(run_seed(scenario, seed) for seed in seeds), indent=1))
