@@ -264,18 +264,39 @@ def test_keep_deletes_only_the_oldest_dated_backups_and_only_after_a_success(
     tmp_path: Path,
 ) -> None:
     names = [f"quorate-{year}0101T000000Z.backup" for year in (2001, 2002, 2998, 2999)]
-    for name in (*names, "monday.backup"):
-        (tmp_path / name).touch()
     command = ["backup", str(tmp_path), "--keep", "2"]
-    assert quorate([*command, "--endpoints", f"127.0.0.1:{free_port()}", "--timeout", "0.05"]) != 0
-    assert len(list(tmp_path.iterdir())) == 5
     with temporary_store(), Client(timeout=HANG_S) as client:
         client.put("colour", "green")
+        for name in (*names, "monday.backup"):
+            assert quorate(["backup", str(tmp_path / name)]) == 0
+        down = f"127.0.0.1:{free_port()}"
+        assert quorate([*command, "--endpoints", down, "--timeout", "0.05"]) != 0
+        assert len(list(tmp_path.iterdir())) == 5
         assert quorate(["backup", str(tmp_path / "typo"), "--keep", "2"]) == BAD_ARGUMENTS
         assert quorate(command) == 0
     other, new, future = sorted(tmp_path.iterdir())
     assert (other.name, future.name) == ("monday.backup", names[-1])
     assert read_backup(new)[0].keys == 1
+
+
+def test_keep_deletes_only_backups_of_the_same_store(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    files = [tmp_path / f"quorate-200{year}0101T000000Z.backup" for year in range(5)]
+    own, dumped, staging, truncated, empty = files
+    with temporary_store(), Client(timeout=HANG_S) as client:
+        client.put("colour", "green")
+        assert quorate(["backup", str(own)]) == 0
+        info, store = read_backup(own)
+        save_store(store, "postgresql://staging/orders", dumped)
+        store.detach_from_original(new_origin())
+        save_store(store, info.cluster, staging)
+        truncated.write_bytes(own.read_bytes()[:20])
+        empty.touch()
+        assert quorate(["raise-tokens", str(1 << 52)]) == 0
+        assert quorate(["backup", str(tmp_path), "--keep", "1"]) == 0
+    assert [file for file in files if not file.exists()] == [own]
+    assert "--keep ignores 4 of the backups" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("is_rotated", [False, True])

@@ -41,7 +41,7 @@ from quorate.store.config.addresses import URL, redact
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
 from quorate.store.config.location import split_endpoints
-from quorate.store.state.backup_file import BackupInfo, read_backup
+from quorate.store.state.backup_file import BackupInfo, read_backup, source_of
 from quorate.store.transports.kinds import find_target
 
 DATED_NAME = "quorate-%Y%m%dT%H%M%SZ.backup"
@@ -90,7 +90,8 @@ def backup_command(
             min=1,
             metavar="COUNT",
             help="When backing up to a directory, keep only this many backups. After a successful "
-            "backup, the command deletes the older files that it has named there.",
+            "backup, the command deletes the older files that it has named there, if they are "
+            "backups of the same store.",
             show_default="all",
         ),
     ] = None,
@@ -139,13 +140,24 @@ def backup_command(
 
 
 def _delete_older(latest: Path, keep: int) -> None:
-    """Delete the oldest backups in the directory of `latest`, so that at most `keep` remain.
+    """Delete the oldest backups of the same store beside `latest`, so that at most `keep` remain.
 
     `latest` is always kept, even if a wrong clock has given it an older name than the others.
     """
     others = sorted(set(latest.parent.glob(DATED_PATTERN)) - {latest}, reverse=True)
+    # Staging is restored from a backup of production, and its hourly job writes to the same
+    # directory. The stores share their name and lineage, so only the id keeps staging from deleting
+    # production's backups. A copy made by `pg_dump` has even the same id at first, but another URL.
+    source = source_of(latest)
+    own = [file for file in others if source is not None and source_of(file) == source]
+    if skipped := len(others) - len(own):
+        print(
+            f"--keep ignores {skipped:,} of the backups in {latest.parent}: those that are of "
+            "another store, predate a restore or a failover of PostgreSQL, or cannot be read",
+            file=sys.stderr,
+        )
     with explain_os_errors(f"cannot delete old backups in {latest.parent}"):
-        for file in others[keep - 1 :]:
+        for file in own[keep - 1 :]:
             file.unlink()
 
 

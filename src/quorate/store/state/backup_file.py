@@ -135,6 +135,22 @@ def read_backup(
         ) from error
 
 
+def source_of(path: Path) -> tuple[str, int] | None:
+    """Return the name and the `initial_id` of a backup's store; None if they cannot be read.
+
+    Only the beginning of the file is read, so the checksum is not verified.
+    """
+    try:
+        with open(path, "rb", opener=open_file) as file:
+            if file.read(len(MAGIC)) != MAGIC:
+                return None
+            records = _records(file, BLOCK_BYTES, no_progress)
+            info = msgspec.msgpack.decode(next(records, b""), type=prepared(BackupInfo))
+            return info.cluster, decode_header(next(records, b"")).initial_id
+    except (OSError, *DECODE_ERRORS):
+        return None
+
+
 def _check(path: Path, file: BinaryIO, size: int, on_progress: OnProgress) -> None:
     """Raise UsageError unless a file is a complete backup. Nothing is decoded before this check."""
     if not MAGIC.startswith(file.read(len(MAGIC))):
