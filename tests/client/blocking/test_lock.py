@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import contextvars
+import gc
 import itertools
 import signal
 import subprocess
@@ -28,6 +29,7 @@ from quorate.client.blocking.loop_thread import LoopFuture
 from quorate.errors import UsageError
 from quorate.recipes.locks.lock_ownership import Hold
 from quorate.store.api.errors import LockLost
+from quorate.testing import temporary_store
 from support.client.helpers import spy
 from support.interrupts import TimeLimit
 from support.waiting import HANG_S, wait_until
@@ -300,7 +302,7 @@ def test_a_released_lock_keeps_nothing_of_its_owner(client: Client, is_interrupt
     ):
         lock.release()
     assert lock.lineage is None
-    assert not lock_module._acquired[loop_of(client)]
+    assert loop_of(client) not in [loop for loop, _ in lock_module._acquired.values()]
     wait_until(lambda: not lock.locked())
 
 
@@ -392,3 +394,30 @@ def test_only_the_first_release_inside_a_django_transaction_is_logged(
         with client.lock(name):
             pass
     assert ["'inside'" in line for line in caplog.messages if "INSTALLED_APPS" in line] == [True]
+
+
+def test_an_unmatched_exit_does_not_end_the_statement_of_another_thread(client: Client) -> None:
+    lock = client.lock("unmatched")
+    with ThreadPoolExecutor(1) as pool, lock:
+        assert isinstance(pool.submit(lock.__exit__, None, None, None).exception(), UsageError)
+        assert lock.held
+
+
+def test_an_exit_after_a_failed_entry_ends_no_block_of_another_thread(client: Client) -> None:
+    lock = client.lock("hooks", wait=0)
+    with ThreadPoolExecutor(1) as pool, ExitStack() as stack:
+        stack.enter_context(lock)
+        assert isinstance(pool.submit(lock.__enter__).exception(), TimeoutError)
+        assert isinstance(pool.submit(lock.__exit__, None, None, None).exception(), UsageError)
+        assert lock.held
+
+
+def test_an_acquired_lock_keeps_its_client_until_the_temporary_store_ends() -> None:
+    with temporary_store():
+        assert Client(timeout=30).lock("forgotten", ttl=600).acquire()
+        gc.collect()
+        [(contender, (loop, _))] = lock_module._acquired.items()
+        assert loop.call(contender.spec.core.keep_alive(contender.lease.id))
+    with spy(type(loop), "submit") as submit:
+        lock_module._release_at_exit()
+    assert (submit.call_count, loop._live_thread()) == (0, None)
