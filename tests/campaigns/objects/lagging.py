@@ -131,7 +131,7 @@ async def check_event(operator: Operator, event: LagEvent) -> None:
         seen = await other_writer(BUSY_ENTRIES + 1)
         assert await bank.read(balance) == seen
         if not str(operator.user).startswith("etcd"):
-            await eventually(lambda: copy_of(bank).follower.pacer.is_paced)
+            await eventually(lambda: copy_of(bank).follower.pacing.is_paced)
 
         with lagging_on_etcd(1.0, copy_of(bank).follower):
             total = await other_writer(0, cause)

@@ -90,7 +90,7 @@ def _checking_only_what_is_written(may_commit: Any) -> Any:
 
 def _skipped_while_paced(catch_up: Any) -> Any:
     async def patched_catch_up(copy: ObjectCopy) -> None:
-        if not copy.follower.pacer.is_paced:
+        if not copy.follower.pacing.is_paced:
             await catch_up(copy)
 
     return patched_catch_up

@@ -90,7 +90,7 @@ def small_scale(value_bytes: int, count: Callable[[str], None]) -> Iterator[None
         mock.patch.object(turns, "ABANDONED_S", 1.0),
         mock.patch.object(pacer, "BUSY_ENTRIES", 1),
         lagging_on_etcd(ETCD_LAG_S),
-        counting(MachineFollower, "catch_up", "paced reads", lambda it: it.pacer.is_paced),
+        counting(MachineFollower, "catch_up", "paced reads", lambda it: it.pacing.is_paced),
         counting(MachineFollower, "_load", "jumps to a snapshot", lambda it, *_: it.is_loaded),
         counting(log.MachineLog, "abandon_snapshot", "snapshots taken over", always),
         counting(log.MachineLog, "write_snapshot", "snapshots begun", always),

@@ -9,7 +9,8 @@ from unittest import mock
 
 import pytest
 
-from quorate import AsyncClient, InvalidValue
+from campaigns.postgres.seeded import fail_over
+from quorate import AsyncClient, InvalidValue, WritesLost
 from quorate.recipes.objects.change_feed import ChangeFeed
 from quorate.recipes.state_machines import pacer, snapshotter
 from quorate.recipes.state_machines.log import MachineLog
@@ -36,11 +37,11 @@ def counted(owner: Any, name: str) -> mock.Mock:
 
 
 def wake_ups(handle: Any) -> mock.Mock:
-    return counted(copy_of(handle).follower.pacer, "note_batch")
+    return counted(copy_of(handle).follower.pacing, "note_batch")
 
 
 def is_paced(handle: Any) -> bool:
-    return copy_of(handle).follower.pacer.is_paced
+    return copy_of(handle).follower.pacing.is_paced
 
 
 class Pair:
@@ -290,15 +291,15 @@ async def test_changes_that_are_too_large_to_hold_arrive_at_once(site: Site) -> 
 @on_site
 async def test_a_paced_copy_has_one_timer_and_other_copies_have_none(site: Site) -> None:
     writer, idle = await site.open(), await site.open()
-    own = copy_of(idle).follower.pacer
+    own = copy_of(idle).follower.pacing
     await keep_busy(writer, pacer.BUSY_ENTRIES - 1)
-    assert (own.is_paced, count_timers(own)) == (False, 0)
+    assert (own.is_paced, count_timers(own._pacer)) == (False, 0)
     for _ in range(3):
         await deposit(writer)
         await idle.read(balance)
-    assert (own.is_paced, count_timers(own)) == (True, 1)
+    assert (own.is_paced, count_timers(own._pacer)) == (True, 1)
     await idle.close()
-    assert (own.is_paced, count_timers(own)) == (False, 0)
+    assert (own.is_paced, count_timers(own._pacer)) == (False, 0)
 
 
 @on_site
@@ -329,8 +330,8 @@ async def test_a_copy_whose_own_calls_keep_it_current_needs_no_refresh(site: Sit
 async def test_a_postponement_causes_one_early_refresh(site: Site) -> None:
     copy = copy_of(await site.open())
     requests = counted(copy.log.core, "pace_watch")
-    with copy.follower.pacer.postponed(0.1):
-        assert (copy.follower.pacer.is_paced, requests.call_count) == (True, 1)
+    with copy.follower.pacing.postponed(0.1):
+        assert (copy.follower.pacing.is_paced, requests.call_count) == (True, 1)
         await asyncio.sleep(0.2)
     assert requests.call_count == 2
 
@@ -338,11 +339,65 @@ async def test_a_postponement_causes_one_early_refresh(site: Site) -> None:
 @on_site
 async def test_a_postponement_that_has_ended_does_not_hasten_later_refreshes(site: Site) -> None:
     copy = copy_of(bank := await site.open())
-    with copy.follower.pacer.postponed(0.1):
+    with copy.follower.pacing.postponed(0.1):
         requests = counted(copy.log.core, "pace_watch")
     await deposit(bank)
     await asyncio.sleep(0.2)
     requests.assert_not_called()
+
+
+@on_site
+async def test_calls_on_many_objects_pace_all_copies_that_may_lag(site: Site) -> None:
+    other, names = site.new_client(), "abcdefgh"
+    idle = [await site.client.replicated(name, Bank).__aenter__() for name in [*names, "quiet"]]
+    flag = await site.client.replicated("flag", Bank, refresh_interval=0).__aenter__()
+    slow = await site.client.replicated("slow", Bank, refresh_interval=60).__aenter__()
+    writers = [await other.replicated(name, Bank).__aenter__() for name in names]
+    for writer in 2 * writers:
+        await deposit(writer)
+    assert all(map(is_paced, [*idle, slow]))
+    assert not is_paced(flag)
+    assert count_timers(copy_of(slow).follower.pacing._pacer) == 1
+    await asyncio.sleep(INTERVAL_S)
+    assert [await bank.read_local(balance) for bank in idle] == [2] * len(names) + [0]
+
+
+@pytest.mark.parametrize("is_lossy", [False, True])
+def test_a_copy_behind_a_snapshot_reports_only_a_failover_that_lost_writes(is_lossy: bool) -> None:
+    async def write(where: Any) -> None:
+        async with AsyncClient(where, timeout=60) as client:
+            await deposit(bank := client.replicated("bank", Bank))
+            await deposit(bank)
+            await store_snapshot(bank)
+
+    async def program(where: Any) -> None:
+        async with AsyncClient(where, timeout=60) as client:
+            await deposit(bank := client.replicated("bank", Bank))
+            copy_of(bank).log.core.end_watch(copy_of(bank).follower._watch)
+            steps.append("lagging")
+            await reach("compacted")
+            if is_lossy:
+                with pytest.raises(WritesLost):
+                    await bank.read(balance)
+            assert await bank.read(balance) == 5 - is_lossy
+
+    async def reach(step: str) -> None:
+        while step not in steps:
+            await asyncio.sleep(0.1)
+
+    async def scenario(world: World) -> None:
+        with simulated_store(world, "postgres") as store:
+            await world.host("first").run(write, store.where)
+            earlier = store.server.tables.backup()
+            reader = world.host("app").run(program, store.where)
+            await reach("lagging")
+            fail_over(world, store.server, earlier if is_lossy else store.server.tables.backup())
+            await world.host("second").run(write, store.where)
+            steps.append("compacted")
+            await reader
+
+    steps: list[str] = []
+    simulate(scenario, seeds=1)
 
 
 def take_turns(name: str, interval_s: float) -> tuple[float, float, float]:

@@ -228,7 +228,7 @@ class Snapshotter:
         follower = self._follower
         checkpoint = follower.checkpoint
         if checkpoint is not None and not checkpoint.did_not_fit:
-            with follower.pacer.demand():
+            with follower.pacing.demand():
                 await follower.waiters.wait(
                     lambda: follower.checkpoint is not checkpoint,
                     min(self._next_attempt_at(), deadline),
@@ -236,7 +236,7 @@ class Snapshotter:
 
     async def _store_if_due(self) -> None:
         async with self._writing:
-            if self._follower.pacer.is_paced and self._is_due() and self._may_begin():
+            if self._follower.pacing.is_paced and self._is_due() and self._may_begin():
                 await self._follower.catch_up()  # another process may have begun the snapshot
             if self._is_due() and self._may_begin():
                 await self._store()

@@ -182,6 +182,9 @@ class NamespacedTransport(ClientTransport):
     def start_deadline(self, wait: StartWait) -> float:
         return self._transport.start_deadline(wait)
 
+    def has_kept_writes(self, store_id: int) -> bool:
+        return self._transport.has_kept_writes(store_id)
+
     def when_closed(self) -> asyncio.Future[None]:
         return self._transport.when_closed()
 

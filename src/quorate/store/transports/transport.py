@@ -44,6 +44,9 @@ class ClientTransport(Protocol):
     def start_deadline(self, wait: StartWait) -> float:
         """Until when calls wait for a server that this client has started; otherwise -inf."""
 
+    def has_kept_writes(self, store_id: int) -> bool:
+        """Check whether all that the client saw under an earlier store id is known to remain."""
+
     def when_closed(self) -> asyncio.Future[None]:
         """Return a future that is done after `stop`."""
 

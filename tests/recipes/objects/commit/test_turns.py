@@ -390,7 +390,7 @@ def test_a_writer_sleeps_once_it_knows_the_pace_of_the_queue_and_until_it_is_nea
     renewal = Request(1, None, {"count": None}, 1000)
     requests = [renewal, *(Request(writer, None) for writer in range(1, 9))]
     asyncio.run(mine.wait(lambda: True))
-    waits = [name for name, _, _ in mine._pacer.method_calls]
+    waits = [name for name, _, _ in mine._pacing.method_calls]
     assert waits == 2 * ["demand"] + 4 * ["postponed"] + 3 * ["demand"]
 
 
@@ -417,7 +417,7 @@ async def test_a_sleeping_writer_keeps_its_place_if_all_ahead_leave_at_once(site
     await asyncio.sleep(0.03)
     await append_request(other, Request(1, None))
     await asyncio.sleep(0.005)
-    assert copy_of(bank).follower.pacer.is_paced
+    assert copy_of(bank).follower.pacing.is_paced
     await append_request(other, Request(1, None, expired=ahead))
     assert await asyncio.wait_for(call, turns.TIMEOUT_MIN_S) == 1
 
