@@ -95,7 +95,7 @@ async def test_a_sweep_waits_until_another_sweeping_process_has_died(site: Site)
     with pytest.raises(TimeoutError):
         await asyncio.wait_for(lease.keep_alive(), 2 * sweep_lease.TTL_S)
     assert await used_bytes(site.client) >= used
-    await asyncio.sleep(2 * sweep_lease.TTL_S)
+    await asyncio.sleep(reclamation.REVISIT_S)
     assert await used_bytes(site.client) < RECEIPT_BYTES
 
 
@@ -105,7 +105,7 @@ async def test_live_data_is_swept_rarely_and_loaded_once(site: Site) -> None:
     await site.client.put("ballast", bytes(500_000))
     await leave_keys(site.client, 0.7)
     await asyncio.sleep(5)
-    with spy(reclamation, "_compact") as load, spy(SweepLease, "acquire") as sweep:
+    with spy(reclamation.Sweeper, "_compact") as load, spy(SweepLease, "acquire") as sweep:
         for _ in range(9):
             await site.client.put("key", "value")
             await asyncio.sleep(2)
@@ -171,7 +171,7 @@ def test_a_user_reclaims_only_its_own_objects(tmp_path: Path) -> None:
                 await worker.replicated("own", Cart).call(Cart.add)
                 if is_background:
                     await root.users.set_quota("worker", 1000)
-                    await reclamation.BackgroundSweeper().sweep_if_due(core, lambda: False)
+                    await reclamation.Sweeper().sweep_if_due(core, lambda: False)
                 else:
                     await reclamation.reclaim_space(core, HANG_S)
                 assert await web.count(prefix="quorate/objects/own/log/entries/") == 0
@@ -201,7 +201,7 @@ class Sweeps:
         self._outcome = mock.Mock(side_effect=itertools.chain(outcomes, itertools.repeat(math.inf)))
         self._created_at = time.monotonic()
         site.stack.push_async_callback(self.client.close)
-        site.patch(reclamation.BackgroundSweeper, "sweep_if_due", self._sweep)
+        site.patch(reclamation.Sweeper, "sweep_if_due", self._sweep)
 
     async def request(self, then_wait_s: float = 0) -> None:
         core = core_of(self.client)

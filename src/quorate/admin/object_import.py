@@ -180,7 +180,13 @@ def _first_items(log: MachineLog, export: ObjectExport, object_id: str) -> list[
             workspace.set_field(name, json)
 
     document = new_document(set_fields)
-    manifest = Manifest(object_id, ObjectKind.OBJECT, export.class_name, LogPosition.first())
+    manifest = Manifest(
+        object_id,
+        ObjectKind.OBJECT,
+        export.class_name,
+        LogPosition.first(),
+        expires_at=document.next_expiry(),
+    )
     return [
         Item(put.key, put.value, 0, 0, 1) for put in log.first_puts(manifest, document.snapshot())
     ]

@@ -9,15 +9,11 @@ import asyncio
 import contextlib
 import contextvars
 import math
-from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary, ref
 
 from quorate.errors import QuorateError
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.errors import Unavailable
-
-if TYPE_CHECKING:
-    from quorate.recipes.objects.maintenance.reclamation import BackgroundSweeper
 
 DELAY_S = 1.0
 """The time between a report of low space and the sweep."""
@@ -31,7 +27,6 @@ class _SweepSchedule:
 
     def __init__(self, core: ClientCore) -> None:
         self._core = ref(core)
-        self._sweeper: BackgroundSweeper | None = None
         self._timer: asyncio.TimerHandle | None = None
         self._task: asyncio.Task[None] | None = None
         self._is_requested = False
@@ -72,11 +67,10 @@ class _SweepSchedule:
             self._task = asyncio.create_task(self._sweep(core))
 
     async def _sweep(self, core: ClientCore) -> None:
-        from quorate.recipes.objects.maintenance.reclamation import BackgroundSweeper
+        from quorate.recipes.objects.maintenance.reclamation import sweeper_of
 
-        self._sweeper = self._sweeper or BackgroundSweeper()
         try:
-            delay_s = await self._sweeper.sweep_if_due(core, lambda: self._is_closing)
+            delay_s = await sweeper_of(core).sweep_if_due(core, lambda: self._is_closing)
         except QuorateError as error:  # the program's own writes report the same problem
             delay_s = RETRY_S if isinstance(error, Unavailable) else math.inf
         finally:

@@ -454,15 +454,6 @@ async def test_a_manifest_of_another_format_stops_open_and_new_copies(site: Site
 
 
 @on_site
-async def test_a_large_state_is_not_stored_again_to_free_a_short_log(site: Site) -> None:
-    bank = await site.open()
-    await bank.call(Bank.deposit, "b" * 20_000, 1)
-    assert await copy_of(bank).compact(is_full=False)
-    await deposit(bank)
-    assert not await copy_of(bank).compact(is_full=False)
-
-
-@on_site
 async def test_a_writer_that_has_not_created_its_object_can_be_closed(site: Site) -> None:
     async with site.client.replicated("bank", Bank) as bank:
         with pytest.raises(TypeError):
@@ -503,18 +494,7 @@ async def test_a_due_snapshot_begins_only_after_a_delay(site: Site) -> None:
 async def test_an_outdated_size_causes_no_snapshot_of_an_empty_log(site: Site) -> None:
     copy = copy_of(await site.open())
     copy.follower.size_at_snapshot = 1000
-    assert not await copy.compact(is_full=False)
-
-
-@on_site
-async def test_a_little_garbage_is_worth_a_snapshot_only_in_a_full_store(site: Site) -> None:
-    bank = await site.open()
-    await bank.call(Bank.deposit, "long" * 10_000, 1)
-    await store_snapshot(bank)
-    await deposit(bank)
-    assert [await copy_of(bank).compact(is_full=it) for it in (False, True)] == [False, True]
-    assert await site.count("log/entries/") == 0
-    assert not (await site.manifest()).trimmed_at  # only a trim delays the next trim
+    assert not await copy.compact()
 
 
 @on_site

@@ -334,6 +334,7 @@ def test_puts_of_data_report_low_space_above_half_of_a_quota(user: str) -> None:
             assert store.run(user, command).is_space_low == (share > 0.5)
         space: Any = store.machine.read(m.GetSpace(user=user))
         assert space.used_share == pytest.approx(share, abs=0.02)
+        assert space.free_bytes / QUOTA == pytest.approx(1 - share, abs=0.02)
         assert not store.run(user, m.Put(b"quorate/jobs/a", b"")).is_space_low
 
 

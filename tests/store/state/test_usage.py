@@ -43,4 +43,4 @@ def test_the_space_for_an_empty_prefix_describes_no_keys() -> None:
     store = with_users()
     run(store, m.Put(b"a", b"secret"), user="alice")
     space: Any = store.read(m.GetSpace(b"", "bob"))
-    assert (space.size_bytes, space.revision) == (0, 0)
+    assert (space.size_bytes, space.is_own) == (0, False)

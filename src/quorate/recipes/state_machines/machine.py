@@ -53,6 +53,9 @@ class DrivenMachine(Protocol):
     def state_checksum(self) -> bytes:
         """Return a value that is cheap to compute, and equal in all copies with the same log."""
 
+    def next_expiry(self) -> float | None:
+        """Return when a part of the state first becomes garbage, in seconds since 1970, if ever."""
+
     def restore(self, snapshot: bytes | None) -> None:
         """Replace the state with a snapshot, or with the initial state. This runs in a thread."""
 
@@ -113,6 +116,9 @@ class UserMachine:
     def state_checksum(self) -> bytes:
         """Return no checksum, because the copies compare the digests of their whole snapshots."""
         return b""
+
+    def next_expiry(self) -> None:
+        """Return None, because only the user's commands remove anything from the state."""
 
     def restore(self, snapshot: bytes | None) -> None:
         """Replace the state. Raises Diverged if the user's code raises."""

@@ -39,9 +39,6 @@ QUIET_LOG_BYTES_MIN = 4 << 10
 """A log that is smaller than this many bytes is not trimmed."""
 QUIET_S = 5.0
 """A machine is quiet after this time without an entry. Its log is trimmed at most that often."""
-GARBAGE_SHARE = 8
-"""Until the store is full, a snapshot is stored to make room only if it would free more than an
-eighth of its own size."""
 BUSY_LOG_BYTES_MIN = 512 << 10
 """The log may grow to this size while its segment is new, so that a busy machine is not slowed."""
 START_DELAY_S = 0.1
@@ -118,10 +115,6 @@ class Snapshotter:
                 with contextlib.suppress(ServiceError):
                     await self._store(ends_segment=True, is_trim=True)
                 self._trimmed_position = self._follower.position
-
-    def has_garbage(self, *, is_full: bool) -> bool:
-        """Check whether a snapshot would free enough space to help another machine."""
-        return self._garbage_bytes() > (0 if is_full else self._retained_bytes() // GARBAGE_SHARE)
 
     async def store_if_due(self) -> None:
         """Store a snapshot if one is due and no other process is writing one.
@@ -275,7 +268,7 @@ class Snapshotter:
             if follower.checkpoint is not checkpoint:
                 self._report_machine_error()
             return
-        position, chunks, covered, checksum = submission.state
+        position, chunks, covered, checksum, expires_at = submission.state
         trimmed_at = entry.timestamp if is_trim else follower.manifest.trimmed_at
         class_name = follower.machine.class_name or follower.manifest.class_name
         described = msgspec.structs.replace(
@@ -284,6 +277,7 @@ class Snapshotter:
             position=position,
             checksum=checksum,
             trimmed_at=trimmed_at,
+            expires_at=expires_at,
         )
         try:
             await log.write_snapshot(submission.id, described, chunks, covered, origin)

@@ -10,7 +10,6 @@ from quorate.store.api import messages
 from quorate.store.api.results import Space
 from quorate.store.api.users import LeaseInfo, Usage
 from quorate.store.api.values import prefix_end
-from quorate.store.state.cursor import MOD_REVISION
 from quorate.store.state.keyspace import Keyspace
 from quorate.store.state.leases import Leases, StoredLease
 from quorate.store.state.quotas import QUOTA_SHARE_MAX
@@ -96,21 +95,22 @@ def users_near_quota(machine: MeteredStore) -> list[str]:
 def space(machine: MeteredStore, query: messages.GetSpace) -> Space:
     """Return the room of a user, and describe the first KEYS_MAX keys with the query's prefix."""
     used_share = machine.used_bytes / max(machine.active_quota_bytes, 1)
+    free_bytes = machine.active_quota_bytes - machine.used_bytes
     if (quota := machine.quota_of(query.user)) is not None:
         used_share = max(used_share, machine.used_bytes_of(query.user) / max(quota, 1))
+        free_bytes = min(free_bytes, quota - machine.used_bytes_of(query.user))
 
     keyspace, span = machine.keyspace, (query.prefix, prefix_end(query.prefix), messages.KEYS_MAX)
     charged = Counter[str]()
     for key in keyspace.keys(*span) if query.prefix else ():
         charged[keyspace.owners.by_key.get(key, "")] += keyspace.memory_of(key)
     if not charged:
-        return Space(query.user, used_share)
+        return Space(query.user, used_share, free_bytes=free_bytes)
 
     # Keys whose owner no longer exists are left to administrators, who have no quota to lose.
     [(owner, _)] = charged.most_common(1)
     is_own = query.user in ("", owner) or (quota is None and owner not in machine.users.users)
-    revision = max(item[MOD_REVISION] for item in keyspace.stored_items(*span))
-    return Space(query.user, used_share, is_own, charged.total(), revision)
+    return Space(query.user, used_share, is_own, charged.total(), free_bytes)
 
 
 def usage_page(machine: MeteredStore, query: messages.ListUsage) -> list[Usage]:

@@ -108,7 +108,7 @@ async def test_a_key_lasts_ten_to_fifteen_minutes_and_is_then_deleted(site: Site
     set_clock(site, NOON + 5 * 600)
     await pay(bank)
     fields = copy_of(bank).document.fields
-    assert sum(name.startswith(idempotency.TABLE_PREFIX) for name in fields) == 1
+    assert sum(name.startswith(idempotency.KEY_TABLE_PREFIX) for name in fields) == 1
     assert fields[idempotency.INDEX_FIELD].value == b"[%d]" % (NOON + 6 * 600)
 
 
@@ -169,7 +169,9 @@ def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record
     commit(state, ObjectTransaction(1, {}, {**writes, "$keys": SetValue(b"[1]")}))
     call(workspace := Workspace(state))
     assert [workspace.json(name) for name in writes] == [b'{"id":1}', None]
-    (table,) = (name for name in workspace._patches if name.startswith(idempotency.TABLE_PREFIX))
+    (table,) = (
+        name for name in workspace._patches if name.startswith(idempotency.KEY_TABLE_PREFIX)
+    )
     workspace.set_item(table, "key", b"1")
     with pytest.raises(BadMessage, match="damaged"):
         call(workspace)

@@ -115,12 +115,13 @@ async def test_a_damaged_object_is_skipped_and_not_visited_for_each_call(site: S
         for _ in range(3):
             with pytest.raises(quorate.StoreFull):
                 await deposit(bank)
-    assert read_snapshot.call_count == 2
+    assert read_snapshot.call_count == 1
     assert site.client.health().ok
 
 
 @on_site
 async def test_a_sweep_ends_at_the_timeout_and_the_next_call_continues_it(site: Site) -> None:
+    site.patch(reclamation, "STEP_OBJECTS", 1)
     for name in "abc":
         await leave_log(site, name)
     for remaining in (2, 1, 0):
@@ -166,11 +167,11 @@ async def test_a_sweep_compacts_several_objects_and_closes_their_copies(site: Si
 async def test_a_long_sweep_that_frees_nothing_is_followed_by_a_long_delay(site: Site) -> None:
     await leave_log(site, "quiet")
     assert await reclamation.reclaim_space(site.log.core, 5)
-    site.intercept_once(MachineLog, "read_snapshot", delayed(1))
-    with spy(LocalCopy, "compact") as compact:
+    site.intercept_once(MachineLog, "read_manifest", delayed(1))
+    with spy(reclamation, "names_with_keys") as listing:
         for sweeps in (1, 1, 2):
             assert not await reclamation.reclaim_space(site.log.core, 1.2)
-            assert compact.call_count == sweeps
+            assert listing.call_count == sweeps
             await asyncio.sleep(0.6 * reclamation.DELAY_FACTOR)
 
 
@@ -197,7 +198,7 @@ class Sweeps:
         self.is_closing = False
         self.loads: int | None = None
         self._core = site.log.core
-        self._sweeper = reclamation.BackgroundSweeper()
+        self._sweeper = reclamation.Sweeper()
         site.patch(self._core, "space", self._space)
 
     async def _space(self, prefix: bytes = b"") -> Space:
@@ -209,7 +210,7 @@ class Sweeps:
         """Sweep if that is due, and return the seconds after which the sweeper wants to run."""
         await asyncio.sleep(after_s)
         self.reported |= reported
-        with spy(SweepLease, "acquire") as acquire, spy(reclamation, "_compact") as load:
+        with spy(SweepLease, "acquire") as acquire, spy(reclamation.Sweeper, "_compact") as load:
             delay_s = await self._sweeper.sweep_if_due(self._core, lambda: self.is_closing)
         self.loads = load.call_count if acquire.called else None
         return delay_s
@@ -233,14 +234,13 @@ async def test_a_sweep_is_due_if_the_usage_has_grown_or_the_store_is_full(site: 
 
 
 @on_site
-async def test_an_object_is_loaded_again_only_after_a_call_or_in_a_full_store(site: Site) -> None:
+async def test_an_object_is_loaded_again_only_after_a_call(site: Site) -> None:
     site.patch(reclamation, "REVISIT_S", 0)
     sweeps = Sweeps(site)
     for names, share, loads in (
         ("ab", 0.7, 2),
         ("", 0.7, 0),
         ("a", 0.7, 1),
-        ("", 1.1, 2),
         ("", 1.1, 0),
     ):
         await make_calls(site, names)
@@ -249,12 +249,11 @@ async def test_an_object_is_loaded_again_only_after_a_call_or_in_a_full_store(si
 
 
 @on_site
-async def test_a_state_machine_is_not_tried_again_in_each_sweep(site: Site) -> None:
-    await site.open_machine(Counter())
+async def test_a_state_machine_is_not_loaded(site: Site) -> None:
+    await (await site.open_machine(Counter())).submit(b"1")
     sweeps = Sweeps(site)
-    for loads in (1, 0):
-        await sweeps.run(used_share=1.1)
-        assert sweeps.loads == loads
+    await sweeps.run(used_share=1.1)
+    assert sweeps.loads == 0
 
 
 @on_site
@@ -263,7 +262,8 @@ async def test_a_sweeper_returns_for_abandoned_parts_until_their_object_is_delet
 ) -> None:
     await leave_parts(site)
     sweeps = Sweeps(site)
-    assert await sweeps.run(0) == pytest.approx(reclamation.REVISIT_S, abs=1)
+    await sweeps.run()
+    assert await sweeps.run() == pytest.approx(reclamation.REVISIT_S, abs=3)
     await site.client.delete_object("bank")
     assert await sweeps.run(used_share=0.9) == math.inf
 
@@ -280,11 +280,11 @@ async def test_a_sweeper_returns_to_an_object_whose_snapshot_has_failed(site: Si
 
 
 @on_site
-async def test_only_a_sweep_that_frees_little_delays_all_processes_for_long(site: Site) -> None:
+async def test_only_a_sweep_that_frees_nothing_delays_all_processes_for_long(site: Site) -> None:
     await make_calls(site, "a")
     sweeps, other = Sweeps(site), SweepLease(site.log.core, "")
     for share, delay_s in (0.7, reclamation.DELAY_MIN_S), (1.1, reclamation.DELAY_FACTOR):
-        site.intercept_once(MachineLog, "read_snapshot", delayed(1))
+        site.intercept_once(MachineLog, "read_manifest", delayed(1))
         await sweeps.run(used_share=share)
         assert await sweeps.run(0) == pytest.approx(delay_s, abs=0.5)
     await asyncio.sleep(delay_s - 1)
@@ -297,8 +297,9 @@ async def test_only_a_sweep_that_frees_little_delays_all_processes_for_long(site
 async def test_a_sweeper_does_not_ask_for_a_taken_lease_after_each_write(site: Site) -> None:
     assert await SweepLease(site.log.core, "").acquire()
     sweeps = Sweeps(site)
-    assert await sweeps.run(0) == reclamation.LEASE_RETRY_S
+    assert await sweeps.run(0) == pytest.approx(reclamation.REVISIT_S)
     assert await sweeps.run(1) == pytest.approx(reclamation.LEASE_RETRY_S - 1, abs=0.1)
+    await sweeps.run(reclamation.LEASE_RETRY_S)
     assert sweeps.loads is None
 
 
@@ -312,7 +313,7 @@ async def test_a_sweep_leaves_no_task_behind(site: Site) -> None:
 
 @on_site
 async def test_a_slow_sweep_is_cut_short_only_if_its_client_is_closing(site: Site) -> None:
-    site.patch(reclamation, "CONCURRENT_VISITS", 1)
+    site.patch(reclamation, "STEP_OBJECTS", 1)
     sweeps = Sweeps(site)
     for is_closing, loads in (False, 2), (True, 1):
         await make_calls(site, "ab")
@@ -324,14 +325,13 @@ async def test_a_slow_sweep_is_cut_short_only_if_its_client_is_closing(site: Sit
 
 @on_site
 async def test_short_programs_do_not_all_sweep_the_same_object(site: Site) -> None:
-    async def visit_slowly(_sweeper: object, log: MachineLog) -> bool:
-        visited.add(log.name)
+    async def visit_slowly(_sweeper: object, _core: object, name: str, *_: object) -> None:
+        visited.add(name)
         await asyncio.sleep(2 * reclamation.SWEEP_S)
-        return True
 
     visited: set[str] = set()
-    site.patch(reclamation, "CONCURRENT_VISITS", 1)
-    site.patch(reclamation.BackgroundSweeper, "_visit", visit_slowly)
+    site.patch(reclamation, "STEP_OBJECTS", 1)
+    site.patch(reclamation.Sweeper, "_examine", visit_slowly)
     for name in range(20):
         await site.client.put(f"quorate/objects/{name}/id", "id")
     for _ in range(4):
@@ -343,7 +343,7 @@ async def test_short_programs_do_not_all_sweep_the_same_object(site: Site) -> No
 
 @on_site
 async def test_large_objects_are_loaded_one_at_a_time(site: Site) -> None:
-    sweeps, large = Sweeps(site), reclamation.LARGE_OBJECT_BYTES
+    sweeps, large = Sweeps(site), reclamation.STEP_BYTES // 2 + 1
     for size, concurrent_loads in (large - 1, 2), (large, 1):
         await make_calls(site, "ab")
         site.intercept_once(MachineLog, "read_snapshot", delayed(1))
@@ -352,6 +352,45 @@ async def test_large_objects_are_loaded_one_at_a_time(site: Site) -> None:
             await asyncio.sleep(2.5)
             assert load.call_count == concurrent_loads
             await sweep
+
+
+async def leave_large_objects(site: Site, names: str, size: int, log_bytes: int) -> None:
+    for name in names:
+        async with site.client.replicated(name, Bank) as bank:
+            await bank.call(Bank.deposit, "s" * size, 1)
+            await copy_of(bank).compact()
+            await bank.call(Bank.deposit, "l" * (log_bytes // 2), 1)
+
+
+@on_site
+async def test_a_new_sweeper_loads_a_little_garbage_only_in_a_full_store(site: Site) -> None:
+    await leave_large_objects(site, "a", 40_000, 2)
+    for share, loads in (0.7, 0), (1.1, 1):
+        await (sweeps := Sweeps(site)).run(used_share=share)
+        assert sweeps.loads == loads
+
+
+@on_site
+async def test_a_new_sweeper_learns_from_the_manifest_when_keys_expire(site: Site) -> None:
+    async with site.client.replicated("shop", Room, idempotency_ttl=10) as shop:
+        await shop.call_idempotent("key", Room.move, "a")
+        await copy_of(shop).compact()
+    delay_s = await (sweeps := Sweeps(site)).run(0)
+    assert (9 < delay_s < 16, sweeps.loads) == (True, 0)
+    assert (await sweeps.run(delay_s), sweeps.loads) == (math.inf, 1)
+
+
+@on_site
+async def test_a_sweep_uses_at_most_half_of_the_free_space(site: Site) -> None:
+    await leave_large_objects(site, "abc", 300_000, 60_000)
+    for free_bytes, loads, entries in (200_000, 0, 1), (620_000, 3, 1), (700_000, 3, 0):
+        limit = (await site.client.info()).used_bytes + free_bytes / 2
+        sweep = asyncio.create_task((sweeps := Sweeps(site)).run(3, free_bytes=free_bytes))
+        await asyncio.sleep(3)
+        while not sweep.done():
+            assert (await site.client.info()).used_bytes < limit
+        assert sweeps.loads == loads
+        assert await site.client.count(prefix="quorate/objects/a/log/entries/") == entries
 
 
 @on_site
