@@ -1,8 +1,8 @@
 """Measures what one change costs when more and more workers share the same load.
 
 As behind a web server, each call goes to a random worker, and the total rate does not depend on the
-number of workers. The largest number of workers also runs at full load. The job and the systems are
-those of same_job.py.
+number of workers. The largest number of workers also runs at full load, with the records spread over
+many objects, and in a store that is low on space. The job and the systems are those of same_job.py.
 
 To run it: `make bench PART=fixed-load`. ARGS=--help lists the options.
 """
@@ -10,7 +10,9 @@ To run it: `make bench PART=fixed-load`. ARGS=--help lists the options.
 from __future__ import annotations
 
 import argparse
+import asyncio
 import contextlib
+import enum
 import json
 import multiprocessing
 import random
@@ -19,13 +21,17 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator
+from concurrent.futures import ProcessPoolExecutor
+from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
 import psutil
 
+import quorate
 from benchmarks import lock_services, scoreboards
-from benchmarks.counters import Place
+from benchmarks.counters import TIMEOUT_S, Place
 from benchmarks.objects import Barrier, Load, Row, System, in_processes
 from benchmarks.same_job import RECORDS, Round, describe_run, lookups, rate_of, run_round
 from benchmarks.scoreboards import Scoreboard
@@ -35,6 +41,29 @@ WARM_UP_S = 0.6
 far behind at the start of the measurement as at its end."""
 START_S = 0.1
 """The time that all workers get to leave a barrier."""
+OBJECTS = 100
+USED_SHARE = 0.6
+PAGES = 600
+PAGE_BYTES = 12_000
+
+
+class Shape(enum.StrEnum):
+    """How Quorate's store differs from an empty one with one object. Django's table never does."""
+
+    SPREAD = f"in {OBJECTS} objects"
+    LOW_SPACE = f"at {100 * USED_SHARE:.0f} % of the quota"
+
+
+@dataclass
+class Page:
+    """An object that only takes space."""
+
+    text: str = ""
+
+    @quorate.command
+    def write(self) -> None:
+        """Fill the page."""
+        self.text = random.randbytes(PAGE_BYTES // 2).hex()
 
 
 class Sample(NamedTuple):
@@ -54,13 +83,15 @@ class FixedLoad:
         find_servers: Callable[[], list[psutil.Process]],
         workers: int,
         options: argparse.Namespace,
+        shape: Shape | None = None,
     ) -> None:
+        self._shape = shape
         self._system = system
         self._find_servers = find_servers
         self._workers = workers
         self._rate = options.rate
         self._seconds = options.seconds
-        self._has_full_load = workers == max(options.workers)
+        self._has_full_load = shape is None and workers == max(options.workers)
         self._warm_up_calls = round(WARM_UP_S * self._rate)
         calls = self._warm_up_calls + round(self._seconds * self._rate)
         self._callers = random.Random(0).choices(range(workers), k=calls)
@@ -94,6 +125,8 @@ class FixedLoad:
     ) -> tuple[dict[str, Sample], int]:
         """Run one worker. Returns its samples and, in the first one, the growth of the points."""
         mixes = {name: mix for name, mix in lookups(board).items() if mix.read is None}
+        if self._shape is not None:
+            mixes = {f"change any record, {self._shape}": mixes["change any record"]}
         total = board.total if place.index == 0 else lambda: 0
         board.current.points_of(0)
         board.award(place.index)  # the first call of a process is slower
@@ -144,6 +177,35 @@ def _cpu_times(processes: list[psutil.Process]) -> dict[int, float]:
     return times
 
 
+def _use_space(address: str) -> None:
+    """Add objects without garbage, and set the quota so that USED_SHARE of it is used."""
+
+    async def add_pages(client: quorate.AsyncClient, numbers: Iterator[int]) -> None:
+        for number in numbers:
+            async with client.replicated(f"pages/{number}", Page) as page:
+                await page.call(Page.write)
+
+    async def run() -> None:
+        async with quorate.AsyncClient(address, timeout=TIMEOUT_S) as client:
+            await asyncio.gather(*(client.delete_object(f"boards/{n}") for n in range(OBJECTS)))
+            numbers = iter(range(PAGES))
+            await asyncio.gather(*(add_pages(client, numbers) for _ in range(50)))
+            await client.set_limits(quota_bytes=int((await client.info()).used_bytes / USED_SHARE))
+
+    asyncio.run(run())
+
+
+def _in_shape(system: System, shape: Shape) -> System:
+    """Prepare the store for a shape, and return the system to measure."""
+    if system.connect is not scoreboards.replicated:
+        return system
+    if shape is Shape.SPREAD:
+        return system._replace(connect=partial(scoreboards.spread, objects=OBJECTS))
+    with ProcessPoolExecutor(1) as pool:  # the workers must not inherit a copy of the store
+        pool.submit(_use_space, system.address).result()
+    return system
+
+
 def measure(options: argparse.Namespace) -> Iterator[Row]:
     """Start the servers, and yield the rows of all systems."""
 
@@ -167,6 +229,10 @@ def measure(options: argparse.Namespace) -> Iterator[Row]:
         for workers in options.workers:
             for system, find_servers in systems.items():
                 yield from FixedLoad(system, find_servers, workers, options).rows()
+        for shape in Shape:
+            for system, find_servers in systems.items():
+                shaped, workers = _in_shape(system, shape), max(options.workers)
+                yield from FixedLoad(shaped, find_servers, workers, options, shape).rows()
 
 
 def main() -> None:
