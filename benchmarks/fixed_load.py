@@ -1,7 +1,7 @@
 """Measures what one change costs when more and more workers share the same load.
 
 As behind a web server, each call goes to a random worker, and the total rate does not depend on the
-number of workers. The largest number of workers also runs at full load, with the records spread over
+number of workers. The largest number of workers also runs at full load, with the records in
 many objects, and in a store that is low on space. The job and the systems are those of same_job.py.
 
 To run it: `make bench PART=fixed-load`. ARGS=--help lists the options.
