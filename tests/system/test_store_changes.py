@@ -6,6 +6,8 @@ import asyncio
 import shutil
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -15,6 +17,7 @@ from quorate.client.async_client import core_of
 from quorate.recipes.keys.mirror import CONFIRM_S
 from quorate.store.api.messages import RaiseTokens
 from quorate.store.api.store_ids import RAISED_TOKEN_MAX
+from quorate.store.transports.native.loss_notice import LossNotice
 from support.simulator import World, simulate
 from support.waiting import HANG_S, eventually
 
@@ -127,3 +130,29 @@ def test_real_replicas_come_back_on_an_older_copy(tmp_path: Path) -> None:
             with pytest.raises(WritesLost):
                 client.get("invoice")
             assert (client.get("invoice") is None) == (back == "copy")
+
+
+@simulate(seeds=1)
+async def test_a_lost_connection_does_not_swallow_the_notice(world: World) -> None:
+    site = await production_after_a_trial(world)
+    reject = LossNotice._reject
+
+    def disconnect_first(
+        notice: LossNotice, request: Any, lost: asyncio.Event, respond: Any
+    ) -> None:
+        patch.stop()
+        respond.__self__.abort()
+        lost.set()
+        reject(notice, request, lost, respond)
+
+    async with AsyncClient(site.members, timeout=20) as client:
+        await client.put("invoice", "1042")
+        site.mount(site.names, Volume.OTHER_STORE)
+        await asyncio.sleep(3)
+        patch = mock.patch.object(LossNotice, "_reject", disconnect_first)
+        patch.start()
+        with pytest.raises(OutcomeUnknown):
+            await client.put("invoice", "1043")
+        with pytest.raises(WritesLost):
+            await client.get("invoice")
+        assert await client.get("invoice") is None
