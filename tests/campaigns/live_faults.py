@@ -37,6 +37,7 @@ from msgspec.structs import replace
 from quorate import AsyncClient
 from quorate._util import tls
 from quorate.admin.cluster_init import with_certificate
+from quorate.errors import UsageError
 from quorate.runtime.disk import used_mark
 from quorate.store.api.messages import PAGE_BYTES
 from quorate.store.config.addresses import address
@@ -375,7 +376,8 @@ def run(
         # If this warning is an error, as under pytest, uvloop hangs forever when it is closed.
         stack.enter_context(warnings.catch_warnings())
         warnings.filterwarnings("default", "unclosed resource", ResourceWarning)
-        cluster.start(wait=False)
+        with contextlib.suppress(UsageError):  # the run reports a replica that has exited
+            cluster.start(wait=False)
         counts = uvloop.run(_run(cluster, seconds, seed, plan, observers))
     check_logs(cluster.directory)
     return counts

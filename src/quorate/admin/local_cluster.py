@@ -9,6 +9,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Self
 
+from msgspec.structs import replace
+
 from quorate._platform.processes import pause, resume
 from quorate._util.contexts import needs_with
 from quorate.admin.local_cluster_configs import prepare
@@ -98,7 +100,7 @@ class LocalCluster:
     @property
     def connection_string(self) -> str:
         """The value of QUORATE for this cluster. For a secure cluster, it contains root's token."""
-        return self._supervisor.connection.reveal()
+        return replace(self._supervisor.connection, endpoints=tuple(self.endpoints)).reveal()
 
     @property
     def addresses(self) -> dict[str, str]:
