@@ -8,9 +8,9 @@ RENDER := PYTHONPATH=. $(BIN)/python scripts/render_pages.py && $(WRAP) README.m
 unexport PYTHONDONTWRITEBYTECODE
 .PHONY: setup packages run test test-all test-rest clean lint check fmt pages docs nightly bench coverage lock audit
 
-run:
-	@bash scripts/setup run
-	PYTHONPATH=. $(BIN)/python scripts/bank_demo.py quorate-data
+run: # the lecture's packages are installed after the demo's result, so that they do not delay it
+	@bash scripts/setup demo
+	@PYTHONPATH=. $(BIN)/python scripts/bank_demo.py quorate-data bash scripts/setup run
 test: # the quick tier; ARGS=tests/kernel runs only its tests in that folder
 	@bash scripts/setup test
 	$(BIN)/python $(GATE) --tier quick $(ARGS)

@@ -613,7 +613,9 @@ def lock(session: Session) -> None:
         "--group dev --all-extras pyproject.toml -o requirements.lock",
         "--group test --extra lab --extra server --extra etcd --extra postgres pyproject.toml"
         " -c requirements.lock -o requirements-test.lock",
-        "--group run pyproject.toml -c requirements.lock -o requirements-run.lock",
+        "--group run --extra lab --extra server pyproject.toml"
+        " -c requirements.lock -o requirements-run.lock",
+        "--group run pyproject.toml -c requirements.lock -o requirements-demo.lock",
         "--group installer -c requirements.lock -o requirements-installer.lock",
     ):
         python(session, "-m", "uv", "pip", "compile", *options, *sources.split(), *session.posargs)

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import re
 import signal
 import socket
 import sys
+import termios
+from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -24,10 +27,24 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
 
-def demo_in(folder: Path, start: int = 0, **options: Any) -> Process:
+def demo_in(folder: Path, start: int = 0, *installer: str, **options: Any) -> Process:
     command = [sys.executable, str(ROOT / "scripts/bank_demo.py"), str(folder / "data")]
     environment = os.environ | {"PYTHONPATH": str(ROOT), "COLUMNS": "80"}
-    return Process(command, folder / f"log{start}", env=environment, **options)
+    return Process([*command, *installer], folder / f"log{start}", env=environment, **options)
+
+
+@contextlib.contextmanager
+def demo_in_terminal(folder: Path, start: int = 0) -> Iterator[tuple[Process, int]]:
+    """Yield the demo and its keyboard, and check that the demo restores the terminal."""
+    keyboard, terminal = os.openpty()
+    try:
+        settings = termios.tcgetattr(terminal)
+        with demo_in(folder, start, stdin=terminal) as demo:
+            yield demo, keyboard
+        assert termios.tcgetattr(terminal) == settings
+    finally:
+        os.close(keyboard)
+        os.close(terminal)
 
 
 def await_output(demo: Process, pattern: str) -> re.Match[str]:
@@ -45,13 +62,13 @@ def await_output(demo: Process, pattern: str) -> re.Match[str]:
 
 
 def banks_shown(folder: Path, start: int) -> list[str]:
-    """Run the demo, kill two replicas with Enter, and press Ctrl-C while they are down."""
-    keyboard, terminal = socket.socketpair()
-    with keyboard, terminal, demo_in(folder, start, stdin=terminal) as demo:
+    """Run the demo, kill two replicas with Enter, and press q while they are down."""
+    with demo_in_terminal(folder, start) as (demo, keyboard):
         await_output(demo, "^Dashboard: http.*Killed.*agree.*kill -9")
-        keyboard.sendall(b"\n\n")
+        os.write(keyboard, b"\n\n")
         await_output(demo, "2 of 3.*1 of 3")
-        assert demo.stop(signal.SIGINT) == 0, demo.output
+        os.write(keyboard, b"q")
+        assert demo.wait() == 0, demo.output
     assert demo.output.count("All copies agree") == 2
     assert max(map(len, demo.output.splitlines())) <= 80
     return re.findall(r"ada \d+.* transfers", demo.output)
@@ -73,10 +90,20 @@ def test_each_start_resumes_the_bank_and_survives_a_failover(tmp_path: Path, sta
 
 
 @pytest.mark.slow
+def test_without_a_terminal_the_demo_exits_after_its_result(tmp_path: Path) -> None:
+    with demo_in(tmp_path, 0, "echo", "Installed") as demo:
+        await_output(demo, "state machine.*Multi-Paxos.*All copies agree.*Installed.*PBFT")
+        assert demo.wait() == 0, demo.output
+    commands = re.findall(r"bin/(quorate .*?) +#", demo.output)
+    readme = (ROOT / "README.md").read_text()
+    assert [f"`{command}`" in readme for command in commands] == [True] * 3
+
+
+@pytest.mark.slow
 def test_the_dashboard_follows_the_running_demo(browser: Browser, tmp_path: Path) -> None:
     from playwright.sync_api import expect  # the quick tests run without Playwright
 
-    with browser.new_page() as page, demo_in(tmp_path) as demo:
+    with browser.new_page() as page, demo_in_terminal(tmp_path) as (demo, _):
         page.set_viewport_size({"width": 1366, "height": 800})
         page.set_default_timeout(1000 * HANG_S)
         leader, pid = await_output(demo, r"\((\w+)\), press Enter.* kill -9 (\d+)").groups()

@@ -43,10 +43,10 @@ README = re.sub(r"(pip install '?)quorate\b", r"\1.", (ROOT / "README.md").read_
 # If the README gains a command that no test runs, this fails, already in `make test-all`.
 TICKETS, PROGRAM = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
 (
-    (CREATE_ENVIRONMENT, ACTIVATE, INSTALL),
-    (INSTALL_SERVER, INIT_EMBEDDED, EXPORT_EMBEDDED, SELL, BOOTSTRAP),
-    (_MAKE_RUN, _MAKE_TEST),  # test_bank_demo.py runs the program of `make run`
-    (INSTALL_LAB, CHECK),
+    (_MAKE_RUN, _MAKE_TEST, ACTIVATE),  # test_bank_demo.py runs the program of `make run`
+    (INSTALL_EXTRAS,),
+    (INIT_EMBEDDED, EXPORT_EMBEDDED, SELL, BOOTSTRAP),
+    (CHECK,),
 ) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
 DOCTOR, UI, PLAY, *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS = re.findall(
     r"`(quorate [^`]+)`", README
@@ -57,6 +57,9 @@ SYSTEMS = {
 }
 """The table of the lecture's systems: each command, with the protocols whose source it links."""
 
+CREATE_ENVIRONMENT = "python3 -m venv .venv"
+INSTALL = "pip install ."
+INSTALL_SERVER = "pip install '.[server]'"
 WORKER = "python worker.py"
 INSTALL_POSTGRES = "pip install '.[postgres]'"
 MIGRATE, DJANGO_WORKER, TRIGGER, SHOW = (
@@ -367,7 +370,7 @@ def test_the_dashboard_shows_three_replicas_and_the_worker(
 
 @pytest.mark.nightly
 def test_the_checker_finds_two_decisions(terminal: Terminal) -> None:
-    terminal.run(INSTALL_LAB)
+    terminal.run(INSTALL_EXTRAS)
     counterexample = terminal.run(CHECK, exit_code=1)
     assert "Decided(v1)" in counterexample
     assert "Decided(v2)" in counterexample
@@ -376,21 +379,14 @@ def test_the_checker_finds_two_decisions(terminal: Terminal) -> None:
 def test_each_system_of_the_lecture_links_the_protocol_that_its_command_runs() -> None:
     assert list(SYSTEMS) == SYSTEM_COMMANDS
     for command, linked in SYSTEMS.items():
-        _, verb, subject, *_ = command.split()
-        assert linked[0] in (find_claim(subject).protocols if verb == "lecture" else [subject])
+        assert linked[0] in find_claim(command.removeprefix("quorate lecture ")).protocols
 
 
 @pytest.mark.nightly
 def test_each_command_of_the_lecture_shows_its_system(terminal: Terminal) -> None:
-    terminal.run(INSTALL_LAB)
-    expected = {
-        "lecture": (0, "Verdict    holds"),
-        "show": (0, "A failure-free run"),
-        "check": (1, "What went wrong"),
-    }
+    terminal.run(INSTALL_EXTRAS)
     for command in SYSTEMS:
-        exit_code, text = expected[command.split()[1]]
-        assert text in terminal.run(command, exit_code)
+        assert "Verdict    holds" in terminal.run(command)
     assert len(re.findall(r"^  \w", terminal.run(LIST_PROTOCOLS), re.MULTILINE)) > 40
     assert "2pc-blocks" in terminal.run(LIST_CLAIMS)
 

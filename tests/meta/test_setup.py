@@ -40,11 +40,20 @@ def set_up(clone: Path, group: str, fault: str = "") -> str:
 
 
 def test_packages_are_installed_only_if_they_are_missing_or_have_changed(clone: Path) -> None:
-    assert set_up(clone, "test") == set_up(clone, "run") == ""
+    assert set_up(clone, "test") == set_up(clone, "run") == set_up(clone, "demo") == ""
     assert "requirements.lock" in set_up(clone, "dev")
     (clone / "requirements-test.lock").write_text("")
     assert "requirements-test.lock" in set_up(clone, "test")
     assert (clone / ".venv/package").exists()
+
+
+def test_the_packages_of_the_lecture_are_installed_after_those_of_the_demo(clone: Path) -> None:
+    shutil.rmtree(clone / ".venv")
+    assert "requirements-demo.lock" in set_up(clone, "demo")
+    assert "requirements-run.lock" in set_up(clone, "run")
+    for package in "numpy", "scipy", "cryptography":
+        assert f"\n{package}==" not in (ROOT / "requirements-demo.lock").read_text()
+        assert f"\n{package}==" in (ROOT / "requirements-run.lock").read_text()
 
 
 def test_a_renamed_clone_gets_a_new_environment(clone: Path) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 
 import pytest
@@ -22,6 +23,7 @@ from quorate.workbench.playground.links import run_in
 from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
 from quorate.workbench.studies.lecture.claim import Claim, Example
 from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY
+from support.paths import ROOT
 
 
 @pytest.mark.nightly(
@@ -176,6 +178,26 @@ def test_the_name_of_a_protocol_selects_its_claims(capsys: pytest.CaptureFixture
     out = capsys.readouterr().out
     assert "Coordination and consensus\n  ✓ mutual-exclusion\n" in out
     assert out.count("✓") == 1
+
+
+def test_the_bare_command_lists_the_systems_of_the_readme(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    assert run(["lecture"]) == 0
+    listed = re.findall(r"^(\w.*?) +(quorate \S+ \S+)", capsys.readouterr().out, re.MULTILINE)
+    assert ("Two-phase commit", "quorate lecture 2pc-blocks") in listed
+    readme = (ROOT / "README.md").read_text()
+    assert listed == re.findall(r"^\| \[(.*?)\].*`(quorate .*)` \|$", readme, re.MULTILINE)
+
+
+def test_all_claims_run_on_request(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    holds = Finding(what="", expected="holds", found="holds")
+    monkeypatch.setattr(Claim, "findings", lambda claim: (holds,))
+    assert run(["lecture", "--all"]) == 0
+    assert capsys.readouterr().out.count("✓") == len(claims())
+    assert run(["lecture", "--all", "paxos"]) == 254
 
 
 def test_claims_are_listed_in_order(capsys: pytest.CaptureFixture[str]) -> None:

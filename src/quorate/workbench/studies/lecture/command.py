@@ -13,7 +13,7 @@ from quorate.errors import UsageError
 from quorate.workbench import display
 from quorate.workbench.studies.cap.command import Live, Plot, Runs, cap
 from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim, verdict_of
-from quorate.workbench.studies.lecture.outline import chapter_of
+from quorate.workbench.studies.lecture.outline import SYSTEMS, chapter_of
 
 LINES_MAX = 48
 """The maximum number of lines of a diagram. The command that is printed with it shows the rest."""
@@ -29,12 +29,18 @@ def lecture_command(
         ),
     ] = None,
     listed: Annotated[bool, Option("--list", help="List the claims without running them.")] = False,
+    run_all: Annotated[bool, Option("--all", help="Run all claims, which takes minutes.")] = False,
     live: Live = False,
     runs: Runs = None,
     plot: Plot = None,
     json: Json = False,
 ) -> int:
-    """Check the claims of a university lecture on consensus and atomic commit by running them."""
+    """Check the claims of a university lecture on consensus and atomic commit by running them.
+
+    Without arguments, this lists the lecture's systems, with one command for each.
+    """
+    if run_all and (listed or claim is not None):
+        raise UsageError("--all cannot be combined with CLAIM or --list")
     if listed:
         if claim is not None:
             raise UsageError("--list cannot be combined with CLAIM")
@@ -43,6 +49,8 @@ def lecture_command(
         return cap(runs, live, plot, json)
     if live or runs or plot:
         raise UsageError("--live, --runs and --plot apply only to `quorate lecture cap`")
+    if claim is None and not run_all:
+        return _list_systems(json)
 
     about = tuple(candidate for candidate in claims() if claim in (None, *candidate.protocols))
     chosen = about or (find_claim(claim or ""),)
@@ -77,6 +85,18 @@ def _run(
         elif not quiet:
             _show(claim, found)
         yield _data(claim, found)
+
+
+def _list_systems(json: bool) -> int:
+    commands = {system: f"quorate lecture {claim}" for system, claim in SYSTEMS.items()}
+    if json:
+        terminal.print_json([{"system": name, "command": text} for name, text in commands.items()])
+        return 0
+
+    terminal.table(("system", "see it run"), list(commands.items()))
+    print()
+    terminal.say("To list all claims of the lecture, add --list. To run them, add --all.")
+    return 0
 
 
 def _list(json: bool) -> int:

@@ -94,6 +94,23 @@ CHAPTERS: dict[str, tuple[str, ...]] = {
 
 HEADINGS = tuple(heading for headings in CHAPTERS.values() for heading in headings)
 
+SYSTEMS = {
+    "Replicated state machines": "a-log-of-decisions",
+    "Consensus": "consensus",
+    "Paxos": "the-point-of-no-return",
+    "Leases": "leases-and-fencing",
+    "Failure detectors": "pings-and-heartbeats",
+    "Group communication": "survivors-agree-on-the-new-view",
+    "CAP and Bayou": "choose-two",
+    "Two-phase commit": "2pc-blocks",
+    "Three-phase commit": "3pc-breaks-when-partitioned",
+    "Two generals": "two-generals",
+    "FLP": "an-undeciding-schedule",
+    "Byzantine generals": "four-generals",
+    "PBFT": "accept-commit-reply",
+}
+"""The lecture's main systems, each with the claim that introduces it."""
+
 
 def chapter_of(heading: str) -> str:
     """Return the chapter that contains a heading."""
