@@ -48,6 +48,11 @@ def test_the_list_has_each_lab_with_its_chapter(quorate: Quorate) -> None:
     assert labs[4]["chapter"] == "Paxos"
 
 
+def test_a_lab_can_be_named_by_its_abbreviation(quorate: Quorate) -> None:
+    assert quorate("lab", "start", "2pc")[0] == 0
+    assert Path("two_phase_commit", SOLUTION.name).exists()
+
+
 def test_starting_again_overwrites_nothing(quorate: Quorate) -> None:
     SOLUTION.write_text("my work")
     SOLUTION.with_name("README.md").unlink()

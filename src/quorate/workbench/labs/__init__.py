@@ -11,7 +11,7 @@ import importlib
 from pathlib import Path
 
 from quorate.errors import UsageError
-from quorate.protocols import load_module, unknown
+from quorate.protocols import full_name, load_module, unknown
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import Stopped, limited, stopping, with_inputs
 from quorate.workbench.labs.lab import Lab, Roles
@@ -74,6 +74,7 @@ def find_lab(name: str) -> Lab:
         >>> find_lab("paxos").roles
         ('proposer', 'acceptor')
     """
+    name = full_name(name)
     if name.endswith(".py"):
         module = load_module(Path(name).resolve())
     elif name in NAMES:
