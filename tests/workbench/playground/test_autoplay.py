@@ -123,3 +123,13 @@ def test_the_rows_follow_a_long_log_and_a_new_leader() -> None:
     crashed = session.lanes[old]
     play_until(session, lambda: rows(session)[crashed].cells[-2].status is SlotStatus.EMPTY)
     assert sorted(row.role for row in rows(session)) == ["down", "follower", "leader"]
+
+
+def test_a_retried_value_in_two_slots_is_explained() -> None:
+    session = opened("multi_paxos")
+    play_until(session, lambda: all(row.cells[0].value for row in rows(session)))
+    [leader] = [row for row in rows(session) if row.leads]
+    session.make(CrashNode(leader.name))
+    assert log_table(session, session.notation).note == ""
+    play_until(session, lambda: bool(log_table(session, session.notation).note))
+    assert log_table(session, session.notation).note.startswith(f"{leader.cells[0].value} fills")

@@ -105,6 +105,8 @@ def test_each_replica_has_a_row_of_slots(player: Player, protocol: str, replicas
             player.press("Step")
     expect(page.locator("#logs .leads td.accepted")).to_have_text(re.compile(r"c\d\.1"))
     expect(page.locator("#logs td.decided")).to_have_count(0)
+    leader = page.locator("#logs .leads").get_attribute("data-replica")
+    expect(page.locator("#ring .leads b")).to_have_text(leader)
 
     page.click("#play")
     expect(first_slots).to_have_class([re.compile("decided|compacted")] * replicas)

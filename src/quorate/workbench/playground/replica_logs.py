@@ -51,6 +51,7 @@ class LogTable(msgspec.Struct, frozen=True):
     slots: list[int]
     rows: list[LogRow]
     legend: dict[SlotStatus, str]
+    note: str
 
 
 def log_table(session: Session, show: Notation) -> LogTable | None:
@@ -72,7 +73,21 @@ def log_table(session: Session, show: Notation) -> LogTable | None:
         LogRow(log.name, log.role if up else "down", up and log.leads, list(map(log.cell, slots)))
         for log, up in logs
     ]
-    return LogTable(slots, rows, logs[0][0].legend)
+    return LogTable(slots, rows, logs[0][0].legend, _explain_repeated_value(rows))
+
+
+def _explain_repeated_value(rows: list[LogRow]) -> str:
+    """Say why a replica has decided one value in several slots. Returns "" if none has."""
+    for row in rows:
+        decided = (SlotStatus.DECIDED, SlotStatus.COMPACTED)
+        values = [cell.value for cell in row.cells if cell.status in decided]
+        for value in values:
+            if value not in ("", "no-op") and values.count(value) > 1:
+                return (
+                    f"{value} fills more than one slot. A client without a response retries, and "
+                    "each copy of a request can get a slot. A state machine must skip the copies."
+                )
+    return ""
 
 
 class _PaxosLog:

@@ -5,7 +5,8 @@ import { $, classes, html } from "./dom.js";
 export function drawLogs({ logs }) {
   $("#logs").hidden = !logs;
   if (!logs) return;
-  const { slots, rows, legend } = logs;
+  const { slots, rows, legend, note } = logs;
+  $("#log-note").textContent = note;
   const cell = ({ status, value, vote }, index) => {
     const facts = [value, legend[status] ?? status, vote].filter(Boolean);
     return html("td", { class: status, title: `Slot ${slots[index]}: ${facts.join(", ")}` }, value);

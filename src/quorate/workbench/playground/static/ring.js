@@ -34,8 +34,10 @@ export function drawRing(state, duration) {
     ...state.nodes.map((node, index) => timerArc(node, centres[index], radius + 5)));
   ring.querySelectorAll(".node, .output").forEach((each) => each.remove());
   const kinds = [...new Set(state.nodes.map((node) => node.roles[0].kind))];
+  const leaders = new Map(state.logs?.rows.filter((row) => row.leads).map((row) => [row.name, row.role]));
   const taken = state.nodes.flatMap((node, index) =>
-    drawNode(ring, node, centres[index], radius, nthColour(kinds.indexOf(node.roles[0].kind))));
+    drawNode(ring, node, centres[index], radius, nthColour(kinds.indexOf(node.roles[0].kind)),
+      node.roles.map((role) => leaders.get(role.name)).find(Boolean)));
   const hasMoved = drawnSize !== `${width} ${height}`; // then all messages need new spots
   drawnSize = `${width} ${height}`;
   drawMessages(ring, state, centres, taken, hasMoved ? 0 : duration);
@@ -66,12 +68,13 @@ function place(element, { x, y }) {
   return { x, y, width: element.offsetWidth, height: element.offsetHeight };
 }
 
-function drawNode(ring, node, centre, radius, colour) {
+/** Draws a node. If the node believes that it leads, `leaderRole` is the protocol's word for that. */
+function drawNode(ring, node, centre, radius, colour, leaderRole) {
   const disc = html("button", {
-    class: classes("node", colour, !node.up && "down", node.traitor && "traitor"),
+    class: classes("node", colour, leaderRole && "leads", !node.up && "down", node.traitor && "traitor"),
     "aria-label": `Node ${node.name}`,
     onclick: () => openNodeMenu(disc, node),
-  }, html("b", {}, node.name), radius > 28 && html("small", {}, node.up ? node.roles[0].kind : "down"));
+  }, html("b", {}, node.name), radius > 28 && html("small", {}, node.up ? leaderRole ?? node.roles[0].kind : "down"));
   disc.style.width = disc.style.height = `${2 * radius}px`;
   ring.append(disc);
   if (!node.output) return [place(disc, centre)];
