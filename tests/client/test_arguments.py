@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 import quorate
-from quorate import AsyncClient, Client, InvalidType, InvalidValue, Key, KeyRange
+from quorate import AsyncClient, Client, InvalidType, InvalidValue, Key, KeyRange, UsageError
 from support.waiting import HANG_S
 
 WRONG_TYPE = object()
@@ -155,3 +155,10 @@ def test_a_value_out_of_range_is_named_in_one_class_of_error(
         mistake(client)
     assert isinstance(raised.value, quorate.UsageError)
     assert isinstance(raised.value, ValueError)
+
+
+def test_a_group_without_its_block_says_what_to_write() -> None:
+    with Client("127.0.0.1:1") as client, pytest.raises(UsageError, match="`with client"):
+        client.join_group("chat", "ada", messages=str).send("hello")
+    with pytest.raises(UsageError, match="`async with client"):
+        AsyncClient("127.0.0.1:1").join_group("chat", "ada", messages=str).send("hello")
