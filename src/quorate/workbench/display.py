@@ -19,8 +19,6 @@ if TYPE_CHECKING:
     from quorate.kernel import Trace
     from quorate.workbench.traces.diagram_model import SpaceTime
 
-CONCISE_STEP_MAX = 240
-"""The most characters that the steps of a concise report may take on average."""
 
 PROTOCOL_HELP = "A name from `quorate protocols`, 2pc, 3pc, or your own FILE.py."
 
@@ -111,10 +109,11 @@ def narration(diagram: SpaceTime) -> tuple[str, ...]:
     return tuple(" | ".join((step.line, *step.lost)) for step in diagram.steps)
 
 
-def print_diagram(trace: Trace, lines_max: int = 0) -> SpaceTime:
+def print_diagram(trace: Trace, lines_max: int = 0, detailed: bool = False) -> SpaceTime:
     """Print the space-time diagram of a trace, and return the diagram.
 
     If `lines_max` is set, only the first and the last lines of a longer diagram are printed.
+    If `detailed`, the fields of a message are shown even if they do not fit into its arrow.
     """
     from quorate.workbench.explanation import explained_diagram
     from quorate.workbench.explanation.drift import describe_drift
@@ -123,7 +122,7 @@ def print_diagram(trace: Trace, lines_max: int = 0) -> SpaceTime:
     diagram = explained_diagram(trace)
     if drift := describe_drift(trace):
         print(f"{wrapped(drift)}\n")
-    print(text_diagram(diagram, width(), lines_max))
+    print(text_diagram(diagram, width(), lines_max, detailed))
     return diagram
 
 
@@ -133,17 +132,15 @@ def print_run(
     """Print the diagram of a run, its steps, and the explanation of its violation, if any.
 
     `lines_max` limits the diagram as in `print_diagram`, and `last` the steps as in `print_steps`.
-    If `concise`, the steps are left out where their changes of state would bury the explanation.
+    If `concise`, the steps are left out, because the diagram already shows the run. A run that
+    ends in a loop keeps its steps, because only their list shows where the loop begins.
     """
     from quorate.workbench.traces.text_diagram import step_marks
 
-    diagram = print_diagram(trace, lines_max)
-    print()
-    lines = narration(diagram)
-    if concise and sum(map(len, lines)) > CONCISE_STEP_MAX * len(lines):
-        print(wrapped("The changes of state are too long to list; `quorate replay` has them.", ""))
-    else:
-        print_steps(lines, last, hint, trace.header.loop, step_marks(diagram))
+    diagram = print_diagram(trace, lines_max, detailed=concise)
+    if not concise or trace.header.loop is not None:
+        print()
+        print_steps(narration(diagram), last, hint, trace.header.loop, step_marks(diagram))
     print_explanation(diagram)
 
 

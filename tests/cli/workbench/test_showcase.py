@@ -13,7 +13,10 @@ from support.paths import ROOT
 POINTS = {
     "paxos": ("check paxos --mutant ignores_votes", r"│ Promise\(.*Vote\(.*v1"),
     "generals": ("lecture two-generals", r"✗─+ Letter\((number=)?4\)"),
-    "views": ("check views --mutant skips_the_flush", r"too long to list.*\n\nWhat went wrong"),
+    "views": (
+        "check views --mutant skips_the_flush",
+        r"(?s)^The checker has found.*\n\nWhat went wrong",
+    ),
     "lease": (
         "check lease --set drift_ppm=240000",
         r"assumes a drift of at most 24%.* actually\sdrift by 25%",
@@ -55,6 +58,7 @@ def test_a_run_that_loses_nothing_shows_no_loss(quorate: Quorate, claim: str) ->
 def test_undecided_properties_share_a_line_after_a_violation(quorate: Quorate) -> None:
     _, out, _ = quorate("check", "two_phase_commit", "--mutant", "aborts_while_prepared")
     assert "unknown" not in out
+    assert "tm start" not in out  # the diagram is not repeated as a list
     assert re.search(r"Undecided at the first violation: AC2 stability, AC3 unanimity", out)
 
 

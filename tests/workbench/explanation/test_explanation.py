@@ -153,7 +153,19 @@ def test_a_mutant_that_calls_the_original_method_removes_none_of_its_lines() -> 
     why = explained_diagram(counterexample("takes_first_vote")).explanation
     assert why is not None
     assert why.mutation is not None
-    assert [line[0] for line in why.mutation.diff] == [" ", " ", "+", "+", " "]
+    assert why.mutation.diff[0] == "+ class TakesFirstVote(Proposer):"
+    assert {line[0] for line in why.mutation.diff} == {"+"}
+
+
+def test_the_mutant_of_the_readme_differs_from_paxos_only_in_the_removed_rule() -> None:
+    why = explained_diagram(counterexample("ignores_votes")).explanation
+    assert why is not None
+    assert why.mutation is not None
+    assert [" ".join(line.split()) for line in why.mutation.diff if line[0] != " "] == [
+        "- votes = [vote for _, vote in self.promises if vote is not None]",
+        "- self.proposal = max(votes).value if votes else self.value",
+        "+ self.proposal = self.value",
+    ]
 
 
 def test_marked_steps_are_drawn_even_if_the_middle_of_the_diagram_is_omitted() -> None:

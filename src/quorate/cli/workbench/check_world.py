@@ -66,6 +66,9 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
 
 
 def _report(header: Header, result: Result) -> None:
+    if result.violation is not None and not header.protocol.endswith(".py"):
+        terminal.say(f"The checker has found a run that violates “{result.violation.name}”.")
+        print()
     name = (header.mutant and f"mutant {header.mutant}") or f"world {header.world}"
     terminal.say(
         f"{header.protocol}, {name}: network {result.network}, crashes {result.crashes}"

@@ -31,14 +31,15 @@ FATE_MARKS = {Fate.LOST: "✗", Fate.IN_TRANSIT: "○", Fate.TRAITOR: "◆", Fat
 """The mark at the end of a message that no step received, which is drawn where it was sent."""
 
 
-def text_diagram(diagram: SpaceTime, width: int, lines_max: int = 0) -> str:
+def text_diagram(diagram: SpaceTime, width: int, lines_max: int = 0, detailed: bool = False) -> str:
     """Return the diagram in lines of `width` columns.
 
     If `lines_max` is given, only the first and the last lines are drawn, with a count of the
     omitted steps between them. Steps that the explanation refers to are always drawn. A legend
-    explains the marks of the messages that no step received.
+    explains the marks of the messages that no step received. If `detailed`, any message whose
+    fields do not fit into its arrow gets a line for them, and not only that of a marked step.
     """
-    drawing = _Drawing(diagram, width)
+    drawing = _Drawing(diagram, width, detailed)
     lines = drawing.lines(lines_max)
     return "\n".join((*lines, *drawing.legend(lines)))
 
@@ -53,8 +54,9 @@ def step_marks(diagram: SpaceTime) -> dict[int, str]:
 
 
 class _Drawing:
-    def __init__(self, diagram: SpaceTime, width: int) -> None:
+    def __init__(self, diagram: SpaceTime, width: int, detailed: bool) -> None:
         self.diagram = diagram
+        self.detailed = detailed
         self.width = width
         self.count = len(diagram.nodes)
         self.digits = max(4, len(str(len(diagram.steps))))
@@ -168,7 +170,7 @@ class _Drawing:
         received = None if step.received is None else self.diagram.messages[step.received]
         if received is not None and not received.local:
             yield (arrow := self._arrow(received))
-            if is_marked:
+            if is_marked or self.detailed:
                 yield from self._contents(received, arrow)
 
         if isinstance(event, Crash):

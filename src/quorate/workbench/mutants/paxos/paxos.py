@@ -155,7 +155,16 @@ class IgnoresVotes(Proposer):
     """A proposer ignores the votes that promises report."""
 
     def on_promise(self, ctx: Context, src: NodeId, m: paxos.Promise) -> None:
-        Proposer.on_promise(self, ctx, src, paxos.Promise(m.ballot, None))
+        # This repeats the original method, so that a report shows the one rule that is missing.
+        if m.ballot != self.ballot or self.phase is not Phase.PREPARING:
+            return ctx.ignore("not the current round")
+        self.promises |= {(src, m.vote)}
+        if not self.quorums.phase1.won(frozenset(node for node, _ in self.promises)):
+            return
+        self.proposal = self.value
+        self.phase = Phase.ACCEPTING
+        self.promises = frozenset()
+        ctx.broadcast(self.quorums.phase2.nodes, paxos.Accept(self.ballot, self.proposal))
 
 
 @mutant(breaks="agreement", world=with_fixed_quorums, asks=TWO_VOTES_REPORTED, at_large={})
