@@ -35,7 +35,7 @@ LIAR_SEEDS = os.environ.get("QUORATE_BYZANTINE_SEEDS", "0:5000")
 """The first seed of the service on PBFT, and the one after the last."""
 LIAR_SEEDS_AT_ONCE = 500
 LINES_SEEDS = 20
-VOLUME_SEEDS = {"wrong_volumes": 300, "wrong_volumes_pbft": 100}
+VOLUME_SEEDS = ("Paxos", "wrong_volumes", 200), ("PBFT", "wrong_volumes_pbft", 60)
 
 
 def simulate(*arguments: str) -> tuple[str, Any]:
@@ -100,8 +100,8 @@ def simulated() -> dict[str, Any]:
 def volumes() -> dict[str, Any]:
     """Seeds in which an operator restarts replicas of Paxos and of PBFT on wrong volumes."""
     rows = [
-        {"campaign": name} | added(in_parts(f"tests/campaigns/{name}.py", count))
-        for name, count in VOLUME_SEEDS.items()
+        {"protocol": protocol} | added(in_parts(f"tests/campaigns/{name}.py", count))
+        for protocol, name, count in VOLUME_SEEDS
     ]
     return {"machine": describe_machine(), "rows": rows}
 

@@ -42,6 +42,7 @@ def _faults() -> dict[str, Any]:
     return {
         "paxos": _violations(paxos),
         "pbft": _violations(pbft),
+        "volumes": _violations(_rows("volumes")),
         "objects": _violations([load_result("objects-seeds")]),
         "fault_kinds": sum(not kind.startswith("history ") for kind in paxos[0]["struck"]),
         "liar_kinds": len(pbft[0]["lied"]),

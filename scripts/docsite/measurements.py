@@ -55,7 +55,7 @@ def pages() -> dict[str, str]:
         "locks": _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over()),
         "service-under-faults": _faults()
         | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders())
-        | _sections(embedded=_embedded_faults()),
+        | _sections(embedded=_embedded_faults(), volumes=_wrong_volumes()),
         "databases": _atomic_commit() | _sections(outbox=_outbox()),
         "byzantine": byzantine | _sections(catch_up=catch_up),
         "workbench": _campaigns() | studies,
@@ -752,6 +752,20 @@ def _liars() -> Parts:
             [(each["guard"], each["broken"], each["seeds"]) for each in found["guards"]],
         ),
     }
+
+
+def _wrong_volumes() -> Parts:
+    rows = [
+        (
+            row["protocol"],
+            row["seeds"],
+            row["operations"],
+            row["done"]["WritesLost"],
+            len(row["failures"]),
+        )
+        for row in load_result("volumes")["rows"]
+    ]
+    return {"seeds": table(("protocol", "seeds", "writes", "`WritesLost`", "violations"), rows)}
 
 
 def _jobs() -> Parts:
