@@ -129,7 +129,7 @@ def test_a_distant_replica_that_lost_its_disk_recovers_during_writes() -> None:
             for name in {*NAMES} - {far}:
                 world.link(name, far).delay(0.03, 0.031)
             world.host(far).restart()
-            await write(500)
+            await write(700)
             assert (await status(f"{far}:7001")).decided > 0
 
     with (

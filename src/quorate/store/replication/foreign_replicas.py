@@ -5,7 +5,6 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 
-from quorate.kernel import NodeId
 from quorate.store.api.messages import EventKind, Report
 from quorate.store.replication.operator_events import OperatorEvents
 
@@ -17,7 +16,7 @@ REMEDY = (
 )
 
 
-def describe(foreign: NodeId, other: NodeId) -> str:
+def describe(foreign: str, other: str) -> str:
     """Say that two replicas have different stores."""
     return f"{foreign} has another store than {other}, or a copy that has diverged"
 
@@ -36,22 +35,22 @@ def problems_in(reports: Sequence[Report]) -> list[str]:
 class ForeignReplicas:
     """The replicas whose connections the replica `me` has recently rejected."""
 
-    def __init__(self, me: NodeId, events: OperatorEvents) -> None:
+    def __init__(self, me: str, events: OperatorEvents) -> None:
         self._me = me
         self._events = events
-        self._rejected_at: dict[NodeId, float] = {}
+        self._rejected_at: dict[str, float] = {}
 
-    def add(self, peer: NodeId) -> None:
+    def add(self, peer: str) -> None:
         """Record a rejection, and log it unless it repeats a recent one."""
         if peer not in self.names():
             self._events.warn(EventKind.MEMBERS, f"{describe(peer, self._me)}; {REMEDY}")
         self._rejected_at[peer] = time.monotonic()
 
-    def discard(self, peer: NodeId) -> None:
+    def discard(self, peer: str) -> None:
         """Record that a replica has been accepted."""
         self._rejected_at.pop(peer, None)
 
-    def names(self) -> list[NodeId]:
+    def names(self) -> list[str]:
         """Return the names of the replicas, sorted."""
         since = time.monotonic() - EXPIRY_S
         return sorted(peer for peer, at in self._rejected_at.items() if at > since)
