@@ -550,6 +550,14 @@ def bench_network(session: Session) -> None:
 
 
 @part
+def bench_clusters(session: Session) -> None:
+    """After changing a cluster's timeouts, or the path of a call of a replicated object."""
+    script(session, "cluster-peers")
+    for name in ("rates", "faults"):
+        record(session, f"clusters-{name}", "-m", "benchmarks.clusters", name, *session.posargs)
+
+
+@part
 def bench_fixed_load(session: Session) -> None:
     """After changing how the copies of a replicated object receive or apply changes."""
     record(session, "objects-fixed-load", "-m", "benchmarks.fixed_load", *session.posargs)

@@ -95,7 +95,7 @@ def in_processes(system: System, load: Load, work: Callable[..., Any]) -> list[A
         loop = None if load.is_blocking else counters.start_loop()
         place = Place(system.address, f"{system.name} of {load.items}", index, loop)
         with system.connect(place) as connection:
-            if index == 0:
+            if index == 0 and load.items:
                 connection.fill(load.items)
             barrier()
             result = work(connection, place, barrier)

@@ -63,7 +63,8 @@ def preload() -> None:
     from quorate import Client, Replicated  # noqa: F401
 
 
-def _first_players(count: int) -> Iterable[tuple[int, str, int]]:
+def first_players(count: int) -> Iterable[tuple[int, str, int]]:
+    """Return the key, the name and the initial points of each player."""
     return ((key, f"Player {key}", key % 97) for key in range(count))
 
 
@@ -84,7 +85,7 @@ class Board:
     @quorate.command
     def fill(self, count: int) -> None:
         """Create the players."""
-        for key, name, points in _first_players(count):
+        for key, name, points in first_players(count):
             self.players[key] = Player(name, points)
 
     @quorate.command
@@ -198,7 +199,7 @@ def zodb(place: Place) -> Iterator[Scoreboard]:
 
     def fill(root: Any, count: int) -> None:
         root.players = IOBTree()
-        for key, name, points in _first_players(count):
+        for key, name, points in first_players(count):
             root.players[key] = PersistentPlayer(name, points)
 
     def total(root: Any) -> int:
@@ -222,7 +223,7 @@ def _fill_table(address: str, count: int) -> None:
         database.execute("DROP TABLE IF EXISTS players")
         database.execute("CREATE TABLE players (id integer PRIMARY KEY, name text, points integer)")
         with database.cursor().copy("COPY players FROM STDIN") as copy:
-            for row in _first_players(count):
+            for row in first_players(count):
                 copy.write_row(row)
         database.execute("ANALYZE players")
 

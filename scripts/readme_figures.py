@@ -8,7 +8,7 @@ from typing import Any
 import jinja2
 
 from docsite import ROOT, object_jobs
-from docsite.measurements import load_result
+from docsite.measurements import clusters, load_result
 from docsite.object_jobs import ON_POSTGRES, Result
 
 README = ROOT / "README.md"
@@ -60,11 +60,11 @@ def _violations(campaigns: list[Result]) -> str:
 
 def _speed() -> dict[str, Any]:
     return {
+        "clusters": clusters(),
         "ratio": _ratio,
         "near": object_jobs.comparison(load_result("objects-lookups")),
         "far": object_jobs.over_network(load_result("objects-network"))["by_round_trip"]["5"],
         "redis": _lead_of_redis(),
-        "etcd": {clients: _ratio_to_etcd(clients) for clients in (1, 64)},
         "memory": _memory_ratio(),
     }
 
@@ -84,13 +84,6 @@ def _lead_of_redis() -> str:
         (redis,) = _rows("objects", "servers", system="Redis with fsync", **load)
         factors.append(redis["calls_per_s"] / ours["calls_per_s"])
     return f"{min(factors):.0f} to {max(factors):.0f}"
-
-
-def _ratio_to_etcd(clients: int) -> str:
-    """Compare writes with one connection for each client, which favours Quorate least."""
-    rows = _rows("service", operation="put", clients=clients, connections=clients)
-    rates = {row["system"]: row["per_second"] for row in rows}
-    return f"{rates['quorate'] / rates['etcd']:.1f}"
 
 
 def _memory_ratio() -> int:

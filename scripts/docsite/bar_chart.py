@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 
 from docsite.diagrams import ACCENTS, standalone, svg_picture, svg_text
 
 Panel = Mapping[str, float]
-"""The value of each bar, by its label."""
+"""The rounded value of each bar, by its label."""
 
 # All sizes are in pixels.
 MARGIN = 12
@@ -17,11 +17,9 @@ BAR_WIDTH_MAX = 120
 LINE_HEIGHT = 18
 
 
-def bar_chart(
-    title: str, columns: Sequence[str], rows: Mapping[str, Sequence[Panel]], highlighted: str
-) -> str:
-    """Draw rows of panels. The panels of a row have the same labels, but each has its own scale."""
-    lefts = [LABELS_WIDTH + index * PANEL_WIDTH for index in range(len(columns))]
+def bar_chart(title: str, rows: Mapping[str, Mapping[str, Panel]], highlighted: str) -> str:
+    """Draw rows of named panels. The panels of a row share their labels, but not their scale."""
+    lefts = [LABELS_WIDTH + index * PANEL_WIDTH for index in range(max(map(len, rows.values())))]
     y = MARGIN + LINE_HEIGHT
     shapes = [svg_text(MARGIN, y, title, anchor="start")]
     for heading, panels in rows.items():
@@ -29,10 +27,10 @@ def bar_chart(
         shapes.append(svg_text(MARGIN, y, heading, anchor="start", bold=True))
 
         y += LINE_HEIGHT
-        for left, column, panel in zip(lefts, columns, panels, strict=True):
+        for left, (column, panel) in zip(lefts, panels.items(), strict=True):
             shapes.append(svg_text(left, y, column, anchor="start"))
             shapes += _bars(left, y, panel, highlighted)
-        for label in panels[0]:
+        for label in next(iter(panels.values())):
             y += LINE_HEIGHT
             shapes.append(svg_text(LABELS_WIDTH - MARGIN, y, label, anchor="end"))
     return standalone(svg_picture(lefts[-1] + PANEL_WIDTH, y + LINE_HEIGHT, title, shapes))
@@ -44,6 +42,4 @@ def _bars(left: int, top: int, panel: Panel, highlighted: str) -> Iterator[str]:
         width = BAR_WIDTH_MAX * value / max(panel.values())
         colour = ACCENTS[0] if label == highlighted else "#9ca3af"
         yield f'<rect x="{left}" y="{y - 10}" width="{width:.1f}" height="12" fill="{colour}"/>'
-        yield svg_text(
-            left + width + 5, y, f"{value:,.0f}", anchor="start", bold=label == highlighted
-        )
+        yield svg_text(left + width + 5, y, f"{value:,}", anchor="start", bold=label == highlighted)

@@ -13,6 +13,7 @@ from typing import Any
 import msgspec
 
 from docsite import RESULTS, object_jobs
+from docsite.cluster_jobs import ClusterComparison
 from docsite.markup import block, fill, printed, table
 from quorate.protocols import find
 
@@ -67,7 +68,15 @@ def pages() -> dict[str, str]:
 def charts() -> dict[str, str]:
     """Draw the charts of the pages, by their paths in docs/."""
     results = load_result("objects-lookups"), load_result("objects-network")
-    return {"measurements/objects-network.svg": object_jobs.network_chart(*results)}
+    return {
+        "measurements/objects-network.svg": object_jobs.network_chart(*results),
+        "measurements/clusters.svg": clusters().chart(),
+    }
+
+
+def clusters() -> ClusterComparison:
+    """Load the comparison of a cluster with other replicated systems."""
+    return ClusterComparison(load_result("clusters-rates"), load_result("clusters-faults"))
 
 
 def _sections(**sections: Parts) -> Parts:
@@ -960,6 +969,7 @@ def _objects() -> Parts:
         "lookups": object_jobs.comparison(load_result("objects-lookups")),
         "searches": object_jobs.comparison(load_result("objects-searches")),
         "network": object_jobs.over_network(load_result("objects-network")),
+        "clusters": clusters(),
         "tally": object_jobs.tally,
         "fixed": object_jobs.fixed_load(load_result("objects-fixed-load")),
         "methods": object_jobs.method_costs(load_result("objects-methods")),

@@ -42,7 +42,7 @@ def comparison(result: Result) -> Result:
         # A system without a local copy competes with its up-to-date reads.
         best = best_rates[load] = rates[load.replace("local", "up-to-date")] | measured
         for system in ours:
-            verdicts = (_verdict(best[system] / best[peer]) for peer in peers)
+            verdicts = (verdict(best[system] / best[peer]) for peer in peers)
             verdict_rows.append((system, load, *verdicts))
     verdict_rows.sort(key=lambda row: systems.index(row[0]))
     return result | {
@@ -69,7 +69,7 @@ def over_network(result: Result) -> Result:
 def tally(compared: Result, peer: str) -> str:
     """Say under how many loads of a comparison Quorate on PostgreSQL beats a peer, or loses."""
     loads = compared["best_rates"].values()
-    counts = Counter(_verdict(rates[ON_POSTGRES] / rates[peer]).split()[-1] for rates in loads)
+    counts = Counter(verdict(rates[ON_POSTGRES] / rates[peer]).split()[-1] for rates in loads)
     return (
         f"faster in {counts['faster'] or 'none'} of the {len(loads)} rows, "
         f"and slower in {counts['slower'] or 'none'}"
@@ -84,14 +84,14 @@ def network_chart(lookups: Result, network: Result) -> str:
 
     systems = dict.fromkeys(map(_system_of, network["rows"]))
     rows = {
-        heading: [
-            {system: compared["best_rates"][load][system] for system in systems}
-            for compared in columns.values()
-        ]
+        heading: {
+            column: {system: round(compared["best_rates"][load][system]) for system in systems}
+            for column, compared in columns.items()
+        }
         for load, heading in CHARTED_LOADS.items()
     }
     title = "Operations per second. Longer is better, and each panel has its own scale."
-    return notice("benchmarks/results") + bar_chart(title, list(columns), rows, ON_POSTGRES)
+    return notice("benchmarks/results") + bar_chart(title, rows, ON_POSTGRES)
 
 
 def fixed_load(result: Result) -> Result:
@@ -115,8 +115,8 @@ def fixed_load(result: Result) -> Result:
     systems = dict.fromkeys(map(_system_of, result["rows"]))
     return result | {
         "cpu": tabulate("cpu_ms", 1, "{:.1f} × as much".format),
-        "latency": tabulate("median_ms", 1, lambda ratio: _verdict(1 / ratio)),
-        "full_load": tabulate("full_load_per_s", 0, _verdict),
+        "latency": tabulate("median_ms", 1, lambda ratio: verdict(1 / ratio)),
+        "full_load": tabulate("full_load_per_s", 0, verdict),
     }
 
 
@@ -124,7 +124,8 @@ def _system_of(row: Result) -> str:
     return f"{row['system']} on {row['store']}" if row["store"] else str(row["system"])
 
 
-def _verdict(ratio: float) -> str:
+def verdict(ratio: float) -> str:
+    """Describe the ratio of two rates in words."""
     if ratio >= SIMILAR_RATIO:
         return f"{ratio:.1f} × faster"
     if ratio <= 1 / SIMILAR_RATIO:

@@ -1,0 +1,246 @@
+"""Runs the job of same_job.py on three replicas of Quorate, etcd, ZooKeeper, NATS and PostgreSQL.
+
+The part `rates` measures operations per second. The part `faults` kills or freezes the leader while
+three processes write. The systems take turns in each round. The run is aborted if a system loses a
+change, or applies one twice although no call has failed.
+
+To run both parts: `make bench PART=clusters`. ARGS=--help lists the options.
+"""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import json
+import multiprocessing
+import os
+import random
+import signal
+import sys
+import tempfile
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager
+from functools import partial
+from itertools import product
+from multiprocessing.synchronize import Event
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from benchmarks import scoreboards
+from benchmarks.clusters import clients, servers
+from benchmarks.clusters.servers import REPLICAS, Cluster, retry
+from benchmarks.counters import Place
+from benchmarks.objects import Barrier, Load, Row, System, in_processes
+from benchmarks.same_job import RECORDS, Round, describe_run, lookups, rate_of, run_round
+from benchmarks.scoreboards import Scoreboard, first_players
+
+PROCESSES = 1, 12
+JVM_WARM_UP_ROUNDS = 4
+FAULTS = {"killed": signal.SIGKILL, "silent": signal.SIGSTOP}
+CALLS_AFTER_FAULT = 30
+
+
+class Setup(NamedTuple):
+    """The servers of a system, and its client."""
+
+    name: str
+    serve: Callable[[Path], AbstractContextManager[Cluster]]
+    connect: Callable[[Place], AbstractContextManager[Scoreboard]]
+
+
+QUORATE = Setup("Quorate", servers.quorate, scoreboards.replicated)
+ZOOKEEPER = Setup("ZooKeeper", servers.zookeeper, clients.zookeeper)
+SETUPS = {
+    "rates": [
+        QUORATE,
+        Setup("etcd", servers.etcd, clients.etcd),
+        ZOOKEEPER,
+        Setup("NATS", servers.nats, clients.nats_bucket),
+        Setup("Django", servers.postgresql, scoreboards.django_model),
+    ],
+    "faults": [
+        QUORATE,
+        Setup("etcd", servers.etcd, partial(clients.etcd, timeout_s=1)),
+        Setup(
+            "etcd, tuned",
+            partial(servers.etcd, is_tuned=True),
+            partial(clients.etcd, timeout_s=clients.TUNED_TIMEOUT_S),
+        ),
+        ZOOKEEPER,
+        Setup(
+            "ZooKeeper, tuned",
+            partial(servers.zookeeper, is_tuned=True),
+            partial(clients.zookeeper, is_tuned=True),
+        ),
+        Setup("NATS", servers.nats, partial(clients.nats_bucket, is_tuned=True)),
+    ],
+}
+
+
+def run_callers(setup: Setup, addresses: list[str], work: Callable[..., Any]) -> list[Any]:
+    """Call `work(board, place, barrier)` in one process for each address, on the existing data."""
+
+    def connect(place: Place) -> AbstractContextManager[Scoreboard]:
+        return setup.connect(place._replace(address=addresses[place.index]))
+
+    load = Load(len(addresses), 1, items=0, is_blocking=True)
+    return in_processes(System(setup.name, "", connect, ""), load, work)
+
+
+def at_leader(cluster: Cluster) -> list[str]:
+    """Return the address for one caller that connects to the leader."""
+    return [cluster.address_from(retry(cluster.find_leader))]
+
+
+@contextlib.contextmanager
+def filled_cluster(setup: Setup, records: int) -> Iterator[Cluster]:
+    """Start a new cluster, and create the players."""
+    with (
+        tempfile.TemporaryDirectory(prefix="clusters-") as directory,
+        setup.serve(Path(directory)) as cluster,
+    ):
+        run_callers(
+            setup, at_leader(cluster), lambda board, *_: retry(partial(board.fill, records))
+        )
+        yield cluster
+
+
+def awarded_points(records: int, board: Scoreboard, *_: object) -> int:
+    """Return by how much the points have grown since the players were created."""
+    return retry(board.total) - sum(points for *_, points in first_players(records))
+
+
+def run_mixes(
+    seconds: float, board: Scoreboard, _: Place, barrier: Barrier
+) -> tuple[int, dict[str, Round]]:
+    """Run each mix in step with the other processes. Returns all writes, and the rounds."""
+    if board.local is not None:
+        board.total()  # fills the cache of this process
+    writes, rounds = 0, {}
+    for name, mix in lookups(board).items():
+        writes += run_round(mix, 0).writes  # warms up
+        barrier()
+        rounds[name] = run_round(mix, seconds)
+        writes += rounds[name].writes
+        barrier()
+    return writes, rounds
+
+
+def measure_rates(setups: list[Setup], rounds: int, seconds: float) -> Iterator[Row]:
+    """Yield a row for each round, number of processes, system and mix."""
+
+    def run(setup: Setup, processes: int) -> dict[str, float]:
+        addresses = at_leader(clusters[setup]) * processes
+        reports = run_callers(setup, addresses, partial(run_mixes, seconds))
+        counts, by_process = zip(*reports, strict=True)
+        writes[setup] += sum(counts)
+        return {mix: rate_of([each[mix] for each in by_process]) for mix in by_process[0]}
+
+    with contextlib.ExitStack() as stack:
+        clusters = {setup: stack.enter_context(filled_cluster(setup, RECORDS)) for setup in setups}
+        writes = dict.fromkeys(setups, 0)
+        if ZOOKEEPER in setups:
+            for _ in range(JVM_WARM_UP_ROUNDS):
+                run(ZOOKEEPER, len(REPLICAS))
+
+        for _, processes, setup in product(range(rounds), PROCESSES, setups):
+            for mix, rate in run(setup, processes).items():
+                load = f"{processes} × {mix}"
+                yield {"system": setup.name, "load": load, "per_s": round(rate, 1)}
+
+        for setup, cluster in clusters.items():
+            (awarded,) = run_callers(setup, at_leader(cluster), partial(awarded_points, RECORDS))
+            if awarded != writes[setup]:
+                sys.exit(f"{setup.name} has applied {awarded} of {writes[setup]} changes")
+
+
+class FaultReport(NamedTuple):
+    """What one process has seen: the duration of each change, its errors, and all new points."""
+
+    durations_s: list[float]
+    errors: list[str]
+    awarded: int
+
+
+def write_through_fault(
+    inject: Callable[[], None], has_failed: Event, board: Scoreboard, place: Place, barrier: Barrier
+) -> FaultReport:
+    """Change this process's own record until the cluster has recovered from the fault."""
+
+    def change() -> None:
+        began_at = time.monotonic()
+        retry(partial(board.award, place.index), errors)
+        durations_s.append(time.monotonic() - began_at)
+
+    durations_s: list[float] = []
+    errors: list[str] = []
+    if place.index == 0:
+        threading.Timer(random.uniform(0.4, 0.9), inject).start()
+    while not has_failed.is_set():
+        change()
+    for _ in range(CALLS_AFTER_FAULT):
+        change()
+    barrier()
+    return FaultReport(durations_s, errors, awarded_points(len(REPLICAS), board))
+
+
+def measure_fault(setup: Setup, fault: str) -> Row:
+    """Let the leader of a new cluster fail, while one caller for each replica writes."""
+
+    def inject() -> None:
+        os.kill(leader, FAULTS[fault])
+        has_failed.set()
+
+    has_failed = multiprocessing.get_context("fork").Event()
+    with filled_cluster(setup, len(REPLICAS)) as cluster:
+        leader = cluster.pids[retry(cluster.find_leader)]
+        addresses = list(map(cluster.address_from, REPLICAS))
+        reports = run_callers(setup, addresses, partial(write_through_fault, inject, has_failed))
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(leader, signal.SIGKILL)  # a frozen replica would ignore the request to stop
+
+    durations_s = [duration for report in reports for duration in report.durations_s]
+    errors = [error for report in reports for error in report.errors]
+    doubled = reports[0].awarded - len(durations_s)
+    if not 0 <= doubled <= len(errors):
+        sys.exit(f"{setup.name} has applied {reports[0].awarded} of {len(durations_s)} changes")
+    return {
+        "system": setup.name,
+        "fault": fault,
+        "pause_s": round(max(durations_s), 2),
+        "errors": len(errors),
+        "error_types": sorted(set(errors)),
+        "doubled": doubled,
+    }
+
+
+def main() -> None:
+    """Print the rows of one part as JSON."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("part", choices=SETUPS)
+    parser.add_argument("--system", default="", help="only systems whose names begin with this")
+    parser.add_argument("--rounds", type=int, default=3, help="rounds for each figure")
+    parser.add_argument("--seconds", type=float, default=1.5, help="the duration of each mix")
+    options, began_at = parser.parse_args(), time.monotonic()
+    setups = [setup for setup in SETUPS[options.part] if setup.name.startswith(options.system)]
+    output = describe_run("grpcio", "kazoo", "nats-py", "Django")
+    output |= {"servers": servers.versions(), "rounds": options.rounds, "rows": []}
+    scoreboards.preload()
+
+    if options.part == "rates":
+        output |= {"seconds": options.seconds, "jvm_warm_up_rounds": JVM_WARM_UP_ROUNDS}
+        rows = measure_rates(setups, options.rounds, options.seconds)
+    else:
+        output["records"] = len(REPLICAS)
+        runs = product(range(options.rounds), FAULTS, setups)
+        rows = (measure_fault(setup, fault) for _, fault, setup in runs)
+    for row in rows:
+        print(f"{time.monotonic() - began_at:3.0f} s", *row.values(), file=sys.stderr)
+        output["rows"].append(row)
+    print(json.dumps(output | {"total_s": round(time.monotonic() - began_at)}, indent=1))
+
+
+if __name__ == "__main__":
+    main()
