@@ -329,6 +329,7 @@ class ScriptedStore:
     namespace = ""
     closed = False
     timeout_message = "timed out"
+    awaits_bootstrap = False
 
     def __init__(self, **values: object) -> None:
         self.values: dict[str, Any] | None = values

@@ -142,6 +142,7 @@ ROOT, APP, WORKER = 0, 61001, 61002
         ("/var/lib", ROOT, 0o755, False, {ROOT, APP, WORKER}),
         ("/var/lib", ROOT, 0o755, True, {APP, WORKER}),
         ("/var/lib", ROOT, 0o775, False, {APP, WORKER}),
+        ("/var", ROOT, 0o775, False, {ROOT, APP, WORKER}),  # its group is root's own
     ],
 )
 def test_only_the_owner_may_try_to_start_a_replica(
@@ -149,7 +150,7 @@ def test_only_the_owner_may_try_to_start_a_replica(
 ) -> None:
     def stat(path: Path) -> object:
         if path == Path(nearest):
-            return mock.Mock(st_uid=owner, st_mode=mode)
+            return mock.Mock(st_uid=owner, st_gid=ROOT if nearest == "/var" else APP, st_mode=mode)
         raise FileNotFoundError if mode & 1 or user in (ROOT, owner) else PermissionError
 
     connection = resolve(STRING)

@@ -116,7 +116,7 @@ def ownership_problem(connection: ConnectionString, node: str) -> str | None:
         # Root owns /var/lib and /var/tmp whoever runs the service. If `sudo manage.py check` ran
         # first on a new host and created the directory there, the service's programs could never
         # start the replica, and the host would have none once that command had ended.
-        is_shared = found.st_mode & (stat.S_IWGRP | stat.S_IWOTH)
+        is_shared = found.st_mode & (stat.S_IWOTH | (stat.S_IWGRP if found.st_gid else 0))
         if me == 0 and (is_shared or "SUDO_UID" in os.environ):
             return f"{connection.directory} does not exist; {_directory_advice(connection)}"
     elif found.st_uid != me:

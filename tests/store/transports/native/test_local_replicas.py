@@ -29,6 +29,11 @@ from support.simulator import World, simulate
 CONNECTION = init_embedded(["host1", "host2", "host3"], name="shop")
 
 
+@pytest.fixture(autouse=True)
+def owns_the_directory(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(embedded_config, "ownership_problem", lambda *_: None)
+
+
 @pytest.fixture
 def local() -> Iterator[Any]:
     """The state of this machine's replicas, as all clients see it."""
