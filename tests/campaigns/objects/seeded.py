@@ -107,17 +107,17 @@ def _taking_time(in_thread: Any) -> Any:
     return slow
 
 
-def _losing_responses(world: World, end_s: float, txn_response: Any) -> Any:
+def _losing_responses(world: World, end_s: float, fill_txn: Any) -> Any:
     """Until `end_s`, sometimes reset a program's connections between an append and its response."""
 
     # A reset at a random time hardly ever makes a program retry an entry that is already in the
     # log. The other program stays connected, because only a watch shows that a key was put twice.
-    async def respond(session: Any, request: Any, *args: Any) -> Any:
+    async def respond(writer: Any, request: Any, *args: Any) -> Any:
         is_append = any(ENTRIES in operation.request_put.key for operation in request.success)
         if is_append and world.now < end_s and random.random() < LOST_RESPONSE_SHARE:
             world.counts[FaultKind.CONNECTION_RESET.value] += 1
             world.link("app1", "n1").reset_connections()
-        return await txn_response(session, request, *args)
+        return await fill_txn(writer, request, *args)
 
     return respond
 
@@ -201,7 +201,7 @@ async def scenario(world: World, store: str = "", subject: Subject | None = None
                 should_stop=lambda: world.now > end_s,
             )
             runs.append(host.run(program.run, url, world.draw.choice(TIMEOUTS_S)))
-        with patched((kv, "txn_response", partial(_losing_responses, world, end_s))):
+        with patched((kv._ResponseWriter, "fill_txn", partial(_losing_responses, world, end_s))):
             await asyncio.gather(*runs)
         async with AsyncClient(where, timeout=HANG_S) as client:
             world.counts.update(await check(client, subject, records, now()))

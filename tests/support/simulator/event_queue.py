@@ -5,6 +5,7 @@ from __future__ import annotations
 import heapq
 import itertools
 import random
+import re
 import zlib
 from collections.abc import Callable
 from typing import Any, NamedTuple
@@ -95,7 +96,9 @@ class EventQueue:
 
     def add_to_digest(self, data: bytes) -> None:
         """Add sent data to the digest. The order in which data is added does not matter."""
-        self._data_sum += zlib.crc32(data)
+        # A replica without a store names its directory to its peers and clients, and the
+        # temporary directory of a run has a random name that does not depend on the seed.
+        self._data_sum += zlib.crc32(re.sub(rb"/quorate-\w{8}/", b"/", data))
 
     def fail(self, host: str, error: BaseException | None, message: str) -> None:
         """End the run because a program failed."""
