@@ -10,6 +10,7 @@ ServiceError
         Unsupported
         InvalidArgument
         IncompatibleVersion
+            SchemaMismatch
         Compacted
         LeaseExpired
         WrongStore

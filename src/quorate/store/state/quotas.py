@@ -16,10 +16,10 @@ from quorate.store.state.capacity import UNLIMITED
 from quorate.store.state.rules import (
     COMPACTION_RESERVE_BYTES_MAX,
     COMPACTION_RESERVE_BYTES_MIN,
-    DEFAULT_BYTES_MAX,
-    DEFAULT_BYTES_MIN,
-    DEFAULT_SHARE,
     SPARE_BYTES_MAX,
+    USER_QUOTA_BYTES_MAX,
+    USER_QUOTA_BYTES_MIN,
+    USER_QUOTA_SHARE,
 )
 from quorate.store.state.users import UserTable
 
@@ -76,7 +76,9 @@ def limit_of(tier: Tier, quota_bytes: int, capacity_bytes: int, lock_reserve_byt
 
 def default_quota(store_quota_bytes: int) -> int:
     """Return the quota that applies to a user if none of the user's roles has a quota."""
-    return min(max(store_quota_bytes // DEFAULT_SHARE, DEFAULT_BYTES_MIN), DEFAULT_BYTES_MAX)
+    return min(
+        max(store_quota_bytes // USER_QUOTA_SHARE, USER_QUOTA_BYTES_MIN), USER_QUOTA_BYTES_MAX
+    )
 
 
 def quota_of(name: str, users: UserTable, store_quota_bytes: int) -> int | None:

@@ -24,11 +24,10 @@ LEASED_KEY_BYTES = 100
 RESERVE_BYTES = 8 << 20
 """The extra memory that locks and leases may use after the store has exhausted both its quota and
 the reserve for compaction."""
-DEFAULT_BYTES_MAX = 128 << 20
-DEFAULT_BYTES_MIN = 1 << 20
-DEFAULT_SHARE = 4
-"""The default quota of a user is a quarter of the store's quota, but at least DEFAULT_BYTES_MIN and
-at most DEFAULT_BYTES_MAX."""
+USER_QUOTA_BYTES_MAX = 128 << 20
+USER_QUOTA_BYTES_MIN = 1 << 20
+USER_QUOTA_SHARE = 4
+"""The default quota of a user is a quarter of the store's quota, but within these two limits."""
 LOCK_RESERVE_BYTES = 1 << 20
 """The extra memory that a user's locks and leases may use after the user has exhausted both the
 quota and the reserve for compaction."""

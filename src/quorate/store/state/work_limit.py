@@ -7,9 +7,7 @@ few microseconds.
 
 from __future__ import annotations
 
-from quorate.store.state.rules import (
-    ENTRY_WORK,
-)
+from quorate.store.state.rules import ENTRY_WORK
 
 
 class WorkLimit:
