@@ -114,6 +114,7 @@ UNFOUND = {
 }
 STEPS_MAX = 30
 LONGER = {
+    ("multi_paxos", "accepts_below_promise"): 32,
     ("quorum_register", "counts_stale_acks"): 40,
     ("quorum_register", "version_omits_writer"): 40,
     ("quorum_register", "overwrites_newer_version"): 45,

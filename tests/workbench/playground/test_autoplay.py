@@ -8,6 +8,7 @@ from collections.abc import Callable
 import pytest
 
 from quorate.kernel import Header
+from quorate.properties.log import Appended, Offered
 from quorate.protocols import build_world
 from quorate.workbench.playground.autoplay import is_repetition, next_move, play_frame
 from quorate.workbench.playground.moves import CrashNode, StartNode
@@ -19,7 +20,7 @@ from support.meta.source import ROOT
 
 WAIT_MAX_MS = 15_000
 FIRST_RESULTS = {  # the output that counts as a result, and the most moves until it appears
-    "multi_paxos": ("Appended", 25),
+    "multi_paxos": ("Appended", 30),
     "flooding_consensus": ("Decided", 50),
     "paxos": ("Decided", 25),
     "lease": ("Acquired", 25),
@@ -133,3 +134,20 @@ def test_a_retried_value_in_two_slots_is_explained() -> None:
     assert log_table(session, session.notation).note == ""
     play_until(session, lambda: bool(log_table(session, session.notation).note))
     assert log_table(session, session.notation).note.startswith(f"{leader.cells[0].value} fills")
+
+
+def test_each_client_reaches_a_new_leader_with_its_first_retry() -> None:
+    session = Session(build_world("multi_paxos", settings={"nodes": 5}))
+    play_until(session, lambda: all(row.cells[0].value for row in rows(session)))
+    [leader] = [row for row in rows(session) if row.leads]
+    session.make(CrashNode(leader.name))
+    play_until(session, lambda: any(row.leads for row in rows(session)))
+    elected = len(session.execution.emitted)
+
+    def count(client: str, kind: type) -> int:
+        outputs = list(session.execution.emitted)[elected:]
+        return sum(role == client and isinstance(output, kind) for role, output in outputs)
+
+    play_until(session, lambda: min(count("c1", Appended), count("c2", Appended)) >= 2)
+    for client in ("c1", "c2"):  # each response is followed by the offer of the next value
+        assert count(client, Offered) - count(client, Appended) <= 1

@@ -94,15 +94,18 @@ OFFER_MS = (200, 400)
 
 
 class Client(Actor):
-    """Proposes values, one at a time, and retries until each is chosen; with `once`, it sends each
-    a single time, to the first replica."""
+    """Proposes values, one at a time, and retries until each is chosen.
+
+    A new value goes to the replica that responded last. A retry goes to all replicas, so the first
+    retry after an election reaches the new leader. With `once`, the client never retries.
+    """
 
     replicas: tuple[NodeId, ...]
     count: int
     truncate_every: int = 0
     once: bool = False
     done: int = 0
-    tries: int = 0
+    leader_index: int = 0
 
     def value(self) -> bytes:
         return f"{self.me}.{self.done + 1}".encode()
@@ -113,17 +116,18 @@ class Client(Actor):
         self.offer(ctx)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
-        if not self.once:
-            self.tries = (self.tries + 1) % len(self.replicas)
-        self.offer(ctx)
+        self.offer(ctx, is_retry=not self.once)
 
-    def offer(self, ctx: Context) -> None:
+    def offer(self, ctx: Context, *, is_retry: bool = False) -> None:
         """Propose the next value that has not been chosen, if any is left."""
         if self.done == self.count:
             return ctx.cancel_timer("offer")
         value = self.value()
         ctx.output(Offered(value))
-        ctx.send(self.replicas[self.tries], Propose(value))
+        if is_retry:
+            ctx.broadcast(self.replicas, Propose(value))
+        else:
+            ctx.send(self.replicas[self.leader_index], Propose(value))
         if not self.once:
             ctx.set_timer("offer", OFFER_MS)
 
@@ -132,6 +136,7 @@ class Client(Actor):
             return ctx.ignore("an earlier value")
         ctx.output(Appended(m.slot, m.value))
         self.done += 1
+        self.leader_index = self.replicas.index(src)
         if self.truncate_every and self.done % self.truncate_every == 0:
             ctx.broadcast(self.replicas, Truncate(m.slot, b""))
         self.offer(ctx)
