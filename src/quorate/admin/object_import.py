@@ -3,20 +3,17 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable
-from typing import TypeVar
 
 import msgspec
 
 from quorate.admin.object_export import Export, MachineExport, ObjectExport, version_text
 from quorate.errors import BadMessage, UsageError
-from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.workspace import Workspace
 from quorate.recipes.objects.creation import new_document
-from quorate.recipes.objects.maintenance.control import ObjectContents, not_found
+from quorate.recipes.objects.maintenance.control import ObjectContents
 from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD
-from quorate.recipes.state_machines.local_copy import LocalCopy
+from quorate.recipes.objects.single_transaction import commit_once
 from quorate.recipes.state_machines.log import (
     LogPosition,
     MachineLog,
@@ -27,8 +24,6 @@ from quorate.recipes.state_machines.log import (
 from quorate.store.api.errors import ServiceError
 from quorate.store.api.items import Item
 from quorate.store.api.values import qualified_name
-
-T = TypeVar("T")
 
 
 class ImportEffect(enum.StrEnum):
@@ -124,23 +119,6 @@ async def _update(log: MachineLog, export: ObjectExport, force: bool) -> ImportE
                 f"{log} was imported, but the audit log may lack the import: {error}"
             ) from error
     return effect
-
-
-async def commit_once(log: MachineLog, document: Document, work: Callable[[Workspace], T]) -> T:
-    """Load an existing object into an empty document, and commit one transaction on it."""
-    copy = LocalCopy(log, document)
-    committer = Committer(copy, document)
-    try:
-        await copy.load()
-        if copy.follower.manifest is None:  # the object has just been deleted
-            raise not_found(log)
-        await copy.prepare_to_write()
-        outcome = await committer.submit(work)
-        await committer.leave_queue()
-    finally:
-        await copy.close()
-    result: T = outcome.unwrap()
-    return result
 
 
 async def _create(log: MachineLog, export: Export, effect: ImportEffect) -> ImportResult:

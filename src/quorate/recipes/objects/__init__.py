@@ -15,6 +15,7 @@ none of which imports one that is listed above it.
 | `change_feed`, `object_change` | buffer committed changes for one reader, and describe them |
 | `object_copy` | combines the packages below into the copy of one process |
 | `creation` | creates an object with a given state |
+| `single_transaction` | commits one transaction on an object that is not open |
 | `offline` | calls that are made while the store is unreachable, and committed later |
 | `maintenance` | inspects and deletes objects, and reclaims their space |
 | `calls` | runs the user's commands, read functions and migrations |

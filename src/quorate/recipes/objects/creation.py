@@ -8,9 +8,7 @@ from collections.abc import Callable
 
 from msgspec import msgpack
 
-from quorate.errors import QuorateError
 from quorate.recipes.objects.calls.runner import Runner
-from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import (
     ObjectTransaction,
@@ -19,9 +17,8 @@ from quorate.recipes.objects.commit.transactions import (
     new_writer_id,
 )
 from quorate.recipes.objects.commit.workspace import Workspace
-from quorate.recipes.objects.maintenance.reclamation import reclaim_space
 from quorate.recipes.objects.schema.definition import definition_of_state
-from quorate.recipes.state_machines.local_copy import LocalCopy
+from quorate.recipes.objects.single_transaction import commit_once
 from quorate.recipes.state_machines.log import (
     VALUE_BYTES,
     LogPosition,
@@ -50,7 +47,7 @@ async def create_object(log: MachineLog, state: object) -> bool:
     # A transaction can be sent in parts, can reclaim space, and can fill an empty log.
     while True:
         with contextlib.suppress(ObjectDeleted):  # the attempt had no effect, and the name is free
-            return await _commit(log, Document(definition.name), work)
+            return await commit_once(log, Document(definition.name), work, may_create=True)
 
 
 def new_document(work: Callable[[Workspace], object]) -> Document:
@@ -63,17 +60,3 @@ def new_document(work: Callable[[Workspace], object]) -> Document:
         msgpack.encode(Request(new_writer_id(), ObjectTransaction(new_version(), {}, writes)))
     )
     return document
-
-
-async def _commit(log: MachineLog, document: Document, work: Callable[[Workspace], bool]) -> bool:
-    copy = LocalCopy(log, document, reclaim_space=reclaim_space)
-    committer = Committer(copy, document)
-    try:
-        await copy.load()
-        await copy.prepare_to_write()
-        is_created: bool = (await committer.submit(work)).unwrap()
-        await committer.leave_queue()
-    finally:
-        with contextlib.suppress(QuorateError):  # the caller must learn the outcome
-            await copy.close()
-    return is_created
