@@ -59,6 +59,7 @@ MUTATED = {
     "two-phase": "two-phase commit",
     "outbox": "the outbox",
     "embedded": "embedded replicas or connection strings",
+    "bootstrap": "the creation or the labels of a store",
     "client": "the blocking client or a client's housekeeping",
     "rest": "the rest of the service",
 }

@@ -2,14 +2,17 @@
 
 import asyncio
 from collections.abc import MutableMapping
+from dataclasses import dataclass, field
 from typing import Any, NotRequired, TypedDict
 
 import pytest
 
 from quorate import UsageError, command
 from quorate.admin.field_removal import plan_removal
+from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.maintenance import examination
 from quorate.recipes.objects.schema.definition import definition_of
+from quorate.recipes.objects.single_transaction import commit_once
 from quorate.recipes.state_machines import log as log_format
 from quorate.recipes.state_machines.local_copy import LocalCopy
 from support.recipes.bank import Bank
@@ -64,7 +67,7 @@ async def test_a_cpu_limit_applies_to_both_the_replay_and_the_search(site: Site)
 def test_a_deleted_field_leaves_nothing_in_the_schema() -> None:
     def release(**fields: Any) -> Any:
         address = record("Address", **fields)
-        user = record("User", address=(address, address))
+        user = record("User", age=(int, 0), address=(address, address))
         return shop(list[user], [user()])
 
     card = record("Card", number=(int, 0))
@@ -123,3 +126,24 @@ async def test_a_large_removal_that_is_interrupted_changes_nothing(site: Site) -
 
 def count_public(state: Any) -> int:
     return sum(note.is_public for note in state.value.values())
+
+
+@dataclass
+class Tree:
+    children: "list[Tree]" = field(default_factory=list)
+    label: str = ""
+
+
+def test_a_deleted_field_of_the_object_leaves_neither_its_value_nor_its_history() -> None:
+    old = record("Shop", tree=(Tree, Tree))
+    shared = SharedObject(old, record("Shop", tree=(Tree, Tree), level=(int, 3)))
+    shared.remove_fields(old)
+    assert shared.contents() == SharedObject(old).contents()
+
+
+@on_site
+async def test_a_removal_skips_a_field_that_an_import_has_left_out(site: Site) -> None:
+    await (await site.open(notebook(is_public=(bool, True)))).call(write, range(1))
+    await commit_once(site.log, Document(), lambda workspace: workspace.set_field("value", None))
+    await (await plan(site, notebook())).commit()
+    assert await site.state() == {}

@@ -80,3 +80,11 @@ async def test_a_new_field_without_a_default_fails(site: Site) -> None:
     newer = make_dataclass("Bank", [("owner", str)], bases=(Bank,), kw_only=True)
     (error,) = (await check(site, newer)).errors
     assert "Bank.owner" in error
+
+
+@on_site
+async def test_each_conflict_is_an_error_and_a_wider_type_is_a_warning(site: Site) -> None:
+    await site.client.create_object("bank", record("Shop", a=int, b=int, c=int)(1, 2, 3))
+    result = await check(site, record("Shop", a=str, b=str, c=int | None))
+    assert [text.split()[0] for text in result.errors] == ["Shop.a", "Shop.b"]
+    assert [text.split()[0] for text in result.warnings] == ["Shop.c"]

@@ -162,3 +162,12 @@ def test_a_group_without_its_block_says_what_to_write() -> None:
         client.join_group("chat", "ada", messages=str).send("hello")
     with pytest.raises(UsageError, match="`async with client"):
         AsyncClient("127.0.0.1:1").join_group("chat", "ada", messages=str).send("hello")
+
+
+@pytest.mark.parametrize("kind", [Client, AsyncClient])
+def test_a_group_that_was_not_entered_names_the_statement(kind: Any) -> None:
+    block = kind("nowhere:1").join_group("workers", "first")
+    with pytest.raises(UsageError, match=r"with client\.join_group"):
+        block.send("hello")
+    assert not hasattr(block, "sned")
+    assert not hasattr(block, "_endpoint")

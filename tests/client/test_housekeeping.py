@@ -309,3 +309,15 @@ async def test_a_requested_sweep_does_not_outlive_a_forgotten_client(site: Site)
     housekeeping.note_low_space(Core())
     await asyncio.sleep(2 * DELAY_S)
     assert sweeps.began_at == []
+
+
+@on_site
+async def test_a_sweep_that_fails_because_its_client_has_closed_sets_no_timer(site: Site) -> None:
+    site.patch(
+        reclamation.Sweeper,
+        "sweep_if_due",
+        mock.AsyncMock(side_effect=quorate.Unavailable("closed")),
+    )
+    schedule = housekeeping._SweepSchedule(core := mock.Mock(closed=True))
+    await schedule._sweep(core)
+    assert count_timers(schedule) == 0

@@ -340,3 +340,15 @@ async def test_nothing_is_sent_to_a_program_whose_connection_is_closing(world: W
     await programs.changed.wait()
     programs.publish("")
     link.write.assert_called_once_with(b"\n")
+
+
+@simulate(seeds=1)
+async def test_a_replica_settles_once_and_leaves_no_task_behind(world: World) -> None:
+    machine, tasks = Machine(), asyncio.all_tasks()
+    machine._survey_cluster = lambda _connection: asyncio.sleep(999)
+    async with machine.running():
+        assert not await machine.ends_within(2 * CHECK_S)
+        machine.stop_signal.set_result(None)
+        assert await machine.ends_within(CHECK_S)
+        assert asyncio.all_tasks() <= tasks
+    machine.on_settled.assert_called_once()

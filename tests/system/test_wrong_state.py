@@ -17,16 +17,22 @@ from campaigns.counting import stop_server
 from quorate import AsyncClient, Client, LocalCluster, Unavailable
 from quorate.admin.doctor.pbft import diagnose_byzantine
 from quorate.cli import run as quorate
+from quorate.errors import DataLost
+from quorate.server.replica import Server
 from quorate.store.replication import log_compaction
-from quorate.store.replication.majority_check import Digests
+from quorate.store.replication.majority_check import OUTVOTED_FILE, Digests
+from quorate.store.replication.replay_check import ReplayCheck
 from quorate.store.replication.replicator import Replicator
 from quorate.store.state.keyspace import Keyspace
 from quorate.store.transports.native import folder_launcher
 from quorate.store.transports.native.admin import status
 from quorate.store.transports.replica_status import ReplicaStatus
+from support.client.helpers import spy
 from support.simulator import World, simulate, start_service
+from support.store.fakes import config_of
 from support.system.simulated import NAMES
 from support.system.simulated_pbft import SimulatedCluster, beside_cluster
+from support.timers import count_timers
 from support.waiting import HANG_S, wait_until
 
 OUTVOTED = "the state of {} differs from that of a majority"
@@ -245,3 +251,19 @@ def test_a_real_folder_is_not_served_after_a_wrong_replay(folder: Path) -> None:
         item = client.get("colour")
     assert item is not None
     assert item.value == b"green"
+
+
+@simulate(seeds=1)
+async def test_a_server_that_stops_or_fails_to_start_ends_its_checks(world: World) -> None:
+    async def program() -> None:
+        config = config_of(directory=world.host("n1").directory / "data")
+        with spy(ReplayCheck, "close") as close:
+            await (server := Server(config, mock.Mock())).start()
+            await server.stop()
+            assert (close.call_count, count_timers(server.replicator.majority_check)) == (1, 0)
+            (Path(config.directory) / OUTVOTED_FILE).write_bytes(b"")
+            with pytest.raises(DataLost):
+                await Server(config, mock.Mock()).start()
+            assert close.call_count == 2
+
+    await world.host("n1").run(program)

@@ -236,3 +236,12 @@ def test_a_replica_that_takes_too_long_is_reported_as_silent(
     monkeypatch.setattr("quorate.store.transports.native.admin.connect", connect)
     with pytest.raises(Unavailable, match=r"a:1.*timeout"):
         asyncio.run(status("a:1"))
+
+
+@pytest.mark.parametrize("has_leader", [False, True])
+def test_a_foreign_replica_is_not_compared_with_the_others(has_leader: bool) -> None:
+    first, second, stray = replicas(digest=7)
+    role = "leader" if has_leader else "follower"
+    witness = msgspec.structs.replace(second.report, role=role, foreign=["n3"], disk_free=5 << 20)
+    codes = [it.code for it in diagnose([first, ReplicaStatus("b:1", witness), stray])]
+    assert codes == [FindingCode.FOREIGN_STORE, *[FindingCode.LOW_DISK_SPACE] * has_leader]

@@ -10,16 +10,21 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
 from campaigns.pbft_guards import without
 from quorate import AsyncClient
 from quorate.admin.dashboard.cluster_poller import ClusterPoller
 from quorate.admin.doctor.findings import Finding, FindingCode
+from quorate.admin.doctor.pbft import diagnose_byzantine
 from quorate.admin.store_admin import admin_of
 from quorate.server.metrics import ReplicaCollector
 from quorate.store.api.auth_tokens import new_token
+from quorate.store.api.messages import ReplicaRole, Report
 from quorate.store.api.pbft import credentials
+from quorate.store.config.files import Members, Replica
 from quorate.store.transports.kinds import find_target
+from quorate.store.transports.replica_status import ReplicaStatus
 from support.simulator import World, run_seed
 from support.system.liars.operations import LIARS
 from support.system.simulated_pbft import SimulatedCluster
@@ -130,3 +135,36 @@ def test_a_view_change_is_reported() -> None:
         ["0", "1"],
     )
     assert view["leader"] == "n2"
+
+
+def codes_for(*differences: dict[str, Any]) -> list[FindingCode]:
+    """Diagnose a cluster of four, whose first replicas differ from a healthy one in these ways."""
+    names = ["n1", "n2", "n3", "n4"]
+    members = Members(
+        cluster="c", protocol="pbft", replicas={it: Replica(f"{it}:1", f"{it}:2") for it in names}
+    )
+    healthy = Report(
+        "", "c", ReplicaRole.BACKUP, "n4", "3", 9, 9, 9, 9, 0, {}, store_id=7, linked=names
+    )
+    statuses = [
+        ReplicaStatus(f"{name}:2", replace(healthy, node=name, **different))
+        for name, different in zip(names, differences, strict=False)
+    ]
+    return [finding.code for finding in diagnose_byzantine(members, statuses, statuses, {})]
+
+
+def test_a_bootstrap_is_suggested_only_if_a_correct_replica_has_no_store() -> None:
+    blank = {"store_id": 0, "role": ReplicaRole.JOINING}
+    relevant = {FindingCode.NOT_VOTING, FindingCode.NOT_BOOTSTRAPPED}
+    assert relevant.intersection(codes_for(blank)) == {FindingCode.NOT_VOTING}
+    assert relevant.intersection(codes_for(blank, blank)) == {FindingCode.NOT_BOOTSTRAPPED}
+
+
+def test_a_replica_that_catches_up_is_not_called_faulty() -> None:
+    assert FindingCode.FAULTY_REPLICA in codes_for({"digest": 5}, {}, {})
+    joining = {"digest": 5, "role": ReplicaRole.JOINING}
+    assert FindingCode.FAULTY_REPLICA not in codes_for(joining, {}, {})
+
+
+def test_the_warning_of_one_replica_is_shown_as_unconfirmed() -> None:
+    assert codes_for({"warning": "n1 says: trouble"}, {}).count(FindingCode.REPLICA_WARNING) == 1

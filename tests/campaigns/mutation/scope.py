@@ -45,14 +45,28 @@ PARTS = {
             "server/etcd/test_users.py",
         ),
     ),
-    "replication": Part(("store/replication",), ("store/replication", "system/test_audit_log.py")),
+    "replication": Part(
+        ("store/replication",),
+        ("store/replication", "system/test_audit_log.py", "system/test_wrong_state.py"),
+    ),
     "paxos": Part(
         ("store/replication/paxos",),
-        ("store/replication/paxos", "store/replication/test_memory_limit.py"),
+        (
+            "store/replication/paxos",
+            "store/replication/test_memory_limit.py",
+            "store/replication/test_*_check.py",
+            "admin/test_bootstrap.py",
+            "system/test_wrong_*.py",
+        ),
     ),
     "pbft": Part(
         ("store/replication/pbft",),
-        ("store/replication/pbft", "store/replication/test_memory_limit.py"),
+        (
+            "store/replication/pbft",
+            "store/replication/test_memory_limit.py",
+            "system/test_pbft_volumes.py",
+            "system/test_wrong_state.py",
+        ),
     ),
     "recipes": Part(("recipes",), ("recipes/keys", "recipes/locks/test_*.py", "recipes/groups")),
     "objects": Part(
@@ -62,6 +76,8 @@ PARTS = {
             "recipes/state_machines",
             "recipes/codec",
             "recipes/keys/test_consensus.py",
+            "admin/test_field_removal.py",
+            "admin/test_object_check.py",
             "client/test_housekeeping.py",
         ),
         # About 600 tests reach the main loop of a copy, and few of them observe its pacing.
@@ -76,6 +92,7 @@ PARTS = {
             "admin/object_export.py",
             "admin/object_import.py",
             "recipes/codec/schema_changes.py",
+            "recipes/objects/single_transaction.py",
             "client/assignment_guard.py",
             "client/async_replicated.py",
             "client/async_state_machine.py",
@@ -88,6 +105,7 @@ PARTS = {
             "client/test_object_handles.py",
             "recipes/objects/maintenance/test_examination.py",
             "recipes/objects/test_blocking.py",
+            "recipes/objects/test_creation.py",
             "recipes/objects/test_mistakes.py",
             "server/test_object_scan.py",
             "cli/service/test_object*.py",
@@ -96,7 +114,12 @@ PARTS = {
     "jobs": Part(("recipes/jobs",), ("recipes/jobs",)),
     "postgres": Part(
         ("store/transports/postgres", "store/transports/native/loss_notice.py"),
-        ("store/transports/postgres", "store/transports/native/test_loss_notice.py"),
+        (
+            "store/transports/postgres",
+            "store/transports/native/test_loss_notice.py",
+            "recipes/state_machines/test_pacer.py",
+            "system/test_store_changes.py",
+        ),
     ),
     "two-phase": Part(("sql/two_phase",), ("sql/two_phase", "platforms/test_file_directory.py")),
     "outbox": Part(("sql/outbox",), ("sql/outbox",)),
@@ -119,6 +142,17 @@ PARTS = {
             "store/config/test_connection_string.py",
             "store/transports/native/test_local_replicas.py",
             "store/transports/native/test_member_addresses.py",
+            "store/transports/native/test_server_start.py",
+        ),
+    ),
+    # How an operator creates a store, and how PBFT replicas and their clients recognize it.
+    "bootstrap": Part(
+        ("admin/bootstrap.py", "store/api/pbft/labels.py", "store/transports/pbft/store_choice.py"),
+        (
+            "admin/test_bootstrap.py",
+            "store/replication/pbft/test_store_check.py",
+            "store/transports/pbft/test_store_choice.py",
+            "system/test_pbft_volumes.py",
         ),
     ),
     # How the blocking client deals with interrupts and forks, and when a client reclaims space.

@@ -19,6 +19,10 @@ from uuid import UUID, uuid4
 import pytest
 
 from quorate import InvalidValue, SchemaMismatch, schema_changes
+from quorate.recipes.codec.compatibility import SchemaMerge
+from quorate.recipes.objects.calls.schema_resolver import SchemaResolver
+from quorate.recipes.objects.schema.definition import definition_of
+from quorate.recipes.objects.schema.stored_schema import decode_schema
 from support.recipes.releases import (
     SharedObject,
     change_nothing,
@@ -391,3 +395,49 @@ def test_only_a_new_object_runs_the_constructor(migrations: list[Any]) -> None:
         shared.read(release())
     assert shared.read(release(default=0)) == 0
     assert SharedObject().read(release()) == 100
+
+
+def merge_of(stored: Any, own: Any) -> SchemaMerge:
+    schema = decode_schema(SharedObject(holding(stored)).contents()["$schema"]).types
+    return SchemaMerge(schema, SchemaResolver("shop", definition_of(holding(own)))._description)
+
+
+@pytest.mark.parametrize(
+    ("stored", "own", "admitted"),
+    [(Colour, Colour, []), (Colour, MoreColours, ["Colour.GREEN"]), (int, int | None, ["None"])],
+)
+def test_only_a_type_that_admits_more_values_is_reported_as_wider(
+    stored: Any, own: Any, admitted: list[str]
+) -> None:
+    assert [text.split()[-1] for text in merge_of(stored, own).widenings] == admitted
+
+
+@pytest.mark.parametrize(
+    ("stored", "own"),
+    [
+        (dict[str, int], dict[str | None, int]),
+        (Colour | str, enum.Enum("Paint", "RED BLUE GREEN") | str),
+        (dict[str, int] | Fee, OrderedDict[str, int | None] | Fee),
+        (float, float | str),
+        (Deposit, Deposit | dict),
+        (Colour, enum.Enum("Colour", {"RED": 1, "BLUE": 1, "GREEN": 2})),
+        (Colour, enum.Enum("Colour", "RED NAVY")),
+        (tuple[Deposit, Fee], tuple[Deposit, record("Deposit", cents=str)]),
+        (int, Deposit),
+    ],
+)
+def test_one_incompatible_edit_is_reported_once(stored: Any, own: Any) -> None:
+    merge = merge_of(stored, own)
+    assert (len(merge.conflicts), merge.widenings) == (1, [])
+
+
+def test_the_advice_for_a_new_key_of_a_typed_dict_fits_that_edit() -> None:
+    with pytest.raises(SchemaMismatch, match="NotRequired") as raised:
+        SharedObject(holding(TypedDict("Row", {})), holding(TypedDict("Row", {"a": int})))
+    assert "data.pop" not in str(raised.value)
+
+
+def test_a_migration_keeps_a_removed_field_that_is_declared_again() -> None:
+    old, new = (TypedDict("Row", {"a": NotRequired[int]}) for _ in range(2))
+    again = migrated(shop(schema_changes(removed_fields=["a"])(new), {}), change_nothing)
+    assert SharedObject(shop(old, {"a": 7})).read(again) == {"a": 7}

@@ -216,6 +216,7 @@ def default_size() -> int:
         (uuid.SafeUUID, lambda: uuid.SafeUUID.safe, True),
         (date, lambda: datetime.date.today(), False),
         (int, lambda: os.getpid() + 1, False),
+        (str, lambda: os.path.sep, False),
         (int, os.getpid, False),
         (int, functools.partial(os.getpid), False),
         (int, lambda: date.today().year, False),

@@ -3,10 +3,13 @@
 import asyncio
 from unittest import mock
 
-from quorate import HealthReason, PermissionDenied
-from quorate.recipes.keys.outages import PROBE_S, OutageMonitor
+import pytest
+
+from quorate import HealthReason, PermissionDenied, Unavailable
+from quorate.recipes.keys.outages import PROBE_S, OutageMonitor, confirm_or_report
 from support.recipes.bank import Bank
 from support.recipes.objects import Site, on_site
+from support.virtual_time import in_virtual_time
 
 
 @on_site
@@ -49,3 +52,12 @@ async def test_copies_share_one_probe_which_ends_with_the_last_of_them(site: Sit
             assert site.client.health().problems == ()
         await asyncio.sleep(3 * PROBE_S)
         assert probe.call_count == expected
+
+
+@pytest.mark.parametrize("awaits_bootstrap", [False, True])
+@in_virtual_time
+async def test_only_a_cluster_without_a_store_is_told_to_bootstrap(awaits_bootstrap: bool) -> None:
+    core, indicator = mock.Mock(closed=False, awaits_bootstrap=awaits_bootstrap), mock.Mock()
+    await confirm_or_report(core, mock.AsyncMock(side_effect=Unavailable("down"))(), [indicator])
+    [report] = indicator.mock_calls
+    assert ("quorate bootstrap" in str(report)) == awaits_bootstrap

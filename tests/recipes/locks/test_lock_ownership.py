@@ -171,3 +171,23 @@ def test_an_acquisition_can_be_discarded_again_after_an_interrupt() -> None:
     for _ in range(2):
         holds.discard(acquired)
         assert holds.seen_by(HOLDER) is None
+
+
+@pytest.mark.parametrize("earlier", ["failed acquire", "failed entry", "finished block"])
+def test_only_a_failed_entry_keeps_a_caller_from_ending_another_block(earlier: str) -> None:
+    holds = holds_of(block := hold(in_block=True))
+    holds.note_attempt(OTHER, in_block=earlier != "failed acquire")
+    if earlier == "finished block":
+        holds.add(own := Hold(mock.Mock(), OTHER, in_block=True))
+        assert holds.take_for_exit(OTHER) is own
+    if earlier == "failed entry":
+        with pytest.raises(UsageError):
+            holds.take_for_exit(OTHER)
+    else:
+        assert holds.take_for_exit(OTHER) is block
+
+
+def test_nobody_ends_the_statement_of_another_thread() -> None:
+    holds = holds_of(Hold(mock.Mock(), HOLDER, in_block=True, has_statement=True))
+    with pytest.raises(UsageError):
+        holds.take_for_exit(OTHER)

@@ -15,9 +15,13 @@ import quorate
 from quorate.admin.object_check import check_object
 from quorate.admin.object_export import export_object
 from quorate.admin.object_import import import_object
+from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.schema.definition import definition_of
+from quorate.recipes.objects.single_transaction import commit_once
+from quorate.recipes.state_machines.local_copy import LocalCopy
 from quorate.recipes.state_machines.log import VALUE_BYTES, MachineLog
 from quorate.testing import temporary_store
+from support.client.helpers import spy
 from support.recipes.object_faults import raising
 from support.recipes.objects import Site, copy_of, on_site
 from support.simulator import World, simulate, start_service
@@ -270,3 +274,53 @@ def test_tentative_calls_build_on_the_initial_state(tmp_path: Path) -> None:
                 call = room.call_tentative(Room.join, "bob")
                 expected.append("bob")
                 assert call.result() == room.wait_committed(call.number).result() == expected
+
+
+@on_site
+async def test_a_required_field_that_an_import_has_left_out_is_reported(site: Site) -> None:
+    await site.client.create_object("bank", Room("ada"))
+    await commit_once(site.log, Document(), lambda workspace: workspace.set_field("host", None))
+    with pytest.raises(quorate.SchemaMismatch, match=r"Room\.host"):
+        await site.open(Room)
+    (error,) = await errors_of_check(site, Room)
+    assert "Room.host" in error
+
+
+@on_site
+async def test_a_failed_entry_does_not_keep_the_copy_open(site: Site) -> None:
+    room = site.client.replicated("bank", Room, create=False)
+    with pytest.raises(quorate.ObjectNotFound):
+        await room.__aenter__()
+    await site.client.create_object("bank", Room("ada"))
+    async with room:
+        copy = copy_of(room)
+    assert not copy.is_current
+
+
+@on_site
+async def test_a_directory_for_a_missing_object_gets_the_same_error(site: Site) -> None:
+    directory = site.world.host("app").directory / "calls"
+    with pytest.raises(quorate.ObjectNotFound):
+        await site.open(Room, create=False, offline_directory=directory)
+
+
+@on_site
+async def test_a_missing_object_does_not_close_the_copy_that_other_tasks_share(site: Site) -> None:
+    room = site.client.replicated("bank", Room, create=False)
+    with spy(LocalCopy, "load") as load:
+        for _ in range(2):
+            with pytest.raises(quorate.ObjectNotFound):
+                await room.read(whole)
+    assert load.call_count == 1
+
+
+@on_site
+async def test_an_object_is_not_called_missing_while_a_thread_decodes_its_state(site: Site) -> None:
+    room = site.client.replicated("bank", Room, create=False)
+    with pytest.raises(quorate.ObjectNotFound):
+        await room.read(whole)
+    with copy_of(room).follower.waiters.paused():
+        check = asyncio.create_task(copy_of(room).require_object())
+        await asyncio.sleep(1)
+        assert not check.done()
+    check.cancel()

@@ -740,3 +740,12 @@ async def test_a_copy_that_loads_a_snapshot_forgets_its_checkpoint_and_segment(s
     async with without_watch(site, bank):
         await deposit_and_snapshot(site, 1)
     assert (follower.checkpoint, follower.segment_began_at) == (None, None)
+
+
+@on_site
+async def test_the_transport_cannot_vouch_for_a_state_from_the_local_disk(site: Site) -> None:
+    follower = copy_of(await site.open(client=site.client)).follower
+    site.patch(site.log.core, "has_kept_writes", lambda _store_id: True)
+    assert follower._is_continued_by(follower.store_id + 1)
+    follower._listings = 0  # as when a directory has just been opened
+    assert not follower._is_continued_by(follower.store_id + 1)

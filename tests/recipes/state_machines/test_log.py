@@ -11,6 +11,7 @@ from quorate import IncompatibleVersion, OutcomeUnknown, Unavailable
 from quorate.errors import BadMessage
 from quorate.recipes.state_machines import appender, log
 from quorate.recipes.state_machines.log import (
+    VALUE_BYTES,
     LogOrigin,
     LogPosition,
     MachineEntry,
@@ -21,9 +22,10 @@ from quorate.recipes.state_machines.log import (
     decode_entry,
 )
 from quorate.store.api.items import Item
-from quorate.store.api.messages import IMPORT_MARKER_PATH
+from quorate.store.api.messages import IMPORT_MARKER_PATH, Put, Reserve
 from quorate.store.state import transaction
-from support.recipes.bank import Counter
+from support.client.helpers import spy
+from support.recipes.bank import Bank, Counter
 from support.recipes.object_faults import (
     back_up,
     balance,
@@ -312,3 +314,20 @@ async def test_a_paused_copy_adds_no_entry_to_a_log_that_was_restored(site: Site
         with pytest.raises(Unavailable):
             await counter.submit(b"1")
     assert await site.count("log/entries/") == 0
+
+
+@on_site
+async def test_a_restore_uses_the_reserve_only_for_what_a_compaction_writes(site: Site) -> None:
+    await deposit(bank := await site.open())
+    await bank.call(Bank.deposit, "a" * VALUE_BYTES, 1)
+    await store_snapshot(bank)
+    await deposit(bank)
+    backup = await back_up(site)
+    [entry] = [item for item in backup if item.key.startswith(site.log.entries)]
+    emptied = entry._replace(key=entry.key + b"0", value=b"")  # as if a snapshot covered it
+    await site.log.delete()
+    with spy(MachineLog, "_write_if") as write:
+        assert await site.log.restore([*backup, emptied])
+    puts = [call.args[2] for call in write.call_args_list if isinstance(call.args[2], Put)]
+    charged = {put.key for put in puts if put.reserve is Reserve.NONE}
+    assert charged == {entry.key, site.log.prefix + b"id"}

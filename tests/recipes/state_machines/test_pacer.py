@@ -24,6 +24,7 @@ from support.recipes.simulated_stores import PACING_STORES, SimulatedStore, simu
 from support.simulator import World, simulate
 from support.system.simulated_pbft import SimulatedCluster
 from support.timers import count_timers
+from support.virtual_time import in_virtual_time
 
 INTERVAL_S = 0.5
 PROMPT_S = 0.06
@@ -442,3 +443,64 @@ def test_a_hand_over_wakes_few_writers_and_is_not_delayed(name: str) -> None:
     assert woken < 0.6 * all_woken
     assert call_s < 1.1 * prompt_call_s
     assert later_s < 6 * prompt_call_s
+
+
+class Watched:
+    """The pacing of a copy whose watch is a stub. Copies with the same `core` share a pacer."""
+
+    def __init__(self, core: Any, interval_s: float = INTERVAL_S) -> None:
+        core.pace_watch.side_effect = lambda watch, is_paced: setattr(watch, "is_paced", is_paced)
+        self.pacing = pacer.CopyPacing(core, interval_s)
+        self.watch = mock.Mock(is_paced=False)
+
+    def receive(self, entries: int) -> bool:
+        """Apply entries of other processes, and return whether the watch is now paced."""
+        self.pacing.note_batch(self.watch, entries, asyncio.get_running_loop().time())
+        return self.pacing.is_paced
+
+
+@in_virtual_time
+async def test_entries_that_must_arrive_at_once_do_not_make_a_client_busy() -> None:
+    core = mock.Mock()
+    awaited, prompt, idle = Watched(core), Watched(core, 0), Watched(core)
+    with awaited.pacing.demand():
+        assert not awaited.receive(pacer.BUSY_ENTRIES)
+    assert not prompt.receive(pacer.BUSY_ENTRIES)
+    assert not idle.receive(1)
+
+
+@in_virtual_time
+async def test_a_few_entries_keep_a_watch_paced_until_its_transport_ends_that() -> None:
+    copy = Watched(mock.Mock())
+    assert copy.receive(pacer.BUSY_ENTRIES)
+    for _ in range(3):
+        await asyncio.sleep(INTERVAL_S)
+        assert copy.receive(1)
+    copy.watch.is_paced = False
+    assert not copy.pacing.is_paced
+
+
+@in_virtual_time
+async def test_other_copies_are_reviewed_once_in_an_interval_and_closed_ones_never() -> None:
+    core = mock.Mock()
+    closed, busy = Watched(core), Watched(core)
+    closed.receive(0)
+    closed.pacing.detach()
+    with spy(pacer.Pacer, "_review") as review:
+        for _ in range(3):
+            assert busy.receive(pacer.BUSY_ENTRIES)
+    assert (review.call_count, closed.watch.is_paced) == (1, False)
+
+
+@in_virtual_time
+async def test_the_first_refresh_comes_an_interval_after_the_pacing_has_begun() -> None:
+    core = mock.Mock()
+    paced, awaited = Watched(core), Watched(core)
+    for copy in paced, awaited:
+        copy.receive(0)
+    await asyncio.sleep(10 * INTERVAL_S)
+    with awaited.pacing.demand(), paced.pacing.postponed(60):
+        for requests in 1, 2:
+            await asyncio.sleep(INTERVAL_S / 2)
+            assert core.pace_watch.call_count == requests
+            awaited.pacing.add_demand(awaited)  # must not delay the refresh of the other copy

@@ -178,3 +178,8 @@ def test_a_machine_owns_only_the_address_from_which_it_would_send() -> None:
         probe = create.return_value.__enter__.return_value
         probe.getsockname = lambda: ("192.0.2.2" if probe.connect.called else "0.0.0.0", 0)
         assert embedded.own_nodes(connection) == ["192.0.2.2"]
+
+
+def test_a_system_without_user_ids_lets_every_program_start_a_replica(tmp_path: Path) -> None:
+    with mock.patch.object(embedded, "user_id", return_value=None):
+        assert embedded.ownership_problem(init_embedded(["a"], directory=tmp_path), "a") is None

@@ -71,3 +71,9 @@ def test_a_full_disk_leaves_neither_a_part_of_a_backup_nor_a_part_of_a_folder(
         assert run(["restore", str(file), str(file.with_name("folder"))]) == BAD_ARGUMENTS
     assert "folder: No space left" in " ".join(capsys.readouterr().err.split())
     assert [*file.parent.iterdir()] == [file]
+
+
+def test_only_a_backup_of_this_format_names_its_store(file: Path) -> None:
+    assert backup_file.source_of(file) == ("orders", 0)
+    file.write_bytes(b"?" + file.read_bytes()[1:])
+    assert backup_file.source_of(file) is None

@@ -287,3 +287,18 @@ def test_the_size_is_that_of_the_items(commands: list[Command]) -> None:
     assert store.keyspace.size_bytes == sum(len(item.key) + len(item.value) for item in page(store))
     write(store, 100, OpenSession(), *(Delete(key) for key in keys(page(store))))
     assert store.keyspace.size_bytes == 0
+
+
+def test_a_copy_changes_its_id_once_even_if_it_is_reloaded_in_between() -> None:
+    store = StateMachine()
+    advance(store, 1, 5 << RANDOM_BITS)
+    change = replace(Entry(6 << RANDOM_BITS, 0, 1, [], EntryKind.RESTORED), store_id=store.store_id)
+    store.new_id_requests = (("n2", 1),)
+    assert reloaded(store).new_id_requests == store.new_id_requests
+    ids = [store.store_id]
+    for _ in range(2):
+        store = reloaded(store)
+        store.apply(change)
+        ids.append(store.store_id)
+    assert ids[0] < ids[1] == ids[2]
+    assert store.new_id_requests == ()

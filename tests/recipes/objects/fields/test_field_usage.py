@@ -80,3 +80,7 @@ def test_a_class_that_intercepts_attributes_may_use_all_fields() -> None:
             return super().__getattribute__("c")
 
     assert fields_used(Base.first, Intercepting, FIELDS) == FIELDS
+
+
+def test_a_field_without_a_class_attribute_does_not_load_the_other_fields() -> None:
+    assert fields_used(lambda state: state.first, object, ["first", "second"]) == {"first"}

@@ -5,6 +5,7 @@ import math
 import time
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import msgspec
 import pytest
@@ -431,3 +432,62 @@ def test_a_real_process_migrates_beside_workers_of_the_old_release(tmp_path: Pat
     asyncio.run(longevity.migration(where, 100, is_killed=False))
     with quorate.Client(where) as client, pytest.raises(quorate.IncompatibleVersion):
         client.replicated("ledger", longevity.Ledger).read(repr)
+
+
+@on_site
+async def test_a_call_frees_more_than_its_first_step_does(site: Site) -> None:
+    site.patch(reclamation, "STEP_OBJECTS", 1)
+    await make_calls(site, "ab")
+    with spy(LocalCopy, "compact") as compact:
+        assert await reclamation.reclaim_space(site.log.core, 5)
+    assert compact.call_count == 2
+
+
+@on_site
+async def test_a_call_in_a_full_store_frees_what_a_background_sweep_has_left(site: Site) -> None:
+    await leave_large_objects(site, "a", 300_000, 2)
+    await (sweeps := Sweeps(site)).run(free_bytes=0)
+    assert sweeps.loads == 0
+    assert await sweeps._sweeper.reclaim(site.log.core, 5)
+
+
+@on_site
+async def test_the_background_finishes_the_sweep_of_a_call_at_once(site: Site) -> None:
+    await (sweeps := Sweeps(site)).run()
+    await make_calls(site, "a")
+    await asyncio.sleep(2 * reclamation.DELAY_MIN_S)
+    site.intercept_once(ClientCore, "page", delayed(0.3))
+    assert not await sweeps._sweeper.reclaim(site.log.core, 0.2)
+    await sweeps.run(0)
+    assert sweeps.loads == 1
+
+
+@on_site
+async def test_a_sweeper_returns_for_an_unreadable_object_but_not_a_deleted_one(site: Site) -> None:
+    async def delete_first(read: Any) -> Any:
+        await site.client.delete_object("a")
+        return await read()
+
+    await make_calls(site, "a")
+    site.intercept_once(MachineLog, "read_manifest", raising(quorate.Unavailable("no store")))
+    assert await Sweeps(site).run() == pytest.approx(reclamation.REVISIT_S, abs=1)
+    site.intercept_once(MachineLog, "read_manifest", delete_first)
+    assert await Sweeps(site).run() == math.inf
+
+
+@on_site
+async def test_a_store_without_sizes_is_swept_by_counting_the_keys_of_objects(site: Site) -> None:
+    await make_calls(site, "a")
+    site.patch(ClientCore, "space", mock.AsyncMock(side_effect=quorate.Unsupported("as on etcd")))
+    with spy(ClientCore, "page") as page:
+        assert await reclamation.reclaim_space(site.log.core, 5)
+    assert all(call.args[1].start for call in page.call_args_list)
+
+
+@on_site
+async def test_a_waiting_writer_without_parts_is_not_garbage(site: Site) -> None:
+    bank = await site.open()
+    await append_request(bank, Request(1, None, {"other": None}, 200, sent_at=time.time()))
+    document = copy_of(bank).document
+    assert document.queue
+    assert document.next_expiry() is None

@@ -13,6 +13,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
 from benchmarks.speed.recorded_user import User
 from quorate import Code, InvalidArgument, OutcomeUnknown, RequestFailed, Unavailable, UsageError
@@ -450,3 +451,15 @@ def test_a_copy_with_edited_addresses_never_dials_the_original(
             "n1", reconfigurable_paxos.MembersChanged(0, reconfigurable_paxos.value_of(members))
         )
     assert node.transport.set_peers.called == starts
+
+
+def test_a_cluster_that_was_moved_can_add_a_member() -> None:
+    moved = Member("n1", "a disk", address="old1:1 old1:2")
+    added = Member("n2", address="new2:1 new2:2 added")
+    node = paxos_replicator(config_of(), disk="a disk")[1]
+    membership = Membership(config_of(), node, everybody_responds(), OperatorEvents())
+    for version, listed in enumerate([(moved,), (moved, added)], 1):
+        members = reconfigurable_paxos.Members(version, listed)
+        node.actor = replace(node.actor, members=members)
+        membership.adopt(value_of(members))
+    assert membership.peers()["n2"] == "new2:1"

@@ -2,24 +2,31 @@
 
 from __future__ import annotations
 
+import asyncio
+import os
 from pathlib import Path
 from typing import Any
 from unittest import mock
 
 import pytest
+from msgspec import msgpack
 from msgspec.structs import replace
 
 from quorate.errors import StorageError
 from quorate.kernel import Map, Signed
 from quorate.protocols.byzantine.pbft.messages import Commit, Fetch, Request, Tick
 from quorate.protocols.byzantine.pbft.state import Operation, Vote
+from quorate.runtime.disk import Disk
 from quorate.store.api.errors import Unavailable
+from quorate.store.api.messages import ReplicaRole
 from quorate.store.api.pbft.labels import Stage, StoreHistory, StoreLabel
+from quorate.store.replication.majority_check import Digests
 from quorate.store.replication.pbft.execution import NEW_ID_WINDOW_MS, new_id_request
-from quorate.store.replication.pbft.store_check import StoreCheck
-from quorate.store.replication.pbft.store_record import read_record
+from quorate.store.replication.pbft.store_check import REPEAT_S, StoreCheck
+from quorate.store.replication.pbft.store_record import StoreRecord, read_record
 from support.store.fakes import config_of
 from support.store.lone_replica import MEMBER, PEERS, ROOT, STORE_ID, LoneReplica
+from support.virtual_time import in_virtual_time
 
 BLANK = StoreLabel()
 FOUNDER = replace(MEMBER, stage=Stage.FOUNDER)
@@ -45,6 +52,7 @@ def replica_at(directory: Path, own: StoreLabel, *peers: StoreLabel) -> LoneRepl
     ("own", "peers", "expected"),
     [
         (BLANK, (FOUNDER, FOUNDER, FOUNDER), BLANK),
+        (BLANK, (StoreLabel(Stage.FOUNDER),) * 3, BLANK),
         (BLANK, (MEMBER, MEMBER, OTHER), BLANK),
         (BLANK, (MEMBER, MEMBER, LEARNER), BLANK),
         (BLANK, (MEMBER, MEMBER, MEMBER), LEARNER),
@@ -78,6 +86,10 @@ def test_a_blank_replica_follows_the_first_only_during_a_restore(
     check = StoreCheck(config, node, mock.Mock(), mock.Mock())
     check.on_label("n1", first)
     assert check.own == expected
+    assert ("the restored cluster" in check.problem()) == (expected == FOUNDER)
+    if expected == FOUNDER:  # a faulty first replica cannot make a founder agree to two stores
+        check.on_label("n1", replace(OTHER, stage=Stage.FOUNDER))
+        assert check.own == FOUNDER
 
 
 @pytest.mark.parametrize(
@@ -160,3 +172,148 @@ def test_only_recent_requests_of_two_replicas_change_the_id_and_only_once() -> N
     new_id = id_after("n4")
     assert new_id > STORE_ID
     assert id_after(*PEERS) == new_id
+
+
+@pytest.mark.parametrize(
+    ("own", "peer", "cause"),
+    [
+        (BLANK, BLANK, "quorate bootstrap"),
+        (FOUNDER, BLANK, "quorate bootstrap"),
+        (BLANK, MEMBER, "empty disk"),
+        (LEARNER, BLANK, "empty disk"),
+        (COPY, BLANK, "copies"),
+        (FORK, BLANK, "new id"),
+    ],
+)
+def test_a_replica_that_does_not_serve_says_why(
+    tmp_path: Path, own: StoreLabel, peer: StoreLabel, cause: str
+) -> None:
+    replicator = replica_at(tmp_path, own, peer).replicator
+    assert replicator.status().role is ReplicaRole.JOINING
+    assert cause in (replicator.unready_reason() or "")
+
+
+@pytest.mark.parametrize(("generation", "expected"), [(0, 0), (1, STORE_ID)])
+def test_a_founder_has_a_store_only_during_a_restore(
+    tmp_path: Path, generation: int, expected: int
+) -> None:
+    replicator = replica_at(tmp_path, FOUNDER).replicator
+    replicator.config = replace(replicator.config, generation=generation)
+    assert replicator.store_id == expected
+
+
+@pytest.mark.parametrize(
+    ("own", "peers", "requests"),
+    [
+        (MEMBER, (MEMBER, MEMBER, LEARNER), True),
+        (MEMBER, (MEMBER, LEARNER, LEARNER), False),
+        (MEMBER, (MEMBER, OTHER, LEARNER), False),
+        (LEARNER, (MEMBER, MEMBER, LEARNER), False),
+        (FORK, (FORK, BLANK, BLANK), False),
+    ],
+)
+def test_a_replica_makes_a_request_only_if_a_quorum_can_order_it(
+    tmp_path: Path, own: StoreLabel, peers: Any, requests: bool
+) -> None:
+    assert bool(replica_at(tmp_path, own, *peers).submitted(Tick)) == requests
+
+
+@pytest.mark.parametrize(("stored", "expected"), [(MEMBER, COPY), (FORK, FORK), (LEARNER, LEARNER)])
+@in_virtual_time
+async def test_a_copied_directory_repeats_its_label_until_the_replica_stops(
+    tmp_path: Path, stored: StoreLabel, expected: StoreLabel
+) -> None:
+    StoreRecord(stored.stage, stored.history, "another disk").write(tmp_path)
+    replica = replica_at(tmp_path, BLANK, BLANK)
+    replica.replicator.store_check.start()
+    await asyncio.sleep(1.5 * REPEAT_S)
+    await replica.replicator.stop()
+    await asyncio.sleep(2 * REPEAT_S)
+    assert replica.node.told == [("n2", expected)] * 2
+
+
+@in_virtual_time
+async def test_a_handshake_needs_the_labels_of_both_replicas(tmp_path: Path) -> None:
+    check = replica_at(tmp_path, BLANK).replicator.store_check
+    other = msgpack.encode(OTHER)
+    assert not check.admits("n2", check.label(), other)  # the record has not been read yet
+    check.start()
+    check.enter(Stage.MEMBER, MEMBER.history)
+    assert not check.admits("n2", check.label(), b"malformed")
+    assert check.admits("n2", check.label(), other)
+    assert check.filter("n2", [("n2", "n1", Commit(0, 1, b""))]) == []
+
+
+@pytest.mark.parametrize("is_installed", [False, True])
+@pytest.mark.parametrize(("own", "expected"), [(MEMBER, RENAMED), (FORK, RENAMED), (COPY, COPY)])
+@in_virtual_time
+async def test_a_voter_announces_the_new_id_of_its_store(
+    tmp_path: Path, own: StoreLabel, expected: StoreLabel, is_installed: bool
+) -> None:
+    replica = replica_at(tmp_path, own, own)
+    replica.machine.store_id = replica.machine.initial_id = RENAMED.store_id
+    if is_installed:
+        replica.replicator._on_installed()
+    else:
+        replica.order()
+    assert replica.replicator.store_check.own == expected
+    assert (("n2", RENAMED) in replica.node.told) == own.votes
+    assert replica.node.transport.reconnect.called == (own == MEMBER)  # only members have clients
+
+
+@pytest.mark.parametrize("own", [MEMBER, FORK])
+@in_virtual_time
+async def test_a_fork_announces_nothing_before_it_has_a_new_id(
+    tmp_path: Path, own: StoreLabel
+) -> None:
+    replica = replica_at(tmp_path, own)
+    with mock.patch.object(replica.replicator.memory_limit, "should_announce", return_value=True):
+        replica.order()
+    assert bool(replica.submitted(Tick)) == (own == MEMBER)
+
+
+@in_virtual_time
+async def test_a_learner_catches_up_although_the_members_stay_ahead(tmp_path: Path) -> None:
+    replica = replica_at(tmp_path, LEARNER, MEMBER, MEMBER, MEMBER)
+    votes = Map(dict.fromkeys((1, 2), Vote(0, b"")))
+    replica.node.actor = replace(replica.node.actor, prepared=votes)
+    for prepared, expected in (2, LEARNER), (3, MEMBER):
+        for peer in PEERS:
+            replica.replicator.on_message(peer, replace(MEMBER, prepared=prepared))
+        replica.order()
+        assert replica.replicator.store_check.own == expected
+
+
+def test_the_last_founder_is_a_member_at_once(tmp_path: Path) -> None:
+    replicator = replica_at(tmp_path, BLANK, FOUNDER, FOUNDER, FOUNDER).replicator
+    replicator.bootstrap(STORE_ID)
+    assert replicator.store_check.own == MEMBER
+
+
+def test_a_replica_stops_if_it_cannot_record_its_stage(tmp_path: Path) -> None:
+    with mock.patch.object(Disk, "sync", side_effect=OSError("I/O error")) as sync:
+        replica = replica_at(tmp_path, BLANK, MEMBER, MEMBER, MEMBER)
+    assert replica.node.fail.called
+    assert replica.replicator.store_check.own == BLANK
+    with pytest.raises(OSError, match="descriptor"):  # the file has been closed
+        os.fstat(*sync.call_args.args)
+
+
+@in_virtual_time
+async def test_digests_from_before_a_checkpoint_do_not_stop_a_replica(tmp_path: Path) -> None:
+    replica = LoneReplica(tmp_path)
+    replica.order()
+    replica.replicator._on_installed()
+    for peer in PEERS:
+        replica.replicator.on_message(peer, Digests(STORE_ID, 1, ((1, 12345),)))
+    assert not replica.node.fail.called
+
+
+@pytest.mark.parametrize(
+    ("own", "peer", "is_foreign"),
+    [(FORK, COPY, False), (MEMBER, BLANK, False), (MEMBER, FORK, True), (COPY, OTHER, True)],
+)
+def test_only_a_peer_that_can_never_join_is_called_foreign(
+    tmp_path: Path, own: StoreLabel, peer: StoreLabel, is_foreign: bool
+) -> None:
+    assert bool(replica_at(tmp_path, own, peer).replicator.foreign.names()) == is_foreign

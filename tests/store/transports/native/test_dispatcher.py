@@ -346,3 +346,18 @@ def test_a_leader_does_not_seem_silent_while_the_program_blocks_the_event_loop()
             call.cancel()
 
     asyncio.run(body())
+
+
+@simulate(seeds=1)
+async def test_a_write_in_doubt_stays_pending_if_the_next_leader_rejects_it(world: World) -> None:
+    async with ScriptedClient() as client:
+        writing = asyncio.create_task(client.put("key", "value"))
+        first = await client.next_replica()
+        await first.asked.get()
+        first.close()
+        second = await client.next_replica()
+        await second.asked.get()
+        second.answer(ErrorResponse(RequestKind.WRITE, 2, Code.STORE_FULL, "full", "", 1))
+        await asyncio.sleep(0.1)
+        assert not writing.done()
+        writing.cancel()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import errno
+import math
 from unittest import mock
 
 import pytest
@@ -289,3 +290,21 @@ async def test_the_search_forgets_its_problems_when_it_finds_a_leader(
     for outcome in (earlier, Hello(leads=True), DOWN):
         await search.attempt(outcome)
     assert search.problem is None
+
+
+@simulate(seeds=1)
+async def test_a_stray_follower_leads_only_to_known_addresses_and_never_relays(
+    world: World,
+) -> None:
+    search = ScriptedSearch("n1", "n2")
+    await search.attempt(Hello(leads=True, store_id=7))
+    search._unreachable_until["t1", 7001] = math.inf
+    stray = mock.Mock(hello=Hello(leader="t1:7001", store_id=8))
+    assert await search._keep_if_leader(stray, ("n2", 7001), 0) is None
+    assert not stray.request_relay.called
+    assert search._may_follow(("n2", 7001), ("n1", 7001))
+
+    own = mock.Mock(hello=Hello(leads=True, store_id=7))
+    await search._keep_if_leader(own, ("n1", 7001), 0)  # n2 may have been repaired by now
+    await search._keep_if_leader(stray, ("n1", 7001), 0)
+    assert not search._may_follow(("n1", 7001), ("t1", 7001))

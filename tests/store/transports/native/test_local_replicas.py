@@ -143,7 +143,7 @@ class Program:
         self.local: Any = LocalReplicas(CONNECTION, chosen)
         self._state = "starting"
 
-    def run(self, *received: bytes | type[OSError]) -> None:
+    def run(self, *received: bytes | type[Exception]) -> None:
         """Let the program receive this from its replica, and then close its last client."""
         self._received = mock.Mock(side_effect=received)
         for thread in self.threads:
@@ -260,19 +260,39 @@ def test_another_users_program_is_a_client_and_warns_if_there_is_no_replica(
     assert (program.local.problem is None) == is_running
 
 
-@pytest.mark.parametrize(
-    ("is_root", "has_started", "attaches"),
-    [(True, False, True), (True, True, False), (False, False, False)],
-)
 def test_a_child_of_root_attaches_without_a_call_if_its_parent_could_not(
-    local: Any, monkeypatch: pytest.MonkeyPatch, is_root: bool, has_started: bool, attaches: bool
+    local: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(embedded, "is_root", lambda: is_root)
-    local.has_started = has_started
+    monkeypatch.setattr(embedded, "is_root", lambda: True)
+    local.has_started = False
     cluster = find_target(CONNECTION)
     cluster.attach()
     LocalReplicas.shared.return_value = mock.Mock()
     if not (child := os.fork()):
         os._exit(cluster.local is not local)
     cluster.detach()
-    assert bool(os.waitpid(child, 0)[1]) == attaches
+    assert os.waitpid(child, 0)[1]
+
+
+@pytest.mark.parametrize("reason", [None, "closed", "started", "not root"])
+def test_the_reasons_not_to_attach_after_a_fork(
+    local: Any, monkeypatch: pytest.MonkeyPatch, reason: str | None
+) -> None:
+    monkeypatch.setattr(embedded, "is_root", lambda: reason != "not root")
+    monkeypatch.setattr(embedded, "_attached", set())
+    local.has_started = reason == "started"
+    cluster = find_target(CONNECTION)
+    cluster.attach()
+    if reason == "closed":
+        cluster.detach()
+    embedded._after_fork()
+    assert LocalReplicas.shared.call_count == (1 if reason else 2)
+
+
+def test_a_forked_child_gets_time_to_switch_its_user(monkeypatch: pytest.MonkeyPatch) -> None:
+    program = Program(monkeypatch, [])
+    program.local = local = LocalReplicas(CONNECTION, ["host2"], embedded.USER_SWITCH_S)
+    assert not local.has_started
+    program.run(OSError, b"\n", RUNS, KeepsRetrying)
+    assert program.events[:2] == ["sleep", "start host2"]
+    assert local.has_started

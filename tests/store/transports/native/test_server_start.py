@@ -226,8 +226,9 @@ async def test_the_wait_for_the_bootstrap_ends_with_the_replicas(world: World) -
             await asyncio.sleep(2)
             for name in NAMES:
                 world.host(name).pause()
-            with pytest.raises(Unavailable):
+            with pytest.raises(Unavailable) as raised:
                 await reading
+    assert "quorate bootstrap" not in str(raised.value)
 
 
 @simulate(seeds=1)
@@ -239,3 +240,33 @@ async def test_a_client_that_has_seen_a_store_never_waits_for_a_bootstrap(world:
             await search._keep_if_leader(link, ("n1", 7001), 0)
     later = asyncio.get_running_loop().time() + 60
     assert search.server_start.deadline(later, StartWait.SERVER_AND_BOOTSTRAP) < later
+
+
+@pytest.mark.parametrize("is_command", [False, True])
+@simulate(seeds=1)
+async def test_only_a_program_whose_replica_runs_waits_for_a_bootstrap(
+    world: World, is_command: bool
+) -> None:
+    local = None if is_command else mock.Mock(is_starting=False, has_failed=True)
+    search = _EmbeddedSearch([("n1", 7001)], mock.Mock(store_id=None), mock.Mock(local=local))
+    with (
+        mock.patch.object(LeaderSearch, "_keep_if_leader"),
+        mock.patch.object(LeaderSearch, "connect"),
+        mock.patch.object(logging.getLogger("quorate"), "handle") as logged,
+    ):
+        await search._keep_if_leader(mock.Mock(hello=mock.Mock(store_id=0)), ("n1", 7001), 0)
+        await search.connect(mock.Mock())
+    assert not logged.called  # another replica may yet report a store
+    later = asyncio.get_running_loop().time() + 60
+    assert search.server_start.deadline(later, StartWait.SERVER_AND_BOOTSTRAP) < later
+
+
+@simulate(seeds=1)
+async def test_a_client_that_has_met_no_replica_assumes_nothing_about_its_store(
+    world: World,
+) -> None:
+    core = core_of(AsyncClient("n1"))
+    assert not core.awaits_bootstrap
+    assert not core.has_kept_writes(7)
+    async with core:
+        assert not core.awaits_bootstrap

@@ -749,3 +749,14 @@ async def test_an_abandoned_write_needs_a_retry_only_until_its_noop_has_been_sen
     assert writes.session.has_abandoned
     assert writes.retry(DEADLINE) == [[m.OpenSession(), m.NoOp()]]
     assert not writes.session.has_abandoned
+
+
+@on_a_loop
+async def test_only_a_write_with_an_unanswered_copy_is_abandoned() -> None:
+    session = ClientSession(0.0)
+    answered, unanswered = sent(session, A, B)
+    session.on_not_executed(refused(2, 1))
+    abandoned = [session.abandon_if_in_doubt(number, "another store") for number in (2, 3, 4)]
+    assert abandoned == [False, True, False]
+    assert not answered.future.done()
+    assert isinstance(unanswered.future.exception(), OutcomeUnknown)

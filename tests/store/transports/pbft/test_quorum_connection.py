@@ -9,8 +9,11 @@ import pytest
 
 from quorate import AsyncClient, Unavailable
 from quorate.client.async_client import core_of
+from quorate.store.api.messages import Get
 from quorate.store.transports.pbft.client_auth import ClientAuth
+from quorate.store.transports.pbft.inspector import Inspector
 from quorate.store.transports.pbft.quorum_connection import PbftConnector, QuorumConnection
+from quorate.store.transports.pbft.store_choice import StoreChoice
 from support.simulator import World
 from support.system.simulated_pbft import WAIT_S, SimulatedCluster, beside_cluster
 
@@ -69,5 +72,22 @@ def test_a_connector_reports_a_problem_only_while_it_lasts() -> None:
             link.abort()
             assert connector.problem is None
         await connector.close()
+
+    beside_cluster(work)
+
+
+def test_nothing_is_sent_until_a_quorum_has_named_one_store() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await client.put("k", "v")
+        connector = PbftConnector(cluster.members)
+        await connector.connect(mock.Mock())
+        with mock.patch.object(StoreChoice, "admits", return_value=True):  # no store is chosen
+            connecting = asyncio.create_task(connector.connect(mock.Mock()))
+            async with Inspector(connector._auth) as inspector:
+                assert await inspector.ask([Get(b"k")], bool, 3) == {}
+            assert not connecting.done()
+            assert "no response" not in connector.problem
+            connector._link.abort()
+            assert (await asyncio.wait_for(connecting, 1)).loss_notice is None
 
     beside_cluster(work)
