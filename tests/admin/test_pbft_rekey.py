@@ -119,7 +119,7 @@ async def recover(world: World, cluster: SimulatedCluster, node: str, *, wiped: 
 
 @pytest.mark.nightly("n3 n4 n1 n2-False", "n3 n4 n1 n2-True")
 @pytest.mark.parametrize("signed", [False, True])
-@pytest.mark.parametrize("nodes", ["n3", "n3 n4 n1 n2"])
+@pytest.mark.parametrize("nodes", ["n3 n4", "n3 n4 n1 n2"])
 def test_a_wiped_replica_joins_a_view_that_began_under_old_keys(nodes: str, signed: bool) -> None:
     async def scenario(world: World) -> None:
         cluster = SimulatedCluster(world, root_token=new_token(), signed=signed)

@@ -91,6 +91,7 @@ from quorate.protocols.byzantine.pbft.state import (
     batch_of,
     digest,
     own_digest,
+    without_seals_of,
 )
 from quorate.protocols.byzantine.pbft.view_changes import ViewChanges
 
@@ -992,6 +993,13 @@ class Replica(Actor):
         self.prepares = self.prepares.drop([key for key in self.prepares if key[1] == m.node])
         self.commits = self.commits.drop([key for key in self.commits if key[1] == m.node])
         self.pending = self.pending.drop([m.node])  # a tick, which nobody can verify any more
+        # The log may have ticks with the old signature, and a message that contains an invalid
+        # signature is dropped. A replica that lags could then not get past such a batch until the
+        # next checkpoint, and would leave the view alone. Without the signature, the batch has the
+        # same digest, and is accepted once f + 1 replicas have vouched for that digest.
+        for name, batch in self.batches.sorted():
+            if (unsealed := without_seals_of(m.node, batch)) != batch:
+                self.batches = self.batches.put(name, unsealed)
 
     # Retransmission: a waiting replica reports its status, and the others resend what it may have
     # missed. A served replica always reports, since after an outage it cannot know that it lags.
