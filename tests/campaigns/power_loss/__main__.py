@@ -6,6 +6,7 @@ control runs each combination with an fsync that does nothing, and must lose ack
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import itertools
 import json
@@ -23,9 +24,11 @@ import psutil
 
 from campaigns.power_loss.disks import TOOLS, Disk, tool
 from campaigns.power_loss.ledger import Contents, Event, Ledger
+from quorate.admin.bootstrap import StoreCreation
 from quorate.admin.local_cluster_configs import prepare
 from quorate.store.config.files import Protocol
-from support.waiting import wait_until
+from quorate.store.transports.kinds import find_target
+from support.waiting import HANG_S, wait_until
 
 Kind = Protocol | Literal["folder"]
 REPLICAS: dict[Kind, int] = {"folder": 1, "multi_paxos": 3, "pbft": 4}
@@ -50,6 +53,7 @@ class Store:
         self._processes: list[subprocess.Popen[bytes]] = []
         self._output = root / "output"
         self.is_cluster = kind != "folder"
+        self._needs_bootstrap = self.is_cluster
         if kind != "folder":
             self._files = prepare(root / "cluster", REPLICAS[kind], 7001, kind, signed=False)
             self._address = root / "cluster"
@@ -77,6 +81,9 @@ class Store:
         for file, disk in zip(self._files, self._disks, strict=False):
             data = str(disk.path / "data")
             self._spawn(Path(os.devnull), "quorate.server", file, QUORATE_DIRECTORY=data)
+        if self._needs_bootstrap:  # only once, because a cut must not lose the store's creation
+            self._needs_bootstrap = False
+            asyncio.run(StoreCreation(find_target(self._address)).run(HANG_S, lambda _: None))
         self._spawn(self._output, "campaigns.power_loss.program", self._address, seed)
         contents = msgspec.json.decode(wait_until(self._lines)[0], type=Contents)
         if self._is_control:  # so that the store loses writes, and not its very existence
