@@ -37,6 +37,7 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
     SnapshotNeeded,
     SnapshotRestored,
     TransferLeadership,
+    replicas,
     value_of,
 )
 from quorate.runtime.wal import Wal
@@ -328,3 +329,9 @@ def test_a_node_that_lacks_much_of_the_log_does_not_take_over() -> None:
     cast.say("n1", "n1", TransferLeadership("n2"))
     cast.run()
     assert cast.actors["n2"].state is ReplicaState.LEADER
+
+
+def test_a_sole_replica_without_a_host_creates_its_own_membership() -> None:
+    [blank] = replicas(("n1",), ())
+    started, _ = blank.step(Start(False))
+    assert (blank.members.version, started.members.version) == (0, 1)
