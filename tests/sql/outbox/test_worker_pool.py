@@ -7,7 +7,6 @@ import contextlib
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
-from datetime import UTC, datetime
 from types import SimpleNamespace
 from typing import Any
 from unittest import mock
@@ -15,6 +14,7 @@ from unittest import mock
 import pytest
 
 from quorate._util import greenlets, threads
+from quorate._util.clock import utc_now
 from quorate.recipes.jobs.hooks import Hooks
 from quorate.sql import OutboxMessage
 from quorate.sql.connection import run_blocking
@@ -32,7 +32,7 @@ from support.waiting import HANG_S
 
 def messages(*ids: str) -> list[OutboxMessage]:
     """Messages such as `a1` and `a2` have the key `a`. Those such as `1` have none."""
-    return [OutboxMessage(id, id[:-1] or None, {}, datetime.now(UTC), 0, None, "") for id in ids]
+    return [OutboxMessage(id, id[:-1] or None, {}, utc_now(), 0, None, "") for id in ids]
 
 
 def results(pool: WorkerPool) -> dict[str, list[str]]:
