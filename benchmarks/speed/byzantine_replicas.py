@@ -19,6 +19,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
 from typing import Annotated, NamedTuple
+from unittest import mock
 
 import msgspec
 from msgspec.structs import replace
@@ -33,8 +34,10 @@ from quorate.client.async_client import AsyncClient
 from quorate.runtime.event_loop import run
 from quorate.store.api.errors import Unavailable
 from quorate.store.api.messages import Report
+from quorate.store.api.pbft.credentials import replica_group
 from quorate.store.config.files import Members, Protocol, load_members
 from quorate.store.transports.native.admin import status
+from quorate.store.transports.pbft import quorum_connection
 from quorate.workbench.adversary import STRATEGIES, strategy_of
 from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history
 
@@ -137,18 +140,27 @@ def byzantine_command(
     return 0 if all(row.verdict == "holds" for row in attacked) else 1
 
 
+def ordered_reads() -> contextlib.AbstractContextManager[object]:
+    """Make new clients order all their reads. Replicas respond to whatever reads they get."""
+    return mock.patch.object(
+        quorum_connection,
+        "replica_group",
+        lambda members: replace(replica_group(members), reads=False),
+    )
+
+
 def _served(scratch: Path, clients: int, seconds: float) -> Iterator[Served]:
     base: dict[str, float] = {}
     for system in SYSTEMS:
         with LocalCluster(
             scratch / system.name, system.nodes, 0, protocol=system.protocol, signed=system.signed
         ) as cluster:
-            # Only clients act on this setting: replicas answer whatever reads they get.
-            members = replace(load_members(cluster.cluster_file), fast_reads=system.fast_reads)
+            members = load_members(cluster.cluster_file)
             for operation in OPERATIONS:
                 before = run(_ordered(cluster))
                 cpu = partial(used_s, cluster.processes.values())
-                loads = run(_load(members, operation, clients, seconds, cpu))
+                with contextlib.nullcontext() if system.fast_reads else ordered_reads():
+                    loads = run(_load(members, operation, clients, seconds, cpu))
                 sent, requests = map(operator.sub, run(_ordered(cluster)), before)
                 per_second = sum(each.per_second for each in loads)
                 is_ordered = system.protocol == "pbft" and operation == "put"
@@ -264,7 +276,7 @@ def show(figures: ByzantineFigures) -> None:
             for row in figures.served
         ],
     )
-    print("ordered: with fast_reads = false; signed: signatures in place of MACs")
+    print("ordered: without fast reads; signed: signatures in place of MACs")
     print("messages: for each ordered request, which may be a batch\n")
     terminal.table(
         ("adversary", "Byzantine", "killed", "per second", "ratio", "history", "operations"),

@@ -69,7 +69,6 @@ async def writes_nothing(self: Checkpoints, tree: object) -> tuple[int, int]:
 CALM: dict[str, Any] = {"seat": "n1", "faults": "none"}
 LEASES = CALM | {"parts": ("leases",)}
 REGISTERS = CALM | {"parts": ("registers",)}
-READS = REGISTERS | {"fast_reads": True}
 RETURN: dict[str, Any] = {"seat": "n1", "busy_s": 2.5}
 
 GUARDS = {
@@ -95,7 +94,7 @@ GUARDS = {
     ),
     # Reads.
     "a read needs more than one reply": by_seed(
-        (Reading, "is_quorum", returns(True)), "reads_falsely", **READS
+        (Reading, "is_quorum", returns(True)), "reads_falsely", **REGISTERS
     ),
     "a read needs 2f + 1 equal replies": by_test((Reading, "is_quorum", replaced_by(weak_quorum))),
     "the revision of a read is one that a correct replica has": by_seed(
@@ -104,10 +103,10 @@ GUARDS = {
     ),
     "a read is ordered while a lease is due": by_test((FastReads, "is_current", returns(True))),
     "a replica that is left out asks for decisions": by_seed(
-        (Replica, "ask_if_stalled", returns(None)), "isolates_a_replica", **READS
+        (Replica, "ask_if_stalled", returns(None)), "isolates_a_replica", **REGISTERS
     ),
     "a decision needs f + 1 reports": by_seed(
-        (Decisions, "is_convincing", returns(True)), "forwards_false_decisions", **READS
+        (Decisions, "is_convincing", returns(True)), "forwards_false_decisions", **REGISTERS
     ),
     # Watches.
     "a change needs f + 1 reports": by_seed(

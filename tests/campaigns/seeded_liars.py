@@ -84,7 +84,6 @@ RETURN: dict[str, Any] = {
     "faults": "absence",
     "absent": "n4",
     "parts": ("registers",),
-    "fast_reads": False,
 }
 """The part of a plan that makes a replica fetch a checkpoint."""
 
@@ -100,7 +99,6 @@ class Plan:
         absent: The correct replica that is away, if one is.
         faults: "none"; "random"; "absence", for a correct replica that misses checkpoints; or "new
             key", for one that also returns with another key.
-        fast_reads: Whether reads are tried without ordering.
         signed: Whether requests have signatures instead of MACs.
         has_users: Whether the cluster has an operator, and clients have a token.
         busy_s: For how long the clients work, and faults strike.
@@ -111,7 +109,6 @@ class Plan:
     parts: tuple[str, ...]
     absent: str
     faults: str
-    fast_reads: bool
     signed: bool
     has_users: bool
     busy_s: float = BUSY_S
@@ -126,9 +123,9 @@ def _occasion(liar: str) -> dict[str, Any]:
     if liar in ("isolates_a_replica", "forwards_false_decisions"):
         return {"seat": "n1"}
     if liar == "reads_at_false_revisions":
-        return {"fast_reads": True, "parts": ("bank",)}
+        return {"parts": ("bank",)}
     if liar in reads.LIARS:
-        return {"fast_reads": True, "parts": ("registers",)}
+        return {"parts": ("registers",)}
     if liar == "offers a false backup":
         return {"has_users": True, "parts": ("backups", "registers")}
     if liar == "corrupts pieces":  # sources take turns, and the items come third
@@ -163,7 +160,6 @@ def draw_plan(world: World, liar: str = "") -> Plan:
         parts=tuple(sorted({*needed, *drawn})),
         absent=draw.choice([name for name in ("n1", *NAMES[1:] * 2) if name != seat]),
         faults=draw.choice(("none", "random", "random", "absence")),
-        fast_reads=draw.random() < 0.5,
         signed=draw.random() < 0.05,
         has_users=draw.random() < 0.05,
     )
@@ -180,7 +176,6 @@ async def scenario(world: World, liar: str = "", **changes: Any) -> int:
             world,
             dict.fromkeys(NAMES, witness.attach) | {plan.seat: LIARS[plan.liar]},
             root_token=new_token() if plan.has_users else "",
-            fast_reads=plan.fast_reads,
             signed=plan.signed,
             clocks=CLOCKS,
         )

@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from msgspec.structs import replace
 
+from benchmarks.speed.byzantine_replicas import ordered_reads
 from benchmarks.speed.recorded_user import User
 from quorate.admin.local_cluster import LocalCluster
 from quorate.cli import run as quorate
@@ -152,7 +152,7 @@ def test_one_faulty_replica_is_not_believed_but_two_are(
     async def body() -> None:
         async with (
             replicas(tmp_path) as cluster,
-            AsyncClient(replace(cluster.members, fast_reads=False), timeout=PATIENT_S) as client,
+            AsyncClient(cluster.members, timeout=PATIENT_S) as client,
         ):
             await client.put("colour", "green")
             servers = list(cluster.servers.values())
@@ -165,7 +165,8 @@ def test_one_faulty_replica_is_not_believed_but_two_are(
             assert item is not None
             assert item.value == seen
 
-    run(body())
+    with ordered_reads():
+        run(body())
 
 
 def test_a_traitor_is_rejected_without_consent(

@@ -238,7 +238,6 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
     cluster: str
     protocol: Protocol = "multi_paxos"
     signed: bool = False
-    fast_reads: bool = True
     insecure: bool = False
     clocks: Clocks = Clocks()
     operator: str = ""

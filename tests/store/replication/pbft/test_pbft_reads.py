@@ -25,8 +25,7 @@ async def value_of(client: AsyncClient, key: str) -> bytes | None:
     return item and item.value
 
 
-@pytest.mark.parametrize(("fast_reads", "batches"), [(True, 0), (False, 3)])
-def test_reads_are_not_ordered_unless_the_cluster_says_so(fast_reads: bool, batches: int) -> None:
+def test_reads_are_not_ordered() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         revision = await client.put("k", "v")
         await asyncio.sleep(0.1)
@@ -37,10 +36,10 @@ def test_reads_are_not_ordered_unless_the_cluster_says_so(fast_reads: bool, batc
         assert ([item.value for item in items], items.revision) == ([b"v"], revision)
         assert (await client.info()).revision == revision
         await asyncio.sleep(0.1)
-        assert machine.slot - before == batches
+        assert machine.slot == before
         assert cluster.replicator("n1").statistics.reads == 3
 
-    beside_cluster(work, fast_reads=fast_reads)
+    beside_cluster(work)
 
 
 def test_most_reads_stay_unordered_while_others_write() -> None:

@@ -152,7 +152,7 @@ def shipped(
 ) -> World:
     """The configuration that the Quorate service runs, with a counter in place of its store.
 
-    `signed` and `reads` are the cluster's settings `signed` and `fast_reads`. `interval`: requests
+    `signed` is the cluster's setting, and `reads` is always on in a cluster. `interval`: requests
     between checkpoints. The default of `max_skew_ms` covers the clock errors that the simulator
     draws; a replica whose clock is further off counts as faulty.
     """

@@ -58,7 +58,7 @@ def replica_group(members: Members) -> Group:
         tuple(sorted(members.replicas)),
         agreed_clock(members),
         signed=members.signed,
-        reads=members.fast_reads,
+        reads=True,
         interval=CHECKPOINT_INTERVAL,
         window=WINDOW,
     )
