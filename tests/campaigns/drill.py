@@ -16,7 +16,7 @@ import sys
 import time
 from pathlib import Path
 
-from quorate import Client, LockLost
+from quorate import Client, LockLost, WritesLost
 from support.servers.hosts import HOSTS, create_hosts, shell
 from support.waiting import HANG_S
 
@@ -70,7 +70,7 @@ def main() -> None:
     connection = Path("cluster/connection").read_text().strip()
     authority = Path("cluster/ca.pem").read_text()
     replicas = start_replicas(printed)
-    shell(f"quorate bootstrap --endpoints cluster --wait {HANG_S}")
+    shell(f"quorate bootstrap --endpoints ./cluster --wait {HANG_S}")
     seen: dict[str, object] = {}
 
     with Client(connection, timeout=HANG_S) as client:
@@ -94,6 +94,10 @@ def main() -> None:
         except LockLost:
             seen["lost"] = True
         start_replicas(printed)
+        try:
+            client.get("count")
+        except WritesLost:
+            seen["told_of_lost_writes"] = True
         seen["restored_count"] = int(client.get("count").value)
         with client.lock("report", ttl=TTL_S) as lock:
             seen["new_token"] = lock.token

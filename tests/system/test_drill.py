@@ -23,5 +23,6 @@ def test_a_program_outlasts_a_rotation_and_the_loss_of_all_disks(
     print(seen)
     assert (seen["new_ca"], seen["held_after_rotation"]) == (True, True)
     assert (seen["held_after_restore"], seen["lost"]) == (False, True)
+    assert seen["told_of_lost_writes"]
     assert seen["restored_count"] == seen["writes"] > 0
     assert seen["new_token"] > seen["old_token"]
