@@ -2,21 +2,18 @@
 
 from __future__ import annotations
 
-import os
 from pathlib import Path
 
 import msgspec
 
-from quorate._platform import files
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import read_file
 from quorate._util.type_preparation import prepared
 from quorate.errors import StorageError
-from quorate.runtime.disk import Disk, write_all
+from quorate.runtime.disk import replace_file
 from quorate.store.api.pbft.labels import Stage, StoreHistory
 
 RECORD_FILE = "store"
-WRITING_FILE = "new store"
 
 
 class StoreRecord(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -28,16 +25,8 @@ class StoreRecord(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     def write(self, directory: Path) -> None:
         """Replace the file durably. Raises StorageError."""
-        disk = Disk()
         try:
-            fd = disk.create(directory / WRITING_FILE)
-            try:
-                write_all(disk, fd, msgspec.json.encode(self), 0)
-                disk.sync(fd)
-            finally:
-                os.close(fd)
-            files.replace(directory / WRITING_FILE, directory / RECORD_FILE)
-            disk.sync_directory(directory)
+            replace_file(directory / RECORD_FILE, msgspec.json.encode(self))
         except OSError as error:
             raise StorageError(f"cannot write {directory / RECORD_FILE}: {error}") from error
 
