@@ -15,6 +15,7 @@ import quorate
 from quorate.admin.object_check import check_object
 from quorate.admin.object_export import export_object
 from quorate.admin.object_import import import_object
+from quorate.recipes.objects import single_transaction
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.schema.definition import definition_of
 from quorate.recipes.objects.single_transaction import commit_once
@@ -324,3 +325,18 @@ async def test_an_object_is_not_called_missing_while_a_thread_decodes_its_state(
         await asyncio.sleep(1)
         assert not check.done()
     check.cancel()
+
+
+@on_site
+async def test_a_creation_reclaims_space_but_a_tool_leaves_other_objects_alone(site: Site) -> None:
+    await site.client.create_object("bank", Room("ada"))
+    await site.client.set_limits(quota_bytes=(await site.client.info()).used_bytes - 1)
+    with spy(single_transaction, "reclaim_space") as reclaim:
+        with pytest.raises(quorate.StoreFull):
+            await commit_once(
+                site.log, Document(), lambda it: it.set_field("host", b'"a longer name"')
+            )
+        assert not reclaim.called
+        with pytest.raises(quorate.StoreFull):
+            await site.client.create_object("other", Room("bob"))
+        assert reclaim.called
