@@ -6,7 +6,6 @@ control runs each combination with an fsync that does nothing, and must lose ack
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 import itertools
 import json
@@ -24,11 +23,10 @@ import psutil
 
 from campaigns.power_loss.disks import TOOLS, Disk, tool
 from campaigns.power_loss.ledger import Contents, Event, Ledger
-from quorate.admin.bootstrap import StoreCreation
 from quorate.admin.local_cluster_configs import prepare
 from quorate.store.config.files import Protocol
-from quorate.store.transports.kinds import find_target
-from support.waiting import HANG_S, wait_until
+from support.system.embedded import bootstrap
+from support.waiting import wait_until
 
 Kind = Protocol | Literal["folder"]
 REPLICAS: dict[Kind, int] = {"folder": 1, "multi_paxos": 3, "pbft": 4}
@@ -83,7 +81,7 @@ class Store:
             self._spawn(Path(os.devnull), "quorate.server", file, QUORATE_DIRECTORY=data)
         if self._needs_bootstrap:  # only once, because a cut must not lose the store's creation
             self._needs_bootstrap = False
-            asyncio.run(StoreCreation(find_target(self._address)).run(HANG_S, lambda _: None))
+            bootstrap(str(self._address))
         self._spawn(self._output, "campaigns.power_loss.program", self._address, seed)
         contents = msgspec.json.decode(wait_until(self._lines)[0], type=Contents)
         if self._is_control:  # so that the store loses writes, and not its very existence
