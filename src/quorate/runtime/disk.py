@@ -123,6 +123,9 @@ class Disk:
 
 def replace_file(path: Path, data: bytes) -> None:
     """Write a small file of a data directory atomically and durably. Raises OSError."""
+    # Unlike `write_file`, this function uses the same calls as the log, so simulated faults reach
+    # the file. Without either sync, a power loss could bring back the old content. A copied PBFT
+    # replica would then forget that it has voted with other copies, and rejoin the originals.
     disk, temporary = Disk(), path.with_name(f"new {path.name}")
     fd = disk.create(temporary)
     try:

@@ -317,3 +317,14 @@ def test_only_a_peer_that_can_never_join_is_called_foreign(
     tmp_path: Path, own: StoreLabel, peer: StoreLabel, is_foreign: bool
 ) -> None:
     assert bool(replica_at(tmp_path, own, peer).replicator.foreign.names()) == is_foreign
+
+
+def test_a_record_is_synced_before_its_rename_and_its_directory_afterwards(tmp_path: Path) -> None:
+    synced = []
+
+    def note_sync(_disk: Disk, file: int | Path) -> None:
+        synced.append((file == tmp_path, read_record(tmp_path, has_voted=False).stage))
+
+    with mock.patch.multiple(Disk, sync=note_sync, sync_directory=note_sync):
+        StoreRecord(Stage.FORK).write(tmp_path)
+    assert synced == [(False, Stage.BLANK), (True, Stage.FORK)]

@@ -271,7 +271,7 @@ def test_a_child_of_root_attaches_without_a_call_if_its_parent_could_not(
     if not (child := os.fork()):
         os._exit(cluster.local is not local)
     cluster.detach()
-    assert os.waitpid(child, 0)[1]
+    assert os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]) == 1
 
 
 @pytest.mark.parametrize("reason", [None, "closed", "started", "not root"])
