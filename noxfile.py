@@ -105,13 +105,8 @@ def record(session: Session, name: str, *arguments: str, program: str = PYTHON) 
 
     The figures of a run that fails, or that ARGS has changed, stay in the build folder.
     """
-    output = ROOT / "build" / f"{name}.json"
-    output.parent.mkdir(exist_ok=True)
-    with output.open("w") as file:
-        session.run(program, *arguments, env=ENVIRONMENT, stdout=file, stderr=None)
-    if not session.posargs:
-        output = output.replace(ROOT / "benchmarks/results" / output.name)
-    session.log(f"Wrote {output.relative_to(ROOT)}")
+    trial = ["--trial"] if session.posargs else []
+    python(session, "-m", "benchmarks.recording", *trial, name, program, *arguments)
 
 
 def speed(session: Session, name: str, *options: str) -> None:
@@ -425,6 +420,15 @@ def bench_workbench(session: Session) -> None:
     speed(session, "check", "--plot", "benchmarks/results/check.svg")
     record(session, "cost", "-m", "quorate", "bench", "cost", "--json")
     record(session, "viewer", "-m", "benchmarks.viewer")
+
+
+@part
+def bench_studies(session: Session) -> None:
+    """After changing a failure detector, an atomic broadcast, or a store of the CAP study."""
+    record(session, "detectors", "-m", "quorate", "bench", "detectors", "--json")
+    for command, name in (("lecture", "cap"), ("bench", "uniformity")):
+        plot = "--plot", f"benchmarks/results/{name}.svg"
+        record(session, name, "-m", "quorate", command, name, "--json", *plot)
 
 
 @part

@@ -14,15 +14,14 @@ import subprocess
 import sys
 from collections import Counter
 from itertools import pairwise, product
-from pathlib import Path
 from typing import Any
 
 from benchmarks.machine import describe_machine
+from benchmarks.recording import Recording
 from benchmarks.walks import correct_protocols, mutants
 from quorate.protocols import names
 from quorate.workbench.sim.parallel import executor_for
 
-RESULTS = Path(__file__).parent / "results"
 PROTOCOL_SEEDS = 2_000
 WALKS = int(os.environ.get("QUORATE_WALKS", "10000"))
 MUTANT_S = float(os.environ.get("QUORATE_MUTANT_SECONDS", "10"))
@@ -120,14 +119,14 @@ def postgres_seeds() -> dict[str, Any]:
     return {"machine": describe_machine(), **row}
 
 
-def liars() -> dict[str, Any]:
+def liars(recording: Recording) -> dict[str, Any]:
     """Seeds of the shipped service on PBFT, each with a liar.
 
     The result is recorded as it grows. A range that begins where it ends continues it.
     """
     begin, end = map(int, LIAR_SEEDS.split(":"))
     if begin:
-        result: dict[str, Any] = json.loads((RESULTS / "liars.json").read_text())
+        result = recording.resume()
         if (recorded := result["rows"][0]["seeds"]) != begin:
             raise SystemExit(f"the recorded seeds end at {recorded}: begin there, or at 0")
     else:
@@ -138,15 +137,9 @@ def liars() -> dict[str, Any]:
         count = min(LIAR_SEEDS_AT_ONCE, end - first)
         parts = in_parts("tests/campaigns/seeded_liars.py", count, first=first)
         result["rows"] = [added(result["rows"] + parts)]
-        record("liars", result)
+        recording.save(result)
         print(f"the seeds below {first + count} are recorded", file=sys.stderr)
     return result
-
-
-def record(name: str, result: dict[str, Any]) -> None:
-    """Write the result of a campaign."""
-    text = json.dumps(result, indent=1, ensure_ascii=False)
-    (RESULTS / f"{name}.json").write_text(text + "\n")
 
 
 def failures_of(result: dict[str, Any]) -> list[Any]:
@@ -208,13 +201,14 @@ if __name__ == "__main__":
         "guards": guards,
         "jobs": jobs,
         "postgres_seeds": postgres_seeds,
-        "liars": liars,
+        "liars": lambda: liars(recording),
         "volumes": volumes,
         "traitors": traitors,
         "ablation": ablation,
     }
     for name in sys.argv[1:] or made:
+        recording = Recording(name)
         result = made[name]()
-        record(name, result)
+        recording.save(result)
         if failures := failures_of(result):
-            raise SystemExit(f"{len(failures)} seeds have failed; see {RESULTS / name}.json")
+            raise SystemExit(f"{len(failures)} seeds have failed; see {recording.path}")

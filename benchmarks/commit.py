@@ -1,6 +1,6 @@
 """The cost of a commit in PostgreSQL and MariaDB, with and without Quorate.
 
-    PYTHONPATH=.:tests python benchmarks/commit.py > benchmarks/results/commit.json
+    make bench PART=commit
 
 All methods take turns in short rounds, so that other load on the machine affects them alike.
 """

@@ -1,7 +1,6 @@
 """The cost of a delivery beside scheduled messages, and the throughput of concurrent deliveries.
 
-    PYTHONPATH=.:tests python -m benchmarks.outbox [ROUNDS MESSAGES] >
-    benchmarks/results/outbox.json
+    PYTHONPATH=.:tests python -m benchmarks.outbox [ROUNDS MESSAGES]
 
 The outboxes that are compared take turns, so that other load on the machine affects them alike.
 """

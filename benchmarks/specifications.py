@@ -7,6 +7,7 @@ COMMAND runs TLC, for example "java -XX:+UseParallelGC -cp tla2tools.jar tlc2.TL
 a clone of tlaplus/Examples, the second the folder of Stateright's examples, built by `cargo build
 --release --examples`. Each search has a process of its own and one worker. All checkers must find
 the same number of states. A summary goes to stderr. `--only` names files of the gallery.
+To record the result, put `python -m benchmarks.recording specifications` before the command.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Measures how fast the page of a long run opens and scrubs in headless Chromium; prints JSON.
 
-Usage: python benchmarks/viewer.py [STEPS] > benchmarks/results/viewer.json
+Usage: python benchmarks/viewer.py [STEPS]
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """What a fleet of workers costs, idle and busy, with DBOS beside it on PostgreSQL.
 
-    PYTHONPATH=.:tests python -m benchmarks.workers [STORE...] > benchmarks/results/workers.json
+    PYTHONPATH=.:tests python -m benchmarks.workers [STORE...]
 
 Each worker is a process. The idle fleet has jobs that are never due and, with Quorate, a singleton
 for every ten of them. The busy fleet has jobs that do nothing, about twice a second in all.

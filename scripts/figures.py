@@ -25,7 +25,7 @@ from playwright.sync_api import sync_playwright
 
 from docsite import DOCS, ROOT
 from docsite.diagrams import FONT, sequence, standalone
-from docsite.measurements import load_result
+from docsite.results import load_result
 from quorate.kernel import Header
 from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.modelcheck import check

@@ -8,8 +8,9 @@ from typing import Any
 import jinja2
 
 from docsite import ROOT, object_jobs
-from docsite.measurements import clusters, load_result
+from docsite.measurements import clusters
 from docsite.object_jobs import ON_POSTGRES, Result
+from docsite.results import load_result
 
 README = ROOT / "README.md"
 PASSAGE = re.compile(

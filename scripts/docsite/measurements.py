@@ -14,7 +14,8 @@ import msgspec
 
 from docsite import RESULTS, object_jobs
 from docsite.cluster_jobs import ClusterComparison
-from docsite.markup import block, fill, printed, table
+from docsite.markup import block, printed, table
+from docsite.results import load_result, page_with_origins
 from quorate.protocols import find
 
 STUDIES = "quorate.workbench.studies"
@@ -41,28 +42,23 @@ Parts = dict[str, object]
 
 def pages() -> dict[str, str]:
     """Render the pages, by their paths in docs/."""
-    byzantine = _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures")
-    catch_up = _study("catch-up", "benchmarks.speed.catch_up", "CatchUpFigures")
-    studies = _sections(
-        checkers=_checkers(),
-        cost=_cost(),
-        cap=_study("cap", f"{STUDIES}.cap.command", "CapFigures"),
-        detectors=_study("detectors", f"{STUDIES}.detectors.command", "DetectorFigures"),
-        uniformity=_study("uniformity", f"{STUDIES}.uniformity_cost", "UniformityFigures"),
-    )
-    parts = {
-        "speed": _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
-        "objects": _objects() | _sections(groups=_groups(), embedded=_embedded_speed()),
-        "locks": _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over()),
-        "service-under-faults": _faults()
-        | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders())
-        | _sections(embedded=_embedded_faults(), volumes=_wrong_volumes()),
-        "databases": _atomic_commit() | _sections(outbox=_outbox()),
-        "byzantine": byzantine | _sections(catch_up=catch_up),
-        "workbench": _campaigns() | studies,
+    parts: dict[str, Callable[[], Parts]] = {
+        "speed": lambda: _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
+        "objects": lambda: _objects() | _sections(groups=_groups(), embedded=_embedded_speed()),
+        "locks": lambda: (
+            _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over())
+        ),
+        "service-under-faults": lambda: (
+            _faults()
+            | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders())
+            | _sections(embedded=_embedded_faults(), volumes=_wrong_volumes())
+        ),
+        "databases": lambda: _atomic_commit() | _sections(outbox=_outbox()),
+        "byzantine": _byzantine,
+        "workbench": lambda: _campaigns() | _studies(),
     }
-    paths = {f"measurements/{name}.md": values for name, values in parts.items()}
-    return {path: fill(path, **values) for path, values in paths.items()}
+    paths = {f"measurements/{name}.md": load_parts for name, load_parts in parts.items()}
+    return {path: page_with_origins(path, load_parts) for path, load_parts in paths.items()}
 
 
 def charts() -> dict[str, str]:
@@ -84,19 +80,27 @@ def _sections(**sections: Parts) -> Parts:
     return {name: SimpleNamespace(**parts) for name, parts in sections.items()}
 
 
-def load_result(name: str) -> dict[str, Any]:
-    """The recorded result of a benchmark."""
-    found: dict[str, Any] = json.loads((RESULTS / f"{name}.json").read_text())
-    return found
-
-
 def _study(name: str, study: str, kind: str) -> Parts:
     """The figures of a study: its recorded results, as its command prints them."""
     module = import_module(study)
-    report = msgspec.json.decode(
-        (RESULTS / f"{name}.json").read_bytes(), type=getattr(module, kind)
-    )
+    report = msgspec.json.decode(json.dumps(load_result(name)), type=getattr(module, kind))
     return {"figures": block(printed(lambda: module.show(report)))}
+
+
+def _byzantine() -> Parts:
+    byzantine = _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures")
+    catch_up = _study("catch-up", "benchmarks.speed.catch_up", "CatchUpFigures")
+    return byzantine | _sections(catch_up=catch_up)
+
+
+def _studies() -> Parts:
+    return _sections(
+        checkers=_checkers(),
+        cost=_cost(),
+        cap=_study("cap", f"{STUDIES}.cap.command", "CapFigures"),
+        detectors=_study("detectors", f"{STUDIES}.detectors.command", "DetectorFigures"),
+        uniformity=_study("uniformity", f"{STUDIES}.uniformity_cost", "UniformityFigures"),
+    )
 
 
 def _speed() -> Parts:
@@ -289,7 +293,7 @@ def _locks() -> Parts:
         "longest": "longest_ms_64",
         "lines to write": "lines",
     }
-    ledger = load_result("ledger")
+    ledger = load_result("ledger")["rows"]
     kinds = {"pauses": "pauses", "rows": "rows", "doubled rows": "doubled"}
     fences = [
         ("with a fence" if row["fenced"] else "without", *(row[key] for key in kinds.values()))

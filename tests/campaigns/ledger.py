@@ -113,9 +113,8 @@ def run_live(minutes: float, fenced: bool) -> dict[str, Any]:
 
 if __name__ == "__main__":
     if len(sys.argv) == 2:
-        print(
-            json.dumps([run_live(float(sys.argv[1]), fenced) for fenced in (False, True)], indent=1)
-        )
+        rows = [run_live(float(sys.argv[1]), fenced) for fenced in (False, True)]
+        print(json.dumps({"rows": rows}, indent=1))
     else:
         path, fenced, ttl, endpoints, me = sys.argv[1:]
         asyncio.run(work(me, endpoints, connect(path), fenced == "1", float(ttl)))

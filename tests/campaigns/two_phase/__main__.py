@@ -8,7 +8,6 @@ The exit code is 1 if Quorate fails a trial, or if something that should fail do
 
 from __future__ import annotations
 
-import json
 import os
 import random
 import sys
@@ -19,6 +18,7 @@ from statistics import median
 from typing import Any
 
 from benchmarks.machine import describe_machine
+from benchmarks.recording import Recording
 from campaigns.two_phase.bank import Audit
 from campaigns.two_phase.faults import AT_A_STEP, AT_RANDOM, OF_THE_STORE, Fault
 from campaigns.two_phase.guards import GUARDS, is_needed, problems
@@ -28,7 +28,6 @@ from campaigns.two_phase.step_faults import run_trial
 from campaigns.two_phase.steps import COMMIT_STEPS
 from campaigns.two_phase.teller import Method, Settings
 from campaigns.two_phase.transfers import Style
-from support.meta.source import ROOT
 from support.servers.mariadb import MariaDB
 from support.servers.mysql import MySQL
 
@@ -122,14 +121,13 @@ SERVERS = {kind.scheme: kind for kind in (MySQL, MariaDB)}
 
 def run(name: str, server: str) -> bool:
     """Run a campaign on PostgreSQL and one other server, and return whether it has passed."""
-    started = time.monotonic()
+    recording, started = Recording(f"commit-{name}-{server}"), time.monotonic()
     with start_servers(SERVERS[server]) as servers:
         [(version,)] = servers.xa.create_database().sql("SELECT VERSION()")
         figures, has_passed = CAMPAIGNS[name](servers)
     figures |= {"version": version.partition("-")[0], "seconds": round(time.monotonic() - started)}
     figures |= {"machine": describe_machine(), "load": round(os.getloadavg()[1], 1)}
-    path = ROOT / "benchmarks" / "results" / f"commit-{name}-{server}.json"
-    path.write_text(json.dumps(figures, indent=1) + "\n")
+    recording.save(figures)
     print(name, "on", server, "passed" if has_passed else "FAILED")
     return has_passed
 

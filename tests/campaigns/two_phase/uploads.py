@@ -6,7 +6,6 @@ PYTHONPATH=tests python -m campaigns.two_phase.uploads
 from __future__ import annotations
 
 import enum
-import json
 import os
 import signal
 import subprocess
@@ -17,6 +16,7 @@ from typing import NamedTuple
 
 import quorate
 from benchmarks.machine import describe_machine
+from benchmarks.recording import Recording
 from campaigns.two_phase import uploader
 from campaigns.two_phase.uploader import CONTENTS, STEPS, UploadStyle
 from quorate.sql import Coordinator, FileDirectory
@@ -94,6 +94,7 @@ def run_trial(
 
 
 def main() -> int:
+    recording = Recording("commit-uploads")
     trials: list[UploadTrial] = []
     with (
         tempfile.TemporaryDirectory() as folder,
@@ -109,9 +110,7 @@ def main() -> int:
     failed = sum(not trial.has_passed for trial in trials)
     figures = {"rows": [trial._asdict() for trial in trials], "failed": failed}
     figures |= {"machine": describe_machine(), "load": round(os.getloadavg()[0], 1)}
-    (ROOT / "benchmarks/results/commit-uploads.json").write_text(
-        json.dumps(figures, indent=1) + "\n"
-    )
+    recording.save(figures)
     return 1 if failed else 0
 
 

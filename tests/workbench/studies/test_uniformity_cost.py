@@ -19,7 +19,7 @@ ON_RECORD = msgspec.json.decode(
 @pytest.mark.nightly
 @pytest.mark.slow
 def test_the_recorded_figures_are_up_to_date(monkeypatch: pytest.MonkeyPatch) -> None:
-    """This checks a part of the file, which `quorate bench uniformity --json` writes."""
+    """This checks a part of the file, which `make bench PART=studies` writes."""
     some = [each for each in uniformity_cost.FLAVOURS if each.protocol in ("multi_paxos", "paxos")]
     some.append(uniformity_cost.FLAVOURS[0])
     monkeypatch.setattr(uniformity_cost, "FLAVOURS", some)

@@ -69,7 +69,7 @@ def test_the_recorded_figures_agree_with_the_lecture() -> None:
 @pytest.mark.nightly
 @pytest.mark.slow
 def test_the_recorded_figures_are_up_to_date() -> None:
-    """To update them: quorate lecture cap --json --plot, both to benchmarks/results; make pages."""
+    """The study runs again with the recorded plan. `make bench PART=studies` updates the file."""
     assert measure(recorded().runs, recorded().plan) == recorded()
 
 

@@ -62,7 +62,7 @@ def test_a_suspicion_lasts_until_the_node_is_trusted_again_or_to_the_end() -> No
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["heartbeat", "swim"])
 def test_the_recorded_figures_are_up_to_date(protocol: str) -> None:
-    """This checks a part of the file, which `quorate bench detectors --json` writes."""
+    """This checks a part of the file, which `make bench PART=studies` writes."""
     detector = next(each for each in DETECTORS if each.protocol == protocol)
     rows = list(grade(detector, "loss 10 %", ON_RECORD.seeds))
     named = [r for r in ON_RECORD.rows if (r.detector, r.faults) == (detector.name, "loss 10 %")]
