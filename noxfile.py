@@ -467,6 +467,7 @@ def bench_locks(session: Session) -> None:
     """After changing locks: the comparison with other systems."""
     script(session, "lock-peers")
     record(session, "locks", "benchmarks/locks.py", *session.posargs)
+    record(session, "locks-blocking", "benchmarks/locks.py", "blocking", *session.posargs)
 
 
 @part

@@ -3,6 +3,9 @@
 Shows who holds the lock when the holder pauses, dies or works for longer than its lease, and when
 the service restarts. Also measures how long it takes to acquire and release the lock.
 
+Quorate runs under asyncio there. With the argument `blocking`, the same faults hit its blocking
+client.
+
 With the argument `costs`, it measures instead what a lock costs through the blocking client, on
 each kind of store, beside the other locks that a Python program would use. With `calls`, it
 measures single calls and idle workers on Quorate's stores. See lock_costs.py for both.
@@ -157,6 +160,8 @@ def pysyncobj(place: str) -> Callable[[], Any]:
 SYSTEMS = {"quorate": quorate, "quorate_postgres": quorate} | {
     each.__name__: each for each in (redis_py, pottery, postgresql, lock_table, kazoo, pysyncobj)
 }
+CLIENTS = SYSTEMS | {"quorate_blocking": quorate_blocking}
+"""The clients that a worker can use."""
 BLOCKING: dict[str, Callable[..., Callable[[], Any]]] = {
     **{each.__name__: each for each in (filelock, redis_py, postgresql, lock_table)},
     **dict.fromkeys(
@@ -184,11 +189,11 @@ def note(log: int, name: str) -> None:
     os.write(log, f"{time.monotonic()} {name}\n".encode())
 
 
-def work(system: str, place: str, path: str, name: str) -> None:
+def work(client: str, place: str, path: str, name: str) -> None:
     log = os.open(path, os.O_WRONLY | os.O_APPEND | os.O_CREAT)
-    if SYSTEMS[system] is quorate:
+    if CLIENTS[client] is quorate:
         return asyncio.run(work_async(place, log, name))
-    lock = SYSTEMS[system](place)
+    lock = CLIENTS[client](place)
     note(log, f"{name} is ready")
     sys.stdin.readline()
     with lock():
@@ -212,15 +217,15 @@ class Workers:
 
     NAMES = ("a", "b", "idle")
 
-    def __init__(self, system: str, service: Service, directory: Path) -> None:
+    def __init__(self, client: str, service: Service, directory: Path) -> None:
         self.path = directory / f"log{time.monotonic()}"
         self.running: dict[str, subprocess.Popen[bytes]] = {}
-        self.system, self.places = system, dict(zip(self.NAMES, service.places, strict=False))
+        self.client, self.places = client, dict(zip(self.NAMES, service.places, strict=False))
 
     def start(self, *names: str) -> None:
         """Start workers, which then wait for `begin`."""
         for name in names:
-            words = [self.system, self.places[name], str(self.path), name]
+            words = [self.client, self.places[name], str(self.path), name]
             self.running[name] = subprocess.Popen(
                 [sys.executable, __file__, "work", *words],
                 stdin=subprocess.PIPE,
@@ -259,8 +264,8 @@ class Workers:
 class Trial(Workers):
     """Two workers: the first holds the lock, and the second waits for it."""
 
-    def __init__(self, system: str, service: Service, directory: Path) -> None:
-        super().__init__(system, service, directory)
+    def __init__(self, client: str, service: Service, directory: Path) -> None:
+        super().__init__(client, service, directory)
         self.start(*self.places)
         self.begin("a")
         self.until(lambda: bool(self.times("a")), 60)
@@ -278,8 +283,13 @@ class Trial(Workers):
         return round(max(self.times("a")[-1] - second[0], 0.0), 2) if second else 0.0
 
 
-def tried(new: Callable[[], Trial], service: Service) -> Iterator[tuple[str, float | None]]:
+def tried(client: str, service: Service, directory: Path) -> Iterator[tuple[str, float | None]]:
     """Measure what two workers do after each kind of fault."""
+
+    def new() -> Trial:
+        time.sleep(2 * TTL_S)  # until the locks of killed workers are free
+        return Trial(client, service, directory)
+
     with contextlib.closing(new()) as trial:
         time.sleep(HOLD_S)
         yield "both_s_in_a_long_body", trial.both_s()
@@ -351,12 +361,7 @@ def measured(system: str) -> dict[str, Any]:
     """All measurements of one system."""
     row: dict[str, Any] = {"system": system, "version": version(PACKAGES.get(system, system))}
     with tempfile.TemporaryDirectory() as directory, SERVICES[system](Path(directory)) as service:
-
-        def new() -> Trial:
-            time.sleep(2 * TTL_S)  # until the locks of killed workers are free
-            return Trial(system, service, Path(directory))
-
-        row.update(tried(new, service))
+        row.update(tried(system, service, Path(directory)))
         with contextlib.closing(Workers(system, service, Path(directory))) as others:
             others.start(*list(others.places)[1:])  # in case they are replicas
             # With PySyncObj, a process can ask for a lock only once at a time.
@@ -365,6 +370,13 @@ def measured(system: str) -> dict[str, Any]:
                 row[f"median_ms_{contenders}"] = round(1000 * statistics.median(took), 2)
                 row[f"longest_ms_{contenders}"] = round(1000 * max(took), 2)
     return row | {"lines": lines(SYSTEMS[system])}
+
+
+def tried_blocking(system: str) -> dict[str, Any]:
+    """What two workers with the blocking client do after each fault, on one of Quorate's stores."""
+    with tempfile.TemporaryDirectory() as directory, SERVICES[system](Path(directory)) as service:
+        figures = dict(tried("quorate_blocking", service, Path(directory)))
+    return {"system": system, "version": version("quorate"), **figures}
 
 
 @contextlib.contextmanager
@@ -448,6 +460,8 @@ def main(words: list[str]) -> None:
     found: Iterator[dict[str, Any]] = map(measured, words or SYSTEMS)
     if words[:1] == ["costs"]:
         found = costs(words[1:] or list(BLOCKING))
+    elif words[:1] == ["blocking"]:
+        found = map(tried_blocking, words[1:] or (it for it in SYSTEMS if SYSTEMS[it] is quorate))
     elif words[:1] == ["calls"]:
         found = map(calls, words[1:] or (it for it in BLOCKING if it.startswith("quorate")))
     rows, load = [], round(os.getloadavg()[0], 1)
