@@ -78,6 +78,23 @@ def test_the_bootstrap_needs_all_hosts_and_later_calls_need_two(
     assert secret[4:36] not in "".join([error, caplog.text, repr(second), *commands, *files])
 
 
+def test_a_trial_on_one_host_fails_the_bootstrap_of_three(
+    hosts: EmbeddedHosts, caplog: pytest.LogCaptureFixture, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """The first host still has the store of a trial, and starts after the second one."""
+    (trial,) = hosts.start(1)
+    trial.put("colour", "green")
+    trial.close()
+    kill_replicas(hosts.state)
+
+    hosts.init(3)
+    error_with(hosts.client(1), "quorate bootstrap")  # its replica runs, and has found no leader
+    assert colour(hosts.client(0)) == b"green"
+    assert quorate(["bootstrap", "--endpoints", hosts.string]) != 0
+    assert hosts.endpoints[2] in capsys.readouterr().err
+    wait_until(lambda: f"quorate member add {hosts.endpoints[1]}" in caplog.text)
+
+
 def test_an_asyncio_client_starts_all_replicas_of_its_machine(hosts: EmbeddedHosts) -> None:
     async def put() -> None:
         async with AsyncClient(hosts.init(2), timeout=HANG_S) as client:

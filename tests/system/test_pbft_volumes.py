@@ -95,6 +95,21 @@ async def test_a_bootstrap_changes_nothing_if_one_volume_is_left(site: PbftSite)
 
 
 @on_site
+async def test_a_bootstrap_gives_the_remedy_if_half_of_the_directories_were_moved(
+    site: PbftSite,
+) -> None:
+    """Two copies need three members to catch up with, and only two are left."""
+    await site.create_store(PRODUCTION)
+    site.stop()
+    site.copy_volumes()
+    site.mount(site.names[:2], Volume.COPY)
+    site.mount(site.names[2:], PRODUCTION)
+    with pytest.raises(Unavailable, match=r"n1, n2 have .* all replicas") as raised:
+        await StoreCreation(target_of(site)).run(600, print)
+    assert not raised.value.retryable  # it has not waited for its timeout
+
+
+@on_site
 async def test_all_disks_of_an_idle_cluster_are_replaced_in_turn(site: PbftSite) -> None:
     site.store_id = await site.create_store(PRODUCTION)
     for name in site.names:

@@ -31,8 +31,8 @@ def bootstrap_command(
     """Create the empty store of a new cluster, once all of its replicas are running.
 
     Run this command once, with root's connection string. It changes nothing if any replica has a
-    store. Never put it into a start script: if all volumes were missing, it would create a second
-    store.
+    store, and fails unless the listed replicas are members of that store and serve it. Never put it
+    into a start script: if all volumes were missing, it would create a second store.
     """
     target = require_store(endpoints, may_create=True)
     if isinstance(target, Folder) or not target.has_replicas:
