@@ -8,6 +8,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
 from quorate.store.api import messages
 from quorate.store.api.errors import (
@@ -82,6 +83,23 @@ async def test_a_store_that_lacks_a_row_is_not_used(world: World, name: str, whi
     del rows[which(rows)]
     with pytest.raises(StoreMissing):
         await caught_up(table)
+
+
+@pytest.mark.parametrize("own_entries", [0, 2])
+@simulate(seeds=1)
+async def test_the_log_of_another_store_is_not_used(world: World, own_entries: int) -> None:
+    """A late dump fills the slots up to 5 that are still free. No client has lost a write."""
+    dumped = await store_with(*[EMPTY] * 5)
+    table = await store_with(*[EMPTY] * own_entries)
+    dumped.tables.flush()
+    table.tables.flush()
+    table.tables.log = dumped.tables.log | table.tables.log
+    last = dumped.tables.head  # the next flush moves the head to the last row of the log
+    table.tables.head = replace(table.tables.head, slot=last.slot, chain=last.chain)
+    reader = LogReader("db")
+    with pytest.raises(StoreMissing):
+        await caught_up(table, reader)
+    assert (reader.copy, reader.losses) == (None, 0)
 
 
 @simulate(seeds=1)

@@ -102,14 +102,16 @@ class LogReader:
 
     async def catch_up(self, table: LogTable, tail: Tail) -> None:
         """Apply the log at least up to the head in `tail`. Raises RequestFailed."""
+        is_loading = False
         while True:
-            head = self._check(tail)
+            head = self._check(tail, is_loading)
             if self.access is StoreAccess.FULL and epochs.is_change_due(head, self._lost_epoch):
                 self.on_interruption()
                 tail = await self.exchange(table, epochs.declaration(head, self._lost_epoch))
                 continue
             if self.copy is None:
                 await self._load(table, head)
+                is_loading = True
             elif self._apply(self.copy, head, tail):
                 return
             tail = await self.exchange(table)
@@ -167,8 +169,11 @@ class LogReader:
         while machine.leases.next_expired(due_ms):
             machine.expire_leases()
 
-    def _check(self, tail: Tail) -> Head:
-        """Return the head, and discard a copy that the log contradicts."""
+    def _check(self, tail: Tail, is_loading: bool) -> Head:
+        """Return the head, and discard a copy that the log contradicts.
+
+        `is_loading` says that the copy has just been loaded, so that no client has seen it.
+        """
         head = tail.head
         if head is None:
             raise StoreMissing(
@@ -178,6 +183,12 @@ class LogReader:
         if head.format > FORMAT:
             raise newer_log(f"format {head.format}, and this version knows only {FORMAT}")
         if self.copy is not None and self.copy.is_contradicted_by(head, tail.rows):
+            # A program connects to a new database too early, and creates a store. A dump is then
+            # loaded: PostgreSQL rejects its head row, but accepts its log. That log contradicts
+            # the snapshot, so loading the snapshot again would never end.
+            if is_loading:
+                self.discard_copy()
+                raise self._incomplete()
             log.error(
                 "the store at %s has lost writes that this process had seen, in a failover or a "
                 "restore; locks, jobs and watches continue from what remains",
@@ -224,8 +235,9 @@ class LogReader:
 
     def _incomplete(self) -> StoreMissing:
         return StoreMissing(
-            f"rows of the store at {self._name} are missing; wait if a restore is in progress, and "
-            "otherwise restore all three of Quorate's tables from one backup"
+            f"rows of the store at {self._name} are missing, or belong to another store; wait if a "
+            "restore is in progress, and otherwise restore all three of Quorate's tables from one "
+            "backup"
         )
 
 

@@ -64,9 +64,14 @@ class StoreCopy:
         """Whether the log lacks entries that were applied here. `rows` follow the copy's slot."""
         # Slots alone do not show that. This process applies slots 91 to 100, a failover loses them,
         # and others append new entries up to 120. Continuing with slot 101 would mix two histories.
+        # Each row is checked, because a dump that is loaded into a store that exists leaves the
+        # entries of another store in the middle of the log.
         if rows:
-            chain, now_ms, entry = rows[0]
-            return chain != next_chain(self.chain, now_ms, entry)
+            chains = [self.chain, *(row.chain for row in rows)]
+            return any(
+                row.chain != next_chain(previous, row.now_ms, row.entry)
+                for previous, row in zip(chains, rows, strict=False)
+            )
         if head.slot <= self.machine.slot:
             return head.chain != self.chain
         # The entries after this copy's slot have been trimmed, so no hash can be compared. If a
