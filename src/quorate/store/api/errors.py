@@ -181,10 +181,10 @@ class Unavailable(RequestFailed):
 class WritesLost(Unavailable):
     """The store has lost writes. The call had no effect.
 
-    A cluster was restored or has another store, PostgreSQL has failed over or was restored, or a
-    folder was deleted or replaced. After a client has noticed the loss, it raises this error once,
-    from its next call that reads or writes keys. Values that the client has read or written before
-    may be gone. Later calls work as usual.
+    A cluster or etcd was restored or has another store, PostgreSQL has failed over or was restored,
+    or a folder was deleted or replaced. After a client has noticed the loss, it raises this error
+    once, from its next call that reads or writes keys. Values that the client has read or written
+    before may be gone. Later calls work as usual.
     """
 
     code = Code.WRITES_LOST

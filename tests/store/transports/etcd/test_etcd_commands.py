@@ -70,6 +70,7 @@ def test_an_import_names_the_keys_that_it_cannot_copy(
             source.put(name, "1")
         source.put("leased", "1", ttl=600)
     etcd.ctl("put", "x" * (KEY_BYTES_MAX + 1), "1")
+    capsys.readouterr()  # `source` has announced its new store
     command = ["import", etcd.url, "--endpoints", str(tmp_path)]
     with quorate.Client(tmp_path, timeout=60) as target:
         target.put("same", "1")

@@ -82,7 +82,7 @@ def test_the_default_folder_is_announced_when_created_and_warns_once_in_a_contai
     (line,) = capsys.readouterr().err.splitlines()
     assert f"new, empty store in {tmp_path}" in line
     assert "QUORATE" not in line
-    location.announce_new_store(str(tmp_path / "named by the program"))
+    location.announce_new_folder(str(tmp_path / "named by the program"))
     assert not capsys.readouterr().err
     assert levels_logged(container="podman") == [logging.WARNING]
     assert levels_logged(container="podman", QUORATE="./.quorate") == []

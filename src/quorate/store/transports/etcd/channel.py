@@ -212,6 +212,7 @@ class Channel:
         *,
         is_repeatable: bool = True,
         is_urgent: bool = False,
+        before_sending: Callable[[], None] | None = None,
     ) -> Any:
         """Send a request, retry it where that is safe, and return the response.
 
@@ -221,6 +222,8 @@ class Channel:
             deadline: When to stop retrying.
             is_repeatable: Whether the request is idempotent.
             is_urgent: Whether the call may use the streams that are kept free for renewals.
+            before_sending: Called before each attempt, once there is a connection for it. It may
+                end the call by raising RequestFailed.
 
         Raises:
             RequestFailed: If the request had no effect: etcd rejected it, or it timed out unsent.
@@ -239,6 +242,8 @@ class Channel:
                 if is_in_doubt and _writes(method, request):
                     break
                 raise
+            if before_sending is not None:
+                before_sending()
             slowness, began_at = self._slowness, self._loop.time()
             attempt_s = max(attempt_s, slowness.attempt_s)
             try:

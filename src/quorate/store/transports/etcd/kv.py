@@ -25,13 +25,16 @@ PAGE_KEYS = 1000
 class EtcdKeys:
     """The keys of one cluster, and the identity of the store that they are in.
 
+    A method that is called with `reports_loss` raises WritesLost if the program has yet to be told
+    that etcd was restored or replaced. Only the program's own requests may pass that option.
+
     Attributes:
         identity: The id of the store.
         channel: The way to the cluster.
     """
 
-    def __init__(self, url: EtcdUrl) -> None:
-        self.identity = StoreIdentity()
+    def __init__(self, url: EtcdUrl, store: StoreIdentity) -> None:
+        self.identity = store
         self.channel = Channel(url, self._greet, detects_proxy=True)
 
     async def _greet(self, exchange: Exchange) -> None:
@@ -48,28 +51,44 @@ class EtcdKeys:
         *,
         is_repeatable: bool = True,
         is_urgent: bool = False,
+        reports_loss: bool = False,
     ) -> Any:
         """Send a request and return the response; see `Channel.call`."""
-        seen = self.identity.revision
+        # A call may begin before etcd is restored, and be sent or resent afterwards. The client
+        # learns of the loss only when it connects again, so each attempt needs its own check.
+        report_loss = self.identity.loss_notice.raise_if_due if reports_loss else None
+        seen = self.identity.seen()
         response = await self.channel.call(
-            method, request, deadline, is_repeatable=is_repeatable, is_urgent=is_urgent
+            method,
+            request,
+            deadline,
+            is_repeatable=is_repeatable,
+            is_urgent=is_urgent,
+            before_sending=report_loss,
         )
         if method in (Method.RANGE, Method.TXN):
             self.identity.check(response.header, seen)
             if self.identity.is_outdated:
                 self.channel.reconnect()  # a new connection reloads the id
+        # Behind a proxy, this response may be the first sign of the loss. The result of a read is
+        # then withheld. A write has taken effect, so the error is left for the next call.
+        if report_loss is not None and is_repeatable:
+            report_loss()
         return response
 
-    async def get(self, key: bytes, deadline: float) -> Item | None:
+    async def get(self, key: bytes, deadline: float, *, reports_loss: bool = False) -> Item | None:
         """Read a key."""
         request = schema.RangeRequest(**translation.span(key, None))
-        found = await self.call(Method.RANGE, request, deadline)
+        found = await self.call(Method.RANGE, request, deadline, reports_loss=reports_loss)
         return translation.item(found.kvs[0]) if found.kvs else None
 
-    async def page(self, query: messages.Range, deadline: float) -> RangeResult:
+    async def page(
+        self, query: messages.Range, deadline: float, *, reports_loss: bool = False
+    ) -> RangeResult:
         """Read one page of a range."""
         query = replace(query, limit=min(query.limit or PAGE_KEYS, PAGE_KEYS))
-        found = await self.call(Method.RANGE, translation.range_request(query), deadline)
+        request = translation.range_request(query)
+        found = await self.call(Method.RANGE, request, deadline, reports_loss=reports_loss)
         return translation.range_result(query, found, found.header.revision, self.identity.store_id)
 
     async def transact(
@@ -79,6 +98,7 @@ class EtcdKeys:
         deadline: float,
         *,
         is_repeatable: bool = False,
+        reports_loss: bool = False,
     ) -> schema.TxnResponse:
         """Run a transaction in the store with this id (0: any store). Raises WrongStore.
 
@@ -87,7 +107,7 @@ class EtcdKeys:
         is_repeatable = is_repeatable or not changes_keys(txn)
         if not store_id:
             request = _linearizable(txn)
-            return await self._run(request, deadline, is_repeatable)
+            return await self._run(request, deadline, is_repeatable, reports_loss)
 
         await self.channel.connect(deadline)  # the guard needs the id of the cluster
         guard = self.identity.guard(store_id)
@@ -102,7 +122,7 @@ class EtcdKeys:
         request = schema.TxnRequest(
             compare=[*txn.compare, guard], success=txn.success, failure=[*failure, identity.READ]
         )
-        response = await self._run(request, deadline, is_repeatable)
+        response = await self._run(request, deadline, is_repeatable, reports_loss)
         is_expected = response.succeeded or self.identity.matches(store_id, response.responses[-1])
         if is_expected != (store_id == self.identity.store_id):
             self.channel.reconnect()  # a new connection reloads the id
@@ -114,10 +134,12 @@ class EtcdKeys:
         return response
 
     async def _run(
-        self, txn: schema.TxnRequest, deadline: float, is_repeatable: bool
+        self, txn: schema.TxnRequest, deadline: float, is_repeatable: bool, reports_loss: bool
     ) -> schema.TxnResponse:
         response: schema.TxnResponse
-        response = await self.call(Method.TXN, txn, deadline, is_repeatable=is_repeatable)
+        response = await self.call(
+            Method.TXN, txn, deadline, is_repeatable=is_repeatable, reports_loss=reports_loss
+        )
         return response
 
     async def raise_tokens(self, above: int, deadline: float) -> None:

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from quorate.store.etcd import require_extra
 from quorate.store.health.problems import HealthReason
 from quorate.store.transports.etcd.url import EtcdUrl
 from quorate.store.transports.target import StoreTarget
 from quorate.store.transports.transport import ClientTransport
+
+if TYPE_CHECKING:
+    from quorate.store.transports.etcd.store_id import StoreIdentity
 
 
 class EtcdCluster(StoreTarget):
@@ -38,6 +43,7 @@ class EtcdCluster(StoreTarget):
         self.name = str(self.url)
         self.endpoints = self.url.endpoints
         self._file = file
+        self._identity: StoreIdentity | None = None  # it outlasts an event loop and a fork
 
     def location(self) -> str | EtcdUrl:
         return self._file or self.url
@@ -46,6 +52,8 @@ class EtcdCluster(StoreTarget):
         require_extra()
 
     def transport(self) -> ClientTransport:
+        from quorate.store.transports.etcd.store_id import StoreIdentity
         from quorate.store.transports.etcd.transport import EtcdTransport
 
-        return EtcdTransport(self.url)
+        self._identity = self._identity or StoreIdentity(self.name)
+        return EtcdTransport(self.url, self._identity)

@@ -29,6 +29,7 @@ from quorate.store.transports.etcd import translation
 from quorate.store.transports.etcd.channel import BACKOFF_FIRST_S
 from quorate.store.transports.etcd.kv import PAGE_KEYS, EtcdKeys
 from quorate.store.transports.etcd.leases import EtcdLeases
+from quorate.store.transports.native.loss_notice import names_own_key
 
 NONCE_BITS = 32
 CHECKSUM_BITS = 30
@@ -73,7 +74,7 @@ class TtlKeys:
             for put, lease in leases.items():
                 await self._grant(lease, put.ttl_ms, deadline)
                 unused.add(lease)
-            response = await self._send(request, txn.store_id, deadline)
+            response = await self._send(request, txn.store_id, deadline, names_own_key(txn))
         except RequestFailed as error:
             if not isinstance(error, StoreFull):
                 await self._clean_up(unused, [], deadline)
@@ -97,9 +98,10 @@ class TtlKeys:
             raise Unavailable(str(error)) from None  # the transaction has not been sent
 
     async def _send(
-        self, request: schema.TxnRequest, store_id: int, deadline: float
+        self, request: schema.TxnRequest, store_id: int, deadline: float, reports_loss: bool
     ) -> schema.TxnResponse:
         """Send a transaction, and ask for the items that it replaces if the user may read them."""
+        transact = partial(self._keys.transact, reports_loss=reports_loss)
         asking = schema.TxnRequest()
         asking.CopyFrom(request)
         with contextlib.suppress(PermissionDenied):  # a denied transaction has no effect
@@ -109,8 +111,8 @@ class TtlKeys:
                 elif step.HasField("request_delete_range"):
                     delete = step.request_delete_range
                     delete.prev_kv = delete.prev_kv or await self._is_worth_asking(delete, deadline)
-            return await self._keys.transact(asking, store_id, deadline)
-        return await self._keys.transact(request, store_id, deadline)
+            return await transact(asking, store_id, deadline)
+        return await transact(request, store_id, deadline)
 
     async def _is_worth_asking(self, delete: schema.DeleteRangeRequest, deadline: float) -> bool:
         """Whether a deletion may empty a lease, and its items fit into one response."""

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 import contextlib
-import logging
 
 from quorate.errors import UsageError
 from quorate.store.config.connection_string import NO_CREDENTIALS, Credentials
 from quorate.store.config.location import NativeWhere, resolve
 from quorate.store.transports.native.loss_notice import LossNotice
 from quorate.store.transports.native.member_addresses import MemberAddresses
-
-log = logging.getLogger("quorate")
 
 
 class WrongCluster(UsageError):
@@ -75,10 +72,6 @@ class ClusterPin:
         # The replicas restart on the volumes of a trial, or `git clean` deletes a folder. Without
         # this check, a counter would start from 0 again, and the program would never learn why.
         if self.store_id not in (None, store_id):
-            log.error(
-                "%s while this program was using it; keys, locks and jobs continue from what it "
-                "holds now",
-                self.loss_notice.cause,
-            )
+            self.loss_notice.log_loss()
             self.loss_notice.note_loss()
         self.store_id = store_id

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 from collections.abc import Callable
 from typing import Any
 
 from quorate.store.api import messages
 from quorate.store.api.errors import WritesLost
+
+log = logging.getLogger("quorate")
 
 
 class BackgroundGet(messages.Get, frozen=True, tag=1):
@@ -32,9 +35,27 @@ class LossNotice:
         self._has_used_keys = False
         self._is_due = False
 
+    def log_loss(self) -> None:
+        """Log the loss as an error. A program that uses only recipes gets no other notice."""
+        log.error(
+            "%s while this program was using it; keys, locks and jobs continue from what it "
+            "holds now",
+            self.cause,
+        )
+
     def note_loss(self) -> None:
         """Record that the store may lack what the client has read or written so far."""
         self._is_due = self._has_used_keys
+
+    def raise_if_due(self) -> None:
+        """Raise WritesLost if a loss is unreported. Call this only if `names_own_key` is true.
+
+        This is `intercept` for a transport that has no links, and sends each request by itself.
+        """
+        self._has_used_keys = True
+        if self._is_due:
+            self._is_due = False
+            raise self._error()
 
     def intercept(
         self, request: Any, link_lost: asyncio.Event, respond: Callable[[Any], None]
@@ -45,7 +66,7 @@ class LossNotice:
         if not isinstance(request, messages.Write | messages.Query):
             return False
         parts = request.commands if isinstance(request, messages.Write) else request.reads
-        if not any(map(_names_own_key, parts)):
+        if not any(map(names_own_key, parts)):
             return False
         self._has_used_keys = True
         if not self._is_due:
@@ -66,14 +87,17 @@ class LossNotice:
         if link_lost.is_set():
             self._is_due = True
             return
-        error = WritesLost(
+        respond(messages.ErrorResponse.of(request, self._error()))
+
+    def _error(self) -> WritesLost:
+        return WritesLost(
             f"{self.cause}, so values that this client has read or written may be gone; read them "
             "again, and retry"
         )
-        respond(messages.ErrorResponse.of(request, error))
 
 
-def _names_own_key(request: messages.Command | messages.Read) -> bool:
+def names_own_key(request: messages.Command | messages.Read) -> bool:
+    """Return whether a request reads or writes keys of the program, and not only of recipes."""
     if isinstance(request, BackgroundGet):
         return False
     parts = messages.parts_of(request) if isinstance(request, messages.Txn) else [request]

@@ -32,6 +32,7 @@ from quorate.store.api.errors import (
     error_for,
 )
 from quorate.store.api.results import WriteResult
+from quorate.store.config.location import announce_new_store
 from quorate.store.replication.read_responder import ReadResponder
 from quorate.store.replication.requester import Requester
 from quorate.store.replication.watchers import Watchers
@@ -359,7 +360,7 @@ class LogFollower:
         tail = await self.reader.exchange(table)
         if tail.head is None and self._may_create:
             if await snapshots.create_store(table, StateMachine(), self._grace_s):
-                log.info("created a new store at %s", self._name)
+                announce_new_store(self._name)
             tail = await self.reader.exchange(table)
         await self.reader.catch_up(table, tail)
 
