@@ -8,7 +8,8 @@ it, and a test fails if it is stale.
 
 A generated body calls the twin in `self._async`, and waits on `self._loop` if the twin's method is
 a coroutine. If that is not enough, edit the body and begin it with a `CUSTOM` comment. The script
-then keeps the body, and still updates the signature and the docstring.
+then keeps the body, and still updates the signature and the docstring. It fails if such a body does
+not use one of the parameters, as after a new parameter was added to the asyncio method.
 """
 
 from __future__ import annotations
@@ -57,7 +58,7 @@ TRANSLATIONS = {
 
 
 def generate(blocking_file: Path) -> str:
-    """Return the up-to-date text of one of the `FILES`."""
+    """Return the up-to-date text of one of the `FILES`. Exits if a custom body is outdated."""
     old_text = blocking_file.read_text()
     twin_file = FILES[blocking_file]
     twin_text = twin_file.read_text()
@@ -80,6 +81,11 @@ def generate(blocking_file: Path) -> str:
         body = "" if old is None else _split(old_text, old)[1]
         if not body.startswith(CUSTOM):
             body = f"        {_forwarding_statement(method)}\n"
+        elif old is not None and (unused := _unused_parameters(method, old.body)):
+            sys.exit(
+                f"{blocking_file}:{old.lineno}: the custom body of {blocking.name}.{method.name} "
+                f"does not use {', '.join(unused)}; pass each argument on to the asyncio method"
+            )
         methods.append(f"\n{_translate(_split(twin_text, method)[0])}{body}")
 
     text = handwritten + MARKER + "".join(methods)
@@ -93,6 +99,16 @@ def _public_methods(cls: ast.ClassDef) -> Iterator[ast.FunctionDef | ast.AsyncFu
     for node in cls.body:
         if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef) and node.name[0] != "_":
             yield node
+
+
+def _unused_parameters(
+    method: ast.FunctionDef | ast.AsyncFunctionDef, body: list[ast.stmt]
+) -> list[str]:
+    """Return the parameters of `method` that `body` never reads."""
+    names = [node for step in body for node in ast.walk(step) if isinstance(node, ast.Name)]
+    used = {"self", *(name.id for name in names if isinstance(name.ctx, ast.Load))}
+    parameters = [node.arg for node in ast.walk(method.args) if isinstance(node, ast.arg)]
+    return [parameter for parameter in parameters if parameter not in used]
 
 
 def _split(text: str, method: ast.FunctionDef | ast.AsyncFunctionDef) -> tuple[str, str]:

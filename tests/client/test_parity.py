@@ -83,6 +83,23 @@ def test_a_new_asyncio_method_needs_no_other_change(
     ]
 
 
+def test_a_custom_body_must_use_a_new_parameter(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The asyncio method gets `timeout`, which the blocking one would accept and then ignore."""
+    method = '''
+    def total(self, unit: str) -> int:
+        """Return the total."""
+'''
+    body = f"{generate_blocking.CUSTOM} a reason.\n        return self._async.total(unit)\n"
+    blocking, twin = tmp_path / "blocking.py", tmp_path / "twin.py"
+    blocking.write_text(f"class Users:\n{generate_blocking.MARKER}{method}{body}")
+    twin.write_text("class AsyncUsers:" + method.replace("str", "str, *, timeout: float = 1"))
+    monkeypatch.setitem(generate_blocking.FILES, blocking, twin)
+    with pytest.raises(SystemExit, match=r"Users\.total .* timeout;"):
+        generate_blocking.generate(blocking)
+
+
 def test_both_clients_are_created_alike() -> None:
     assert inspect.signature(quorate.Client) == inspect.signature(quorate.AsyncClient)
 
