@@ -16,6 +16,7 @@ from msgspec.structs import replace
 
 from quorate._util.escaping import escaped
 from quorate.store.api.messages import (
+    CredentialStatus,
     Latency,
     MemberRole,
     OperatorEvent,
@@ -30,7 +31,7 @@ EVENTS_MAX = 25
 """The maximum number of events per replica, so that one cannot crowd out those of the others."""
 FILES_MAX = 3
 ENTRIES_MAX = 64
-"""The maximum number of checkpoints, and of message types, per replica."""
+"""The maximum number of checkpoints, of message types, and of users, per replica."""
 SECONDS_MAX = 1e10
 
 
@@ -74,6 +75,9 @@ def sanitized(report: Report, members: Members) -> Report:
             for event in report.events[-EVENTS_MAX:]
         ],
         catching_up=transfer,
+        credentials=report.credentials and _printable_credentials(report.credentials),
+        users_at_quota=list(map(printable, report.users_at_quota[:ENTRIES_MAX])),
+        users_near_quota=list(map(printable, report.users_near_quota[:ENTRIES_MAX])),
         max_skew=members.clocks.max_skew,
         sent={printable(kind): count for kind, count in islice(report.sent.items(), ENTRIES_MAX)},
         checkpoints={
@@ -100,6 +104,18 @@ def with_confirmed_claims(report: Report, reports: Sequence[Report], faults_max:
 def reached_by_a_correct_one(counts: Sequence[int], faults_max: int) -> int:
     """Return the highest count that at least one correct replica must have reached, or 0."""
     return max(sorted(counts)[: max(len(counts) - faults_max, 0)], default=0)
+
+
+def _printable_credentials(status: CredentialStatus) -> CredentialStatus:
+    # The lists stay complete, because a rotation compares them with the operator's files.
+    return replace(
+        status,
+        secrets=list(map(printable, status.secrets)),
+        revoked=list(map(printable, status.revoked)),
+        certificate=printable(status.certificate),
+        issuer=printable(status.issuer),
+        authorities=list(map(printable, status.authorities)),
+    )
 
 
 def _seconds(value: float) -> float:
