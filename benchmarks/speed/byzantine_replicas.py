@@ -1,8 +1,8 @@
 """What does it cost to tolerate Byzantine replicas, and do clients notice one?
 
-PBFT runs on four local replicas, with and without fast reads, beside Multi-Paxos on three. Then
-the first primary follows one adversary after another, while another replica is killed and
-restarted. Every operation of the clients is recorded and checked for linearizability.
+PBFT runs on four local replicas, beside Multi-Paxos on three. Then the first primary follows one
+adversary after another, while another replica is killed and restarted. Every operation of the
+clients is recorded and checked for linearizability.
 
 Source: Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999.
 Command: `python -m benchmarks.speed byzantine`.
@@ -19,10 +19,8 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
 from typing import Annotated, NamedTuple
-from unittest import mock
 
 import msgspec
-from msgspec.structs import replace
 
 from benchmarks.machine import describe_machine
 from benchmarks.speed.load import Load, load, used_s
@@ -34,10 +32,8 @@ from quorate.client.async_client import AsyncClient
 from quorate.runtime.event_loop import run
 from quorate.store.api.errors import Unavailable
 from quorate.store.api.messages import Report
-from quorate.store.api.pbft.credentials import replica_group
 from quorate.store.config.files import Members, Protocol, load_members
 from quorate.store.transports.native.admin import status
-from quorate.store.transports.pbft import quorum_connection
 from quorate.workbench.adversary import STRATEGIES, strategy_of
 from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history
 
@@ -58,13 +54,11 @@ class System(NamedTuple):
     nodes: int = 4
     protocol: Protocol = "pbft"
     signed: bool = False
-    fast_reads: bool = True
 
 
 SYSTEMS = (
     System("Multi-Paxos", 3, "multi_paxos"),
     System("PBFT"),
-    System("PBFT, ordered", fast_reads=False),
     System("PBFT, signed", signed=True),
 )
 
@@ -140,15 +134,6 @@ def byzantine_command(
     return 0 if all(row.verdict == "holds" for row in attacked) else 1
 
 
-def ordered_reads() -> contextlib.AbstractContextManager[object]:
-    """Make new clients order all their reads. Replicas respond to whatever reads they get."""
-    return mock.patch.object(
-        quorum_connection,
-        "replica_group",
-        lambda members: replace(replica_group(members), reads=False),
-    )
-
-
 def _served(scratch: Path, clients: int, seconds: float) -> Iterator[Served]:
     base: dict[str, float] = {}
     for system in SYSTEMS:
@@ -159,8 +144,7 @@ def _served(scratch: Path, clients: int, seconds: float) -> Iterator[Served]:
             for operation in OPERATIONS:
                 before = run(_ordered(cluster))
                 cpu = partial(used_s, cluster.processes.values())
-                with contextlib.nullcontext() if system.fast_reads else ordered_reads():
-                    loads = run(_load(members, operation, clients, seconds, cpu))
+                loads = run(_load(members, operation, clients, seconds, cpu))
                 sent, requests = map(operator.sub, run(_ordered(cluster)), before)
                 per_second = sum(each.per_second for each in loads)
                 is_ordered = system.protocol == "pbft" and operation == "put"
@@ -276,7 +260,7 @@ def show(figures: ByzantineFigures) -> None:
             for row in figures.served
         ],
     )
-    print("ordered: without fast reads; signed: signatures in place of MACs")
+    print("signed: signatures in place of MACs")
     print("messages: for each ordered request, which may be a batch\n")
     terminal.table(
         ("adversary", "Byzantine", "killed", "per second", "ratio", "history", "operations"),

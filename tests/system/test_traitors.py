@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
-from benchmarks.speed.byzantine_replicas import ordered_reads
 from benchmarks.speed.recorded_user import User
 from quorate.admin.local_cluster import LocalCluster
 from quorate.cli import run as quorate
@@ -20,9 +22,10 @@ from quorate.protocols.byzantine.pbft.messages import Reply
 from quorate.runtime import run
 from quorate.server.replica import Server
 from quorate.store.api.errors import OutcomeUnknown
-from quorate.store.api.pbft.credentials import CHECKPOINT_INTERVAL
+from quorate.store.api.pbft.credentials import CHECKPOINT_INTERVAL, replica_group
 from quorate.store.config.files import Members, load_members
 from quorate.store.replication.pbft.replicator import PbftReplicator
+from quorate.store.transports.pbft import quorum_connection
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history, report
 from support.servers.ports import free_port
@@ -30,6 +33,15 @@ from support.system.cluster import replicas
 
 USERS, EACH = 6, 8
 PATIENT_S = 300.0
+
+
+def ordered_reads() -> contextlib.AbstractContextManager[object]:
+    """Make new clients order all their reads. Replicas respond to whatever reads they get."""
+    return mock.patch.object(
+        quorum_connection,
+        "replica_group",
+        lambda members: replace(replica_group(members), reads=False),
+    )
 
 
 async def use(members: Members, kill: Any = None) -> tuple[RecordedOperation, ...]:
