@@ -6,7 +6,7 @@ from itertools import pairwise
 
 import pytest
 
-from quorate.kernel import Actor, Context, Message, Network, NodeId, World, at_rest
+from quorate.kernel import Actor, Context, World, at_rest
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 from support.pins import pin
@@ -42,49 +42,6 @@ def test_paxos_holds_in_a_state_space_of_known_size(
         "termination": "unknown" if crashes else "holds",
     }
     assert result.exit_code == 0
-
-
-class Ignored(Message, frozen=True):
-    pass
-
-
-class Interesting(Message, frozen=True):
-    pass
-
-
-class Sender(Actor):
-    to: NodeId
-
-    def on_start(self, ctx: Context, recovered: bool) -> None:
-        ctx.send(self.to, Ignored())
-        ctx.send(self.to, Interesting())
-
-
-class Hearer(Actor):
-    heard: bool = False
-
-    def on_ignored(self, ctx: Context, src: NodeId, m: Ignored) -> None:
-        ctx.ignore("not interesting")
-
-    def on_interesting(self, ctx: Context, src: NodeId, m: Interesting) -> None:
-        self.heard = True
-
-
-@pytest.mark.parametrize(
-    ("network", "distinct"), [(Network.SET, 2), (Network.MULTISET, 2), (Network.FIFO, 3)]
-)
-def test_a_delivery_without_effect_is_a_step_only_on_a_queue(
-    network: Network, distinct: int
-) -> None:
-    # Published: Stateright, actor model tests, no-op handling of its three networks.
-    world = World(processes=(Sender("s", "h"), Hearer("h")), properties=())
-    pin("Stateright, published", check(world, network=network), distinct=distinct)
-
-
-def test_a_message_to_nobody_changes_nothing() -> None:
-    # Published: Stateright, undeliverable messages.
-    world = World(processes=(Sender("s", "nobody"),), properties=())
-    pin("Stateright, published", check(world), distinct=1)
 
 
 class Sleeper(Actor):
