@@ -54,6 +54,7 @@ def steps_to(mutant: Mutant) -> str:
         "heartbeat",
         "reliable_link",
         "multi_paxos",
+        "reconfigurable_paxos",
     ]
 )
 @pytest.mark.parametrize("name", sorted({m.protocol for m in EVERY if m.found_by == "check"}))
@@ -108,6 +109,9 @@ UNFOUND = {
     ("paxos", "takes_first_vote"),
     ("paxos_commit", "forgets_promise"),
     ("paxos_commit", "reuses_ballot_after_crash"),
+    ("reconfigurable_paxos", "counts_old_heartbeats"),
+    ("reconfigurable_paxos", "joins_running_probe"),
+    ("reconfigurable_paxos", "ignores_inherited_change"),
     ("replicated_commit", "decides_again_after_crash"),
     ("three_phase_commit", "accepts_precommit_after_restart"),
     ("views", "counts_votes_of_old_views"),
@@ -144,6 +148,7 @@ SEEDS = 1_000
         "three_phase_commit-skips_precommit",
         "reliable_link-counts_any_ack",
         "swim-never_refutes",
+        "reconfigurable_paxos-reads_without_quorum",
     ]
 )
 @pytest.mark.parametrize("mutant", FOUND, ids=name_of)

@@ -12,7 +12,9 @@ Differences: a change takes effect in the next slot, since slots are decided in 
 
 Parts: `replica` extends the replica of `multi_paxos` with the admission of disks, bootstrapping,
 membership changes, pre-votes and snapshots that the host transfers. `messages` holds the additional
-messages and the list of members. The Quorate service runs this replica.
+messages and the list of members. The Quorate service runs this replica. The other modules test it:
+`finite_worlds` has the worlds that the checker explores completely, `bounded_replica` and `clients`
+have their roles, and `properties` says what must hold for reads and for changes of members.
 
 Invariants, beyond those of Multi-Paxos: a disk that may have forgotten a promise or a vote does not
 vote until the log has admitted it again. Successive lists of members differ by at most one voter,
@@ -23,11 +25,14 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.kernel import Ballot, Flexible, Majority, Map, NodeId, Process, World
+from quorate.kernel import Flexible, Majority, NodeId, World
 from quorate.kernel.cost import Cost
-from quorate.properties.log import log_agreement, log_growth, log_progress, log_validity
+from quorate.properties.log import log_growth, log_progress, log_validity
 from quorate.protocols import Protocol
-from quorate.protocols.paxos.multi_paxos import Accept, Accepted, Client, Snapshot, Vote
+from quorate.protocols.paxos.multi_paxos import Accept, Accepted, Snapshot
+from quorate.protocols.paxos.reconfigurable_paxos import finite_worlds
+from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
+from quorate.protocols.paxos.reconfigurable_paxos.clients import READERS, Reader
 from quorate.protocols.paxos.reconfigurable_paxos.messages import (
     AddLearner,
     Begin,
@@ -56,6 +61,7 @@ from quorate.protocols.paxos.reconfigurable_paxos.messages import (
     members_in,
     value_of,
 )
+from quorate.protocols.paxos.reconfigurable_paxos.properties import SAFETY
 from quorate.protocols.paxos.reconfigurable_paxos.replica import Replica
 
 __all__ = [
@@ -63,7 +69,6 @@ __all__ = [
     "Begin",
     "Bootstrap",
     "CheckProgress",
-    "Client",
     "Following",
     "Greet",
     "Member",
@@ -89,7 +94,7 @@ __all__ = [
     "value_of",
 ]  # fmt: skip
 
-PROPERTIES = (log_agreement, log_validity, log_growth, log_progress)
+PROPERTIES = (*SAFETY, log_validity, log_growth, log_progress)
 
 
 def replicas(names: tuple[NodeId, ...], members: tuple[Member, ...] = ()) -> tuple[Replica, ...]:
@@ -108,10 +113,18 @@ def replicas(names: tuple[NodeId, ...], members: tuple[Member, ...] = ()) -> tup
     )
 
 
-def world(nodes: int = 3, clients: int = 2, values: int = 20, truncate: int = 8) -> World:
-    """Members n1…, and clients c1…, each of which proposes `values`, one after the other."""
+def world(
+    nodes: int = 3, clients: int = 2, values: int = 20, truncate: int = 8, reads: bool = True
+) -> World:
+    """Members n1…, and clients c1…, each of which proposes `values`, one after the other.
+
+    With `reads`, a client reads at some member after each of its values has been chosen.
+    """
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
-    proposers = [Client(f"c{i}", names, values, truncate) for i in range(1, clients + 1)]
+    proposers = [
+        Reader(f"c{i}", names, values, truncate, reads_at=names if reads else ())
+        for i in range(1, clients + 1)
+    ]
     return World(
         processes=(*replicas(names, tuple(Member(n, f"disk of {n}") for n in names)), *proposers),
         properties=PROPERTIES,
@@ -125,7 +138,7 @@ def bootstrap(nodes: int = 3) -> World:
     base = world(nodes)
     names = tuple(process.me for process in base.processes if isinstance(process, Replica))
     processes = (*replicas(names), *base.processes[nodes:])
-    return msgspec.structs.replace(base, processes=processes, properties=PROPERTIES[:2])
+    return msgspec.structs.replace(base, processes=processes, properties=(*SAFETY, log_validity))
 
 
 def replaced(nodes: int = 3) -> World:
@@ -134,46 +147,8 @@ def replaced(nodes: int = 3) -> World:
     last = base.processes[nodes - 1]
     blank = msgspec.structs.replace(last, snapshot=Snapshot(), fixed_incarnation="a new disk")
     processes = (*base.processes[: nodes - 1], blank, *base.processes[nodes:])
-    return msgspec.structs.replace(base, processes=processes, properties=PROPERTIES[:3])
-
-
-def small(copied: bool = False, moved: bool = False, rounds: int = 1, versions: int = 1) -> World:
-    """n1 and n3 have decided a value, then the disk of n3 was emptied. n2 has not heard of the
-    value, and may lead `rounds` rounds with one of its own.
-
-    `copied`: n3 runs on a copy of its disk that is older than the value, and others know of a later
-    incarnation; `moved`: n3 itself knows that its disk is a copy; `versions`: the most versions of
-    the members.
-    """
-    names = ("n1", "n2", "n3")
-    nodes = replicas(names, tuple(Member(name, f"disk of {name}") for name in names))
-    peer_incarnations = Map({"n3": ("disk of n3", "a later incarnation")})
-    first, second, third = (
-        msgspec.structs.replace(
-            node,
-            backoff_max=0,
-            rounds_max=rounds,
-            versions_max=versions,
-            ready=node.me != "n3",
-            peer_incarnations=peer_incarnations if copied else Map(),
-        )
-        for node in nodes
-    )
-    ballot = Ballot(1, "n1")
-    first.promised = ballot
-    first.votes = Map({1: Vote(ballot, b"a")})
-    first.decided = 1
-    if moved:
-        third.disk = "disk of n3"
-        third.storage = "a disk"
-        third.current_storage = "another"
-    elif not copied:
-        third = msgspec.structs.replace(third, snapshot=Snapshot(), fixed_incarnation="a new disk")
-    return World(
-        processes=(first, Process("h2", (second, Client("c2", ("n2",), 1, 0, True))), third),
-        properties=(log_agreement,),
-        bounds=(f"nobody leads more than {rounds} rounds", f"{versions - 1} changes of members"),
-    )
+    properties = (*SAFETY, log_validity, log_growth)
+    return msgspec.structs.replace(base, processes=processes, properties=properties)
 
 
 def cost(nodes: int) -> Cost:
@@ -191,9 +166,9 @@ PROTOCOL = Protocol(
     __name__,
     model="asynchronous; crash-recovery; fair-loss links; disks may be emptied or restored",
     quorum="a majority of the members that vote",
-    roles=(Replica, Client),
+    roles=(Replica, BoundedReplica, *READERS.values()),
     properties=PROPERTIES,
-    worlds={"main": world, "bootstrap": bootstrap, "replaced": replaced, "small": small},
+    worlds={"main": world, "bootstrap": bootstrap, "replaced": replaced, **finite_worlds.WORLDS},
     cost=cost,
-    failure_free={"clients": 1, "values": 1, "truncate": 0},
+    failure_free={"clients": 1, "values": 1, "truncate": 0, "reads": False},
 )

@@ -1,22 +1,114 @@
-"""Mutants of Reconfigurable Multi-Paxos."""
+"""Mutants of Reconfigurable Multi-Paxos: one for each safety argument in its replica's comments.
+
+The mutants of reads are here too, although the replica inherits its reads from Multi-Paxos.
+"""
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from quorate.kernel import Context, NodeId
-from quorate.protocols.paxos.reconfigurable_paxos import Greet, Replica
+from quorate.protocols.paxos import multi_paxos
+from quorate.protocols.paxos.multi_paxos import (
+    Heartbeat,
+    HeartbeatAck,
+    Propose,
+    ReadIndex,
+    ReplicaState,
+)
+from quorate.protocols.paxos.reconfigurable_paxos import (
+    Greet,
+    Member,
+    Members,
+    RemoveMember,
+    Replica,
+    value_of,
+)
+from quorate.protocols.paxos.reconfigurable_paxos import finite_worlds as worlds
+from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
 from quorate.workbench.mutants import mutant
 
+# Reads.
 
-@mutant(breaks="log agreement")
-class VotesOnAnyDisk(Replica):
+
+@mutant(breaks="no stale read", world=worlds.deposed_leader)
+class ReadsWithoutQuorum(BoundedReplica):
+    """A leader serves a read without waiting for a quorum to confirm that it still leads."""
+
+    def release_reads(self, ctx: Context) -> None:
+        if self.probed_reads:
+            self.probe_acks = frozenset(self.members.voters)
+        Replica.release_reads(self, ctx)
+
+
+@mutant(breaks="no stale read", world=worlds.deposed_leader)
+class CountsOldHeartbeats(BoundedReplica):
+    """The response to a heartbeat that was sent before a read confirms that read."""
+
+    def on_heartbeat_ack(self, ctx: Context, src: NodeId, m: HeartbeatAck) -> None:
+        Replica.on_heartbeat_ack(self, ctx, src, HeartbeatAck(m.ballot, self.probe))
+
+
+@mutant(breaks="no stale read", world=worlds.deposed_leader)
+class JoinsRunningProbe(BoundedReplica):
+    """A read that arrives during a probe is confirmed by that probe, not by the next one."""
+
+    def on_read_index(self, ctx: Context, src: NodeId, m: ReadIndex) -> None:
+        if self.probed_reads:
+            self.probed_reads += (m.tag,)
+        else:
+            Replica.on_read_index(self, ctx, src, m)
+
+
+@mutant(breaks="no stale read", world=worlds.new_leader)
+class ReadsBeforeBarrier(BoundedReplica):
+    """A new leader serves a read before it has decided the writes of its predecessor."""
+
+    def release_reads(self, ctx: Context) -> None:
+        barrier, self.barrier = self.barrier, 0
+        Replica.release_reads(self, ctx)
+        self.barrier = barrier
+
+
+@mutant(breaks="no stale read", world=worlds.emptied_disk)
+class ConfirmsLeaderWithoutVote(BoundedReplica):
+    """A node that has no vote acknowledges heartbeats, and so confirms a leader for reads."""
+
+    def on_heartbeat(self, ctx: Context, src: NodeId, m: Heartbeat) -> None:
+        multi_paxos.Replica.on_heartbeat(self, ctx, src, m)
+
+
+# Disks.
+
+
+@mutant(breaks="log agreement", world=worlds.emptied_disk)
+class VotesOnAnyDisk(BoundedReplica):
     """A node votes even if its disk has been replaced."""
 
     def update_ready(self) -> None:
         self.ready = True
 
 
-@mutant(breaks="log agreement", copied=True)
-class TrustsDiskFromBackup(Replica):
+@mutant(breaks="log agreement", world=worlds.readmitted_disk)
+class AdmitsNewDiskAsVoter(BoundedReplica):
+    """A leader gives a new disk the vote of the old one at once, before it has learned the log."""
+
+    def greeted_from_new_disk(self, ctx: Context, member: Member, m: Greet) -> None:
+        if self.state is ReplicaState.LEADER and not self.in_flight:
+            self.propose(ctx, value_of(self.members.with_member(replace(member, disk=m.disk))))
+
+
+@mutant(breaks="log agreement", world=worlds.rolled_back_disk)
+class VotesUnconfirmed(BoundedReplica):
+    """After a start, a node votes without waiting for a quorum to confirm its disk."""
+
+    def update_ready(self) -> None:
+        self.ready = True  # as if the disk had been confirmed before
+        Replica.update_ready(self)
+
+
+@mutant(breaks="log agreement", world=worlds.rolled_back_disk)
+class TrustsDiskFromBackup(BoundedReplica):
     """A disk that was restored from a backup is mistaken for the original disk."""
 
     def on_greet(self, ctx: Context, src: NodeId, m: Greet) -> None:
@@ -24,10 +116,65 @@ class TrustsDiskFromBackup(Replica):
         Replica.on_greet(self, ctx, src, m)
 
 
-@mutant(breaks="log agreement", moved=True)
-class MissesCopiedDisk(Replica):
+@mutant(breaks="log agreement", world=worlds.copied_disk)
+class MissesCopiedDisk(BoundedReplica):
     """A node does not notice that its files are copies, and uses them as the original disk."""
 
     @property
     def copied(self) -> bool:
         return False
+
+
+@mutant(breaks="no stale read", world=worlds.copied_disk, has_voted=False)
+class ConfirmsCopiedDisk(BoundedReplica):
+    """A node on its original disk confirms a copy, instead of having it admitted as a learner."""
+
+    def on_greet(self, ctx: Context, src: NodeId, m: Greet) -> None:
+        Replica.on_greet(self, ctx, src, replace(m, copied=False))
+
+
+# Changes of members.
+
+
+@mutant(breaks="one voter at a time", world=worlds.removed_member)
+class RemovesTwoVoters(BoundedReplica):
+    """A single change removes two voters, so that the old and the new majority can be disjoint."""
+
+    def on_remove_member(self, ctx: Context, src: NodeId, m: RemoveMember) -> None:
+        if self.state is ReplicaState.LEADER:
+            alone = tuple(member for member in self.members.all if member.name == self.me)
+            self.propose(ctx, value_of(Members(self.members.version + 1, alone)))
+
+
+@mutant(breaks="no stale read", world=worlds.outdated_members)
+class IgnoresInheritedChange(BoundedReplica):
+    """A new leader treats a change of members that it finds in the log like any other value."""
+
+    def lead_if_promised(self, ctx: Context) -> None:
+        multi_paxos.Replica.lead_if_promised(self, ctx)
+
+
+@mutant(breaks="log agreement", world=worlds.inherited_change)
+class WritesBeyondInheritedChange(BoundedReplica):
+    """A new leader proposes a write before it has decided the change that it found in the log."""
+
+    def on_propose(self, ctx: Context, src: NodeId, m: Propose) -> None:
+        multi_paxos.Replica.on_propose(self, ctx, src, m)
+
+
+@mutant(breaks="no stale read", world=worlds.inherited_change)
+class ReadsBeforeInheritedChange(BoundedReplica):
+    """A new leader serves a read before it has decided the change that it found in the log."""
+
+    def on_read_index(self, ctx: Context, src: NodeId, m: ReadIndex) -> None:
+        multi_paxos.Replica.on_read_index(self, ctx, src, m)
+
+
+@mutant(breaks="log agreement", world=worlds.inherited_change)
+class SkipsSecondElection(BoundedReplica):
+    """After deciding an inherited change, a leader skips the election by the new voters."""
+
+    def decide_in_order(self, ctx: Context) -> None:
+        multi_paxos.Replica.decide_in_order(self, ctx)
+        if self.decided >= self.inherited_change:
+            self.inherited_change = 0

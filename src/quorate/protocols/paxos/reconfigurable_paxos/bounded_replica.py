@@ -1,0 +1,72 @@
+"""The replica of the finite worlds: the served replica, with limited timers and a given past."""
+
+from __future__ import annotations
+
+from typing import Self
+
+from quorate.kernel import Context, Effect, Event, Message, NodeId, SetTimer
+from quorate.protocols.paxos.multi_paxos import ReplicaState
+from quorate.protocols.paxos.multi_paxos.replica import ELECTION_MS
+from quorate.protocols.paxos.reconfigurable_paxos.messages import Begin
+from quorate.protocols.paxos.reconfigurable_paxos.replica import Replica
+
+RIVAL_MS = (1, 2 * ELECTION_MS)
+"""When a rival starts its election in the simulator. The checker tries every moment."""
+
+
+class BoundedReplica(Replica):
+    """A `Replica` whose timers expire only a few times, so that a world of them is finite.
+
+    The class overrides no handler of a message, so the checker explores the code that is served.
+    """
+
+    timeouts: tuple[str, ...] = ()  # each timer may expire as often as its name is listed here
+    is_rival: bool = False  # may start one election at any moment, as it would after `TimeoutNow`
+    is_running: bool = False  # had started, and was confirmed, before the run began
+    in_transit: tuple[tuple[NodeId, Message], ...] = ()  # what it had sent before the run began
+
+    def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
+        """Handle an event as `Replica` does, but start no timer that may not expire any more."""
+        after, effects = super().step(event)
+        return after, tuple(
+            effect
+            for effect in effects
+            if type(effect) is not SetTimer or effect.timer in (*after.timeouts, "rival")
+        )
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        super().on_start(ctx, recovered)
+        if self.is_running and not recovered:
+            self.resume(ctx)
+        else:
+            # A host names each incarnation, and tells the replica where its files are.
+            incarnation = f"{self.incarnation}+" if self.disk else f"new disk of {self.me}"
+            self.on_begin(ctx, self.me, Begin(incarnation, self.current_storage))
+        if not recovered:
+            for to, message in self.in_transit:
+                ctx.send(to, message)
+        if self.is_rival:
+            ctx.set_timer("rival", RIVAL_MS)
+
+    def resume(self, ctx: Context) -> None:
+        """Take the role that the replica had before the run: leader, follower or learner."""
+        # A world cannot give these fields as initial values, because a crash would restore them.
+        self.confirmed = self.all_others
+        self.update_ready()
+        if self.promised.proposer == self.me:
+            self.state = ReplicaState.LEADER
+            self.leader = self.me
+            self.ballot = self.promised
+            self.reset_heartbeat_timer(ctx)
+        elif self.ready:
+            self.leader = self.promised.proposer
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        if timer != "rival":
+            used = self.timeouts.index(timer)
+            self.timeouts = self.timeouts[:used] + self.timeouts[used + 1 :]
+            super().on_timer(ctx, timer)
+        elif self.ready and self.state is not ReplicaState.LEADER:
+            self.start_election(ctx)
+        else:
+            ctx.set_timer("rival", RIVAL_MS)
