@@ -56,6 +56,16 @@ MEMBERS_SHARE = 0.15
 """The share of seeds in which a fourth replica joins, takes over and is removed."""
 ETCD_EVERY = 10
 """In a campaign, every so many seeds have clients of etcd's API, too."""
+DEPOSED_EVERY = 25
+"""In a campaign with all kinds of fault, every so many seeds have the plan DEPOSED instead."""
+DEPOSED: dict[str, Any] = {
+    "kinds": ("deposed",),
+    "parts": ("registers",),
+    "faults_s": 10.0,
+    "think_s": 0.1,
+}
+"""Clients read at leaders that were deposed without their knowledge. Random faults hardly ever
+cause that, because a leader that is cut off steps down before its successor writes."""
 SPARE = "n4"
 
 
@@ -166,9 +176,13 @@ def campaign(
     first: int, end: int, at_once: int = 1, kinds: str = ",".join(FaultKind)
 ) -> dict[str, Any]:
     """Run these seeds, and return the results."""
-    chosen = partial(scenario, kinds=kinds.split(","), at_once=at_once)
-    seeds = range(first, end)
-    return summary(run_seed(partial(chosen, etcd=it % ETCD_EVERY == 0), it) for it in seeds)
+
+    def run(seed: int) -> SeedRun[int]:
+        is_deposed = kinds == ",".join(FaultKind) and seed % DEPOSED_EVERY == 0
+        plan = DEPOSED if is_deposed else {"kinds": kinds.split(","), "at_once": at_once}
+        return run_seed(partial(scenario, **plan, etcd=seed % ETCD_EVERY == 0), seed)
+
+    return summary(map(run, range(first, end)))
 
 
 def summary(runs: Iterable[SeedRun[int]]) -> dict[str, Any]:

@@ -23,6 +23,7 @@ ENDPOINTS = [f"{name}:7001" for name in NAMES]
 ETCD_PORT = 7301
 TIMEOUT_S = 1.0
 WAIT_MAX_S = 10.0  # for a client, while a majority is up and connected
+DEPOSED_S = 2.5  # enough for an election, and for clients to write through the new leader
 
 
 def start_replicas(world: World, *, etcd: bool = False) -> None:
@@ -97,6 +98,49 @@ async def cut_off(world: World, until_s: float) -> None:
         await asyncio.sleep(random.uniform(0, 1))
 
 
+async def deposed(world: World, until_s: float) -> None:
+    """Depose one leader after another without its knowledge, while a client stays with it.
+
+    A leader that is merely cut off steps down before its successor can write. So its clocks are
+    slowed down too, as if its timers had stalled. All writers but the first lose their links to it,
+    and go on with the successor.
+
+    The last responses of the followers are held up until the links heal. In half of the rounds, the
+    first writer is paused until shortly before that, so that those responses are older than all of
+    its requests.
+    """
+    while world.now < until_s - DEPOSED_S:
+        leader = await _find_leader()
+        followers = [name for name in NAMES if name != leader]
+        staying = world.host("writer1")
+        if random.random() < 0.5:
+            staying.pause()
+        for follower in followers:
+            world.link(follower, leader).partition(one_way=True)
+        await asyncio.sleep(0.15)  # a few heartbeats
+        world.host(leader).clocks.drift(0.02)
+        world.partition([leader], [*followers, "writer2", "writer3"])
+        await asyncio.sleep(DEPOSED_S)
+        staying.resume()
+        await asyncio.sleep(0.3)
+        for follower in followers:
+            world.link(follower, leader).heal()
+        await asyncio.sleep(1)
+        world.host(leader).clocks.drift(1.0)
+        world.heal()
+        await asyncio.sleep(random.uniform(0.5, 1.5))
+
+
+async def _find_leader() -> str:
+    """Wait until a replica says that it leads, and return its name."""
+    while True:
+        for name in NAMES:
+            with contextlib.suppress(Unavailable):
+                if (await status(f"{name}:7001", TIMEOUT_S)).role == "leader":
+                    return name
+        await asyncio.sleep(0.1)
+
+
 async def unreachable(world: World, until_s: float) -> None:
     """Cut off clients from one replica after another, which the other replicas still reach."""
     while world.now < until_s:
@@ -146,6 +190,7 @@ async def emptied(world: World, until_s: float, older: bool = False) -> None:
 
 SPECIAL = {
     "cut off": cut_off,
+    "deposed": deposed,
     "unreachable": unreachable,
     "outages": outages,
     "emptied": emptied,
