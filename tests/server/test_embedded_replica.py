@@ -16,6 +16,7 @@ from quorate import AsyncClient, Client, Unauthenticated, UsageError
 from quorate.cli import run as quorate
 from quorate.server.embedded_replica import RESTART_DELAY_MAX_S, RestartDelay
 from quorate.store.api import attachment
+from quorate.store.api.folder_layout import LOG_FILE
 from quorate.store.config.addresses import address
 from quorate.store.config.embedded import node_name
 from quorate.store.config.location import resolve
@@ -28,6 +29,7 @@ from support.system.embedded import (
     kill_replicas,
     replica_processes,
 )
+from support.system.failover import wait_for_settled_leader
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -119,6 +121,25 @@ def test_an_idle_program_keeps_its_replica_running_until_it_closes_its_client(
 
     client.close()
     wait_until(lambda: not replica_processes(hosts.state))
+
+
+def test_a_leader_whose_last_program_has_ended_hands_over(
+    hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The leader's own log names its successor, so the election was over before it exited."""
+    patch_replicas(monkeypatch, "embedded_replica.IDLE_TIMEOUT_S = 3")
+    clients = hosts.start(3)
+    clients[0].put("colour", "green")
+    names = [node_name(endpoint) for endpoint in hosts.endpoints[:3]]
+    index = names.index(wait_for_settled_leader(hosts.string))
+    log = hosts.folder(index) / LOG_FILE
+    logged = len(log.read_text())
+
+    clients.pop(index).close()
+    wait_until(lambda: not replica_processes(hosts.folder(index)))
+    del names[index]
+    assert any(f"{name} is the leader" in log.read_text()[logged:] for name in names)
+    assert colour(clients[0]) == b"green"
 
 
 def test_a_replica_is_upgraded_once_no_program_has_the_old_release(

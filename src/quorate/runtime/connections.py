@@ -137,6 +137,11 @@ class ConnectionPool:
         assert self._server is not None
         return cast("Address", self._server.sockets[0].getsockname()[:2])
 
+    @property
+    def has_handshakes(self) -> bool:
+        """Whether any connection is open, but not yet authenticated."""
+        return not all(connection.authenticated for connection in self._all)
+
     def dial(self, peer: NodeId, address: Address) -> None:
         """Keep a connection to `peer` from now on."""
         if peer not in self._dialling:  # two connections would replace each other forever

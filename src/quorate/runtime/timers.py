@@ -53,6 +53,12 @@ class Timers:
         if armed is not None and armed.handle is not None:
             armed.handle.cancel()
 
+    def expire(self, role: NodeId, timer: Timer) -> None:
+        """Let a timer expire now, if it is set."""
+        if (role, timer) in self._armed:
+            self.cancel(role, timer)
+            self._fire(role, timer)
+
     def clear(self) -> None:
         """Cancel all timers."""
         for role, timer in list(self._armed):

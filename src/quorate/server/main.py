@@ -69,6 +69,8 @@ async def serve(
 ) -> None:
     """Run one replica until SIGTERM or SIGINT, and raise its error if it fails.
 
+    A leader hands over to another replica before it stops, also if this coroutine is cancelled.
+
     Args:
         config: The replica and its cluster.
         record: A new file in which to record every step, for `quorate replay`.
@@ -111,7 +113,10 @@ async def serve(
             await ended
     finally:
         ended.cancel()
-        await server.stop()
+        try:
+            await server.replicator.hand_over()  # the listeners stay open, to redirect the clients
+        finally:
+            await server.stop()
 
 
 async def _stop_if_superseded(server: Server, on_stop: Callable[[BaseException], None]) -> None:

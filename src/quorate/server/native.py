@@ -86,7 +86,7 @@ class NativeConnection(asyncio.Protocol):
         self._transport: asyncio.Transport | None = None
         self._principal: Principal | None = None  # fixed by the first greeting or request
         self._is_authenticated = False
-        self._is_relayed = False
+        self._relayed_to = ""  # the address of the leader, if the connection is relayed
         self._unrelayed_bytes = 0
 
     def secured(self, tls: ReplicaTls) -> asyncio.Protocol:
@@ -121,8 +121,14 @@ class NativeConnection(asyncio.Protocol):
         """Send the current members, so that even an idle client can fail over to a new one."""
         # A relayed connection carries the leader's bytes, which a frame from here would corrupt.
         # The leader announces the members itself.
-        if self._greeting.node and not self._is_relayed:
+        if self._greeting.node and not self._relayed_to:
             self.send(self._handler.greeting())
+
+    def end_outdated_relay(self) -> None:
+        """Close the connection if it is relayed to a replica that is no longer the leader."""
+        # The former leader may be frozen, and the client would wait for it until its timeout.
+        if self._relayed_to and self._relayed_to != self._handler.leader_address():
+            self.abort()
 
     def _binding(self) -> bytes:
         return b"" if self._transport is None else channel_binding(self._transport)
@@ -283,8 +289,8 @@ class NativeConnection(asyncio.Protocol):
             else:
                 self.close()
         elif hello.relay:
-            if not self._is_relayed and (leader := self._handler.leader_address()):
-                self._is_relayed = True
+            if not self._relayed_to and (leader := self._handler.leader_address()):
+                self._relayed_to = leader
                 self._handler.relaying(self.host)
                 self._connections.start_relay(self, partial(self.relay, client_address(leader)))
             else:

@@ -57,6 +57,7 @@ PARTS = {
             "store/replication/test_*_check.py",
             "admin/test_bootstrap.py",
             "system/test_wrong_*.py",
+            "system/test_failover.py",
         ),
     ),
     "pbft": Part(

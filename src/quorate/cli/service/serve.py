@@ -146,6 +146,9 @@ def serve_command(
 ) -> None:
     """Run one replica until SIGTERM or Ctrl-C.
 
+    If the replica is the leader of a Multi-Paxos cluster, it hands over to another replica before
+    it exits, which takes at most two seconds.
+
     Environment variables override the settings in the configuration file. For example,
     QUORATE_DIRECTORY overrides `directory`, and QUORATE_TLS_CERT overrides `cert` in the table
     `tls`. If the environment provides all settings, you do not need a file.

@@ -5,6 +5,7 @@ Read `dispatcher` first, and then `session`.
 A request passes through these modules:
 
 - `dispatcher` implements `ClientTransport`: it batches requests, retries them and times them out.
+  `stall_history` tells it how long to wait for a silent leader.
 - `session` numbers the writes.
 - `leader` finds the leader and reconnects. For a PBFT cluster, `transports.pbft` takes its place.
 - `connection` is one socket to one replica, which `tls_verification` and `cluster_pin` verify.
