@@ -557,10 +557,14 @@ def bench_network(session: Session) -> None:
 
 @part
 def bench_clusters(session: Session) -> None:
-    """After changing a cluster's timeouts, or the path of a call of a replicated object."""
+    """After changing a cluster's timeouts, or the path of a call. Needs root."""
     script(session, "cluster-peers")
-    for name in ("rates", "faults"):
-        record(session, f"clusters-{name}", "-m", "benchmarks.clusters", name, *session.posargs)
+    # Waking the delay line and the receiver adds about 50 µs, so a round trip takes 1 ms.
+    delayed = "scripts/with-delay", "450", PYTHON
+    for name, *options in (("rates",), ("faults", "--tuned")):
+        benchmark = "-m", "benchmarks.clusters", name, *session.posargs
+        record(session, f"clusters-{name}", *delayed, *benchmark, program="bash")
+        record(session, f"clusters-{name}-loopback", *benchmark, *options)
 
 
 @part

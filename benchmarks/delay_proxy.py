@@ -70,20 +70,11 @@ class DelayedNetwork:
 
     def _measure_ms(self) -> float:
         """Return the median time that one byte takes through a proxy and back."""
-        times_s = []
         with (
             socket.create_server((HOST, 0)) as listener,
             self.proxy(listener.getsockname()[1]) as port,
-            socket.create_connection((HOST, port)) as client,
-            listener.accept()[0] as server,
         ):
-            for _ in range(PROBES):
-                began_at = time.monotonic()
-                client.sendall(b"?")
-                server.sendall(server.recv(1))
-                client.recv(1)
-                times_s.append(time.monotonic() - began_at)
-        return 1000 * statistics.median(times_s)
+            return _round_trip_ms(listener, port)
 
     def _serve(self, listener: socket.socket, server_port: int) -> None:
         """Forward data in both directions, until this process is killed."""
@@ -108,6 +99,25 @@ class DelayedNetwork:
                         target.sendall(data)
                     else:
                         target.shutdown(socket.SHUT_WR)
+
+
+def loopback_round_trip_ms() -> float:
+    """Return the median round-trip time without a proxy, which scripts/with-delay lengthens."""
+    with socket.create_server((HOST, 0)) as listener:
+        return _round_trip_ms(listener, listener.getsockname()[1])
+
+
+def _round_trip_ms(listener: socket.socket, port: int) -> float:
+    """Return the median time that one byte takes to a listener behind `port`, and back."""
+    times_s = []
+    with socket.create_connection((HOST, port)) as client, listener.accept()[0] as server:
+        for _ in range(PROBES):
+            began_at = time.monotonic()
+            client.sendall(b"?")
+            server.sendall(server.recv(1))
+            client.recv(1)
+            times_s.append(time.monotonic() - began_at)
+    return 1000 * statistics.median(times_s)
 
 
 def _connect(listener: socket.socket, server_port: int) -> dict[socket.socket, socket.socket]:

@@ -1,10 +1,11 @@
 """Runs the job of same_job.py on three replicas of Quorate, etcd, ZooKeeper, NATS and PostgreSQL.
 
 The part `rates` measures operations per second. The part `faults` kills or freezes the leader while
-three processes write. The systems take turns in each round. The run is aborted if a system loses a
-change, or applies one twice although no call has failed.
+three processes write. The run is aborted if a system loses a change, or applies one twice although
+no call has failed. Under scripts/with-delay, every link has the delay of a network.
 
-To run both parts: `make bench PART=clusters`. ARGS=--help lists the options.
+To run both parts, with and without that delay: `make bench PART=clusters`. ARGS=--help lists the
+options.
 """
 
 from __future__ import annotations
@@ -32,26 +33,36 @@ from benchmarks import scoreboards
 from benchmarks.clusters import clients, servers
 from benchmarks.clusters.servers import REPLICAS, Cluster, retry
 from benchmarks.counters import Place
+from benchmarks.delay_proxy import loopback_round_trip_ms
 from benchmarks.objects import Barrier, Load, Row, System, in_processes
 from benchmarks.same_job import RECORDS, Round, describe_run, lookups, rate_of, run_round
 from benchmarks.scoreboards import Scoreboard, first_players
 
 PROCESSES = 1, 12
-JVM_WARM_UP_ROUNDS = 4
+ROUNDS = {"rates": 5, "faults": 10}
+JVM_WARM_UP_ROUNDS = 6
 FAULTS = {"killed": signal.SIGKILL, "silent": signal.SIGSTOP}
 CALLS_AFTER_FAULT = 30
+CLUSTERS_AT_ONCE = 10
+STAGGER_S = 1.0
+"""The time between the starts of two trials that overlap."""
 
 
 class Setup(NamedTuple):
-    """The servers of a system, and its client."""
+    """The servers of a system, and its client.
+
+    After one of the `slow_faults`, the system does nothing until a timeout of at least a second has
+    expired. The trials of such a fault may overlap.
+    """
 
     name: str
     serve: Callable[[Path], AbstractContextManager[Cluster]]
     connect: Callable[[Place], AbstractContextManager[Scoreboard]]
+    slow_faults: tuple[str, ...] = ()
 
 
 QUORATE = Setup("Quorate", servers.quorate, scoreboards.replicated)
-ZOOKEEPER = Setup("ZooKeeper", servers.zookeeper, clients.zookeeper)
+ZOOKEEPER = Setup("ZooKeeper", servers.zookeeper, clients.zookeeper, ("silent",))
 SETUPS = {
     "rates": [
         QUORATE,
@@ -62,7 +73,7 @@ SETUPS = {
     ],
     "faults": [
         QUORATE,
-        Setup("etcd", servers.etcd, partial(clients.etcd, timeout_s=1)),
+        Setup("etcd", servers.etcd, partial(clients.etcd, timeout_s=1), tuple(FAULTS)),
         Setup(
             "etcd, tuned",
             partial(servers.etcd, is_tuned=True),
@@ -74,7 +85,7 @@ SETUPS = {
             partial(servers.zookeeper, is_tuned=True),
             partial(clients.zookeeper, is_tuned=True),
         ),
-        Setup("NATS", servers.nats, partial(clients.nats_bucket, is_tuned=True)),
+        Setup("NATS", servers.nats, partial(clients.nats_bucket, is_tuned=True), tuple(FAULTS)),
     ],
 }
 
@@ -186,7 +197,7 @@ def write_through_fault(
     return FaultReport(durations_s, errors, awarded_points(len(REPLICAS), board))
 
 
-def measure_fault(setup: Setup, fault: str) -> Row:
+def fail_leader(setup: Setup, fault: str, cluster: Cluster) -> Row:
     """Let the leader of a new cluster fail, while one caller for each replica writes."""
 
     def inject() -> None:
@@ -194,12 +205,11 @@ def measure_fault(setup: Setup, fault: str) -> Row:
         has_failed.set()
 
     has_failed = multiprocessing.get_context("fork").Event()
-    with filled_cluster(setup, len(REPLICAS)) as cluster:
-        leader = cluster.pids[retry(cluster.find_leader)]
-        addresses = list(map(cluster.address_from, REPLICAS))
-        reports = run_callers(setup, addresses, partial(write_through_fault, inject, has_failed))
-        with contextlib.suppress(ProcessLookupError):
-            os.kill(leader, signal.SIGKILL)  # a frozen replica would ignore the request to stop
+    leader = cluster.pids[retry(cluster.find_leader)]
+    addresses = list(map(cluster.address_from, REPLICAS))
+    reports = run_callers(setup, addresses, partial(write_through_fault, inject, has_failed))
+    with contextlib.suppress(ProcessLookupError):
+        os.kill(leader, signal.SIGKILL)  # a frozen replica would ignore the request to stop
 
     durations_s = [duration for report in reports for duration in report.durations_s]
     errors = [error for report in reports for error in report.errors]
@@ -216,26 +226,56 @@ def measure_fault(setup: Setup, fault: str) -> Row:
     }
 
 
+def overlapping_trials(setup: Setup, fault: str, count: int) -> list[Row]:
+    """Start several clusters, and then let their leaders fail one after another."""
+
+    def work(cluster: Cluster, place: Place, _: Barrier) -> Row:
+        time.sleep(place.index * STAGGER_S)
+        return fail_leader(setup, fault, cluster)
+
+    # Starting and stopping a cluster takes much CPU time, which would lengthen the pauses of the
+    # others. `in_processes` lets no trial begin before all clusters are up, and stops none of the
+    # clusters before all trials have ended.
+    system = System(setup.name, "", lambda _: filled_cluster(setup, len(REPLICAS)), "")
+    return in_processes(system, Load(count, 1, items=0, is_blocking=True), work)
+
+
+def measure_faults(setups: list[Setup], rounds: int) -> Iterator[Row]:
+    """Yield a row for each round, fault and system. A trial with a short pause runs alone."""
+    for _, fault, setup in product(range(rounds), FAULTS, setups):
+        if fault not in setup.slow_faults:
+            with filled_cluster(setup, len(REPLICAS)) as cluster:
+                yield fail_leader(setup, fault, cluster)
+
+    for setup in setups:
+        for fault, done in product(setup.slow_faults, range(0, rounds, CLUSTERS_AT_ONCE)):
+            yield from overlapping_trials(setup, fault, min(CLUSTERS_AT_ONCE, rounds - done))
+
+
 def main() -> None:
     """Print the rows of one part as JSON."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("part", choices=SETUPS)
     parser.add_argument("--system", default="", help="only systems whose names begin with this")
-    parser.add_argument("--rounds", type=int, default=3, help="rounds for each figure")
-    parser.add_argument("--seconds", type=float, default=1.5, help="the duration of each mix")
+    parser.add_argument("--tuned", action="store_true", help="only systems with short timeouts")
+    parser.add_argument("--rounds", type=int, help="rounds for each figure")
+    parser.add_argument("--seconds", type=float, default=1.0, help="the duration of each mix")
     options, began_at = parser.parse_args(), time.monotonic()
+    rounds = options.rounds or ROUNDS[options.part]
     setups = [setup for setup in SETUPS[options.part] if setup.name.startswith(options.system)]
+    if options.tuned:
+        setups = [setup for setup in setups if not setup.slow_faults]
     output = describe_run("grpcio", "kazoo", "nats-py", "Django")
-    output |= {"servers": servers.versions(), "rounds": options.rounds, "rows": []}
+    output |= {"round_trip_ms": round(loopback_round_trip_ms(), 2), "servers": servers.versions()}
+    output |= {"systems": [setup.name for setup in setups], "rounds": rounds, "rows": []}
     scoreboards.preload()
 
     if options.part == "rates":
         output |= {"seconds": options.seconds, "jvm_warm_up_rounds": JVM_WARM_UP_ROUNDS}
-        rows = measure_rates(setups, options.rounds, options.seconds)
+        rows = measure_rates(setups, rounds, options.seconds)
     else:
-        output["records"] = len(REPLICAS)
-        runs = product(range(options.rounds), FAULTS, setups)
-        rows = (measure_fault(setup, fault) for _, fault, setup in runs)
+        output |= {"records": len(REPLICAS), "silence_s": clients.SILENCE_S}
+        rows = measure_faults(setups, rounds)
     for row in rows:
         print(f"{time.monotonic() - began_at:3.0f} s", *row.values(), file=sys.stderr)
         output["rows"].append(row)
