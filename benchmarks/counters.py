@@ -15,8 +15,6 @@ from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
-import psycopg
-
 import quorate
 
 sys.path += [str(Path(__file__).with_name("peers") / peer) for peer in ("pysyncobj", "redis")]
@@ -53,13 +51,11 @@ class Counters(NamedTuple):
         fill: Creates the missing counters among "0", "1" and so on, up to the given number.
         add: Increments a counter, and returns its new value. With a loop, it must be awaited.
         total: Returns the current sum of all counters.
-        read_local: Returns a counter from this process's copy, if the system has such a read.
     """
 
     fill: Callable[[int], object]
     add: Callable[[str], Any]
     total: Callable[[], int]
-    read_local: Callable[[str], int] | None = None
 
 
 def start_loop() -> asyncio.AbstractEventLoop:
@@ -122,10 +118,6 @@ def _total(state: InDict | Machine) -> int:
     return sum(state.counts.values())
 
 
-def _count(state: InDict | Machine, key: str) -> int:
-    return state.counts[key]
-
-
 @contextlib.contextmanager
 def _client(place: Place) -> Iterator[Any]:
     kind = quorate.Client if place.loop is None else quorate.AsyncClient
@@ -145,7 +137,6 @@ def replicated(kind: type[InDict], place: Place) -> Iterator[Counters]:
             lambda items: place.finish(copy.call(kind.fill, items)),
             partial(copy.call, kind.add),
             lambda: place.finish(copy.read(_total)),
-            partial(copy.read_local, _count),
         )
         place.finish(copy.close())
 
@@ -159,28 +150,8 @@ def state_machine(place: Place) -> Iterator[Counters]:
             lambda items: place.finish(copy.submit(b"=%d" % items)),
             lambda key: copy.submit(key.encode()),
             lambda: place.finish(copy.read(_total)),
-            partial(copy.read_local, _count),
         )
         place.finish(copy.close())
-
-
-@contextlib.contextmanager
-def rows(place: Place) -> Iterator[Counters]:
-    """Open a table of PostgreSQL with a row for each counter, for one blocking caller."""
-    table = f'"{place.name}"'
-    update = f"UPDATE {table} SET n = n + 1 WHERE key = %s RETURNING n"
-
-    def fill(items: int) -> None:
-        database.execute(f"CREATE TABLE IF NOT EXISTS {table} (key text PRIMARY KEY, n bigint)")
-        numbers = f"SELECT generate_series(0, {items - 1})::text, 0"
-        database.execute(f"INSERT INTO {table} {numbers} ON CONFLICT DO NOTHING")
-
-    with psycopg.connect(place.address, autocommit=True) as database:
-        yield Counters(
-            fill,
-            lambda key: database.execute(update, [key]).fetchone()[0],
-            lambda: int(database.execute(f"SELECT sum(n) FROM {table}").fetchone()[0]),
-        )
 
 
 @contextlib.contextmanager

@@ -1,4 +1,4 @@
-"""Measures replicated objects and state machines, and compares them with their alternatives.
+"""Measures counters in replicated objects and state machines, in Redis and in PySyncObj.
 
 All systems are measured under one load before the next load begins, so that a slow drift of the
 machine affects them alike. Each measurement checks that every call has counted exactly once.
@@ -11,7 +11,6 @@ from __future__ import annotations
 import argparse
 import asyncio
 import contextlib
-import gc
 import itertools
 import json
 import multiprocessing
@@ -21,7 +20,6 @@ import statistics
 import sys
 import tempfile
 import time
-import timeit
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager
 from functools import partial
@@ -36,7 +34,7 @@ from benchmarks.machine import describe_machine
 from quorate import LocalCluster
 from support.prerequisites import path_with
 
-PARTS = "layers", "servers", "pysyncobj", "reads", "idle"
+PARTS = "tasks", "redis", "pysyncobj"
 STORES = "Paxos", "PostgreSQL"
 LAYERS = {
     "state machine": counters.state_machine,
@@ -49,8 +47,6 @@ TUNINGS: dict[str, dict[str, Any]] = {
 }
 FEW_ITEMS, MANY_ITEMS = 100, 50_000
 TASKS = 64
-IDLE_PROCESSES = 3
-PACED_CALLS_PER_S = 100
 
 Row = dict[str, Any]
 Barrier = Callable[[], object]
@@ -133,25 +129,22 @@ class Benchmark:
         self._addresses = {"Paxos": cluster.connection_string, "PostgreSQL": database.places[0]}
         self._measured: dict[tuple[str, str, Load], Row] = {}
 
-    def layers(self) -> Iterator[Row]:
-        """Compare the two layers and the two kinds of field, with callers that are tasks."""
-        shapes = (1, 1), (3, 1), (12, 1), (3, TASKS)
-        for items, shape in itertools.product((MANY_ITEMS, FEW_ITEMS), shapes):
-            # Further callers of a large dict would only wait for each other, for many seconds.
-            has_dict = items == FEW_ITEMS or shape == (1, 1)
-            for system in self._quorate(has_dict=has_dict):
-                yield self._rate(system, Load(*shape, items, is_blocking=False))
+    def tasks(self) -> Iterator[Row]:
+        """Compare the two layers and the two kinds of field, with many tasks in each process."""
+        for items in MANY_ITEMS, FEW_ITEMS:
+            # The callers of a large dict would only wait for each other, for many seconds.
+            for system in self._quorate(has_dict=items == FEW_ITEMS):
+                yield self._rate(system, Load(3, TASKS, items, is_blocking=False))
 
-    def servers(self) -> Iterator[Row]:
-        """Compare both layers with a row of PostgreSQL and with Redis, for blocking callers."""
+    def redis(self) -> Iterator[Row]:
+        """Compare both layers with Redis, for blocking callers. Each system has one server."""
         os.environ["PATH"] = path_with("redis-server")
         port = lock_services.free_port()
         command = ["redis-server", "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
         command += ["--dir", str(self._directory), "--appendonly", "yes", "--appendfsync", "always"]
         self._stack.enter_context(lock_services.server(command, str(port), port))
         systems = [
-            *self._quorate(),
-            System("PostgreSQL row", "", counters.rows, self._addresses["PostgreSQL"]),
+            *(system for system in self._quorate() if system.store == "PostgreSQL"),
             System("Redis with fsync", "", counters.redis, str(port)),
         ]
         for items, processes, system in itertools.product(
@@ -169,46 +162,6 @@ class Benchmark:
                 replicas = [f"127.0.0.1:{lock_services.free_port()}" for _ in range(3)]
                 connect = partial(counters.pysyncobj, settings, self._directory)
                 yield self._rate(System(name, "", connect, ",".join(replicas)), load)
-
-    def reads(self) -> Iterator[Row]:
-        """Time a blocking `read_local` of one item among many."""
-
-        def work(connection: Counters, *_: object) -> float:
-            read = partial(connection.read_local, "0")
-            number = max(100, round(5000 * self._seconds))
-            read()
-            times = timeit.repeat(read, gc.enable, number=number, repeat=self._rounds)
-            return statistics.median(times) / number
-
-        for system in self._quorate():
-            (read_s,) = in_processes(system, Load(1, 1, MANY_ITEMS, is_blocking=True), work)
-            yield {"system": system.name, "store": system.store, "read_us": round(1e6 * read_s, 1)}
-
-    def idle(self) -> Iterator[Row]:
-        """Compare the CPU time of processes that only have a copy with that of one that calls."""
-        calls = max(10, round(PACED_CALLS_PER_S * self._rounds * self._seconds))
-
-        def work(connection: Counters, place: Place, barrier: Barrier) -> tuple[float, float]:
-            connection.add("0")
-            barrier()
-            began_at, cpu_s = time.monotonic(), time.process_time()
-            for number in range(1, calls + 1) if place.index == 0 else ():
-                connection.add("0")
-                time.sleep(max(0, began_at + number / PACED_CALLS_PER_S - time.monotonic()))
-            barrier()
-            connection.total()  # a copy must not look cheap because it has fallen behind
-            return (time.process_time() - cpu_s) / calls, time.monotonic() - began_at
-
-        for system in self._quorate():
-            load = Load(1 + IDLE_PROCESSES, 1, FEW_ITEMS, is_blocking=True)
-            (caller_s, took_s), *others = in_processes(system, load, work)
-            yield {
-                "system": system.name,
-                "store": system.store,
-                "calls_per_s": round(calls / took_s),
-                "caller_us": round(1e6 * caller_s),
-                "idle_us": round(1e6 * statistics.median(cpu_s for cpu_s, _ in others)),
-            }
 
     def _quorate(self, *, has_dict: bool = False) -> list[System]:
         return [

@@ -30,7 +30,7 @@ class Source(enum.StrEnum):
     MODIFIED = "modified"
     """The working tree differed from the commit."""
     EARLIER = "earlier"
-    """The run noted no commit. The named commit is the last one that changed the result's file."""
+    """The run noted no commit. The named commit already had the result's figures."""
 
 
 class Recording:

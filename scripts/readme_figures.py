@@ -80,9 +80,9 @@ def _ratio(compared: Result, load: str, peer: str, *, inverse: bool = False) -> 
 def _lead_of_redis() -> str:
     """Give the range of factors by which Redis is faster than a counter in a replicated object."""
     factors = []
-    for ours in _rows("objects", "servers", system="MutableMapping", callers=1):
+    for ours in _rows("objects", "redis", system="MutableMapping", callers=1):
         load = {name: ours[name] for name in ("processes", "callers", "items")}
-        (redis,) = _rows("objects", "servers", system="Redis with fsync", **load)
+        (redis,) = _rows("objects", "redis", system="Redis with fsync", **load)
         factors.append(redis["calls_per_s"] / ours["calls_per_s"])
     return f"{min(factors):.0f} to {max(factors):.0f}"
 

@@ -898,28 +898,26 @@ def _object_comparison(
 
 
 def _object_speed(speed: dict[str, Any]) -> Parts:
-    layers: dict[tuple[str, str, str], dict[str, str]] = defaultdict(dict)
-    for row in sorted(speed["layers"], key=lambda row: row["store"]):
-        load = row["store"], f"{row['processes']} × {row['callers']}", _object_items(row)
-        fairness = f" ({row['fairness']:.2f})" if row["processes"] > 1 else ""
-        layers[load][row["system"]] = f"{row['calls_per_s']:,.0f}{fairness}"
-    kinds = list(dict.fromkeys(row["system"] for row in speed["layers"]))
-    read_us = {_object_system(row): row["read_us"] for row in speed["reads"]}
+    layers: dict[tuple[str, str], dict[str, str]] = defaultdict(dict)
+    for row in sorted(speed["tasks"], key=lambda row: row["store"]):
+        cell = f"{row['calls_per_s']:,.0f} ({row['fairness']:.2f})"
+        layers[row["store"], _object_items(row)][row["system"]] = cell
+    kinds = list(dict.fromkeys(row["system"] for row in speed["tasks"]))
     # Two parts may share a measurement.
-    parts = speed["layers"] + speed["servers"] + speed["pysyncobj"]
+    parts = speed["tasks"] + speed["redis"] + speed["pysyncobj"]
     measurements = {json.dumps(row): row["counted_once"] for row in parts}
     return {
         "speed": speed,
         "measurements": len(measurements),
         "counted_once": sum(measurements.values()),
         "layers": table(
-            ("store", "processes × callers", "items", *kinds),
+            ("store", "items", *kinds),
             [(*load, *(cells.get(kind, "–") for kind in kinds)) for load, cells in layers.items()],
         ),
-        "servers": _object_comparison(
-            speed["servers"],
+        "redis": _object_comparison(
+            speed["redis"],
             lambda row: f"{row['processes']} × {_object_items(row)}",
-            {"the row": ["PostgreSQL row"], "Redis": ["Redis with fsync"]},
+            {"Redis": ["Redis with fsync"]},
         ),
         "pysyncobj": _object_comparison(
             speed["pysyncobj"],
@@ -927,18 +925,6 @@ def _object_speed(speed: dict[str, Any]) -> Parts:
                 "1 blocking caller each" if row["is_blocking"] else f"{row['callers']} tasks each"
             ),
             {"PySyncObj": [row["system"] for row in speed["pysyncobj"] if not row["store"]]},
-        ),
-        "copies": table(
-            ("", "local read, µs", "calls per second", "caller, µs", "idle, µs", "idle ÷ caller"),
-            [
-                (
-                    _object_system(row),
-                    read_us[_object_system(row)],
-                    *(row[figure] for figure in ("calls_per_s", "caller_us", "idle_us")),
-                    f"{row['idle_us'] / row['caller_us']:.0%}",
-                )
-                for row in speed["idle"]
-            ],
         ),
     }
 

@@ -20,8 +20,8 @@ INTRODUCTION = """
 ## When the results were recorded
 
 Each result describes the code of the commit at which it was measured, which may differ from today's
-code. *Or earlier* means that the run did not note its commit. The table then gives the commit that
-last changed the result's file, and the date of that commit.
+code. *Or earlier* means that the run did not note its commit. The table then gives a commit that
+already had the figures, and the date of that commit.
 
 """
 
