@@ -26,10 +26,12 @@ from nats.js.errors import APIError, KeyWrongLastSequenceError
 from benchmarks.clusters.servers import REPLICAS, retry
 from benchmarks.counters import TIMEOUT_S, Place
 from benchmarks.scoreboards import Reads, Scoreboard, first_players
-from quorate.store.transports.native.dispatcher import PING_S, SILENCE_S
 
 BACKOFF_S_MIN, BACKOFF_S_MAX = 0.002, 0.1
 TUNED_TIMEOUT_S = 0.3
+SILENCE_S = 0.5
+"""When a tuned client leaves a silent server. Quorate's client never leaves one sooner."""
+PING_S = SILENCE_S / 3  # nats-py gives up when a third ping is due
 BATCH_SIZE = 100
 
 Records = list[tuple[int, bytes]]
