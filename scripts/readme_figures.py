@@ -7,9 +7,9 @@ from typing import Any
 
 import jinja2
 
-from docsite import ROOT, object_jobs
+from docsite import ROOT
 from docsite.measurements import clusters
-from docsite.object_jobs import ON_POSTGRES, Result
+from docsite.object_jobs import Result
 from docsite.results import load_result
 
 README = ROOT / "README.md"
@@ -49,6 +49,7 @@ def _faults() -> dict[str, Any]:
         "liar_kinds": len(pbft[0]["lied"]),
         # These three campaigns fail, instead of recording a result, if a check does not hold.
         "power_cuts": sum(row["cuts"] for row in _rows("power-loss")),
+        "lost_releases": sum(row["lost_releases"] for row in _rows("power-loss")),
         "tickets": f"{load_result('embedded-faults')['sold']:,}",
         "guards": len(_rows("guards") + _rows("liars", "guards")),
     }
@@ -60,37 +61,31 @@ def _violations(campaigns: list[Result]) -> str:
 
 
 def _speed() -> dict[str, Any]:
-    return {
-        "clusters": clusters(),
-        "ratio": _ratio,
-        "near": object_jobs.comparison(load_result("objects-lookups")),
-        "far": object_jobs.over_network(load_result("objects-network"))["by_round_trip"]["5"],
-        "redis": _lead_of_redis(),
-        "memory": _memory_ratio(),
-    }
+    return {"clusters": clusters(), "update": _lead_of_one_update(), "redis": _lead_of_redis()}
 
 
-def _ratio(compared: Result, load: str, peer: str, *, inverse: bool = False) -> str:
-    """Divide the rate of Quorate on PostgreSQL by that of a peer, or the other way round."""
-    rates = compared["best_rates"][load]
-    ratio = rates[ON_POSTGRES] / rates[peer]
-    return f"{1 / ratio if inverse else ratio:.1f}"
+def _lead_of_one_update() -> str:
+    """Give the range of factors by which one UPDATE is faster, over all round trips and loads."""
+    rows = _rows("objects-lookups") + _rows("objects-network")
+    changes = [row for row in rows if row["mix"].startswith("change")]
+    ours = [row["per_s"] for row in changes if row["store"] == "PostgreSQL"]
+    theirs = [row["per_s"] for row in changes if row["system"] == "one UPDATE"]
+    return _range_of_ratios(theirs, ours)
 
 
 def _lead_of_redis() -> str:
     """Give the range of factors by which Redis is faster than a counter in a replicated object."""
-    factors = []
-    for ours in _rows("objects", "redis", system="MutableMapping", callers=1):
-        load = {name: ours[name] for name in ("processes", "callers", "items")}
-        (redis,) = _rows("objects", "redis", system="Redis with fsync", **load)
-        factors.append(redis["calls_per_s"] / ours["calls_per_s"])
-    return f"{min(factors):.0f} to {max(factors):.0f}"
+    theirs, ours = (
+        [row["calls_per_s"] for row in _rows("objects", "redis", system=system)]
+        for system in ("Redis with fsync", "MutableMapping")
+    )
+    return _range_of_ratios(theirs, ours)
 
 
-def _memory_ratio() -> int:
-    rows = _rows("objects-methods", records=50_000, is_frozen=False)
-    memory = {row["field"]: row["memory_mb"]["after the searches"] for row in rows}
-    return round(memory["dict"] / memory["plain"])
+def _range_of_ratios(rates: list[float], others: list[float]) -> str:
+    """Divide two systems' rates, which a benchmark has measured under the same series of loads."""
+    ratios = [rate / other for rate, other in zip(rates, others, strict=True)]
+    return " to ".join(f"{ratio:.{int(ratio < 10)}f}" for ratio in (min(ratios), max(ratios)))
 
 
 def _rows(name: str, part: str = "rows", **wanted: object) -> list[Result]:

@@ -66,7 +66,7 @@ def charts() -> dict[str, str]:
     results = load_result("objects-lookups"), load_result("objects-network")
     return {
         "measurements/objects-network.svg": object_jobs.network_chart(*results),
-        "measurements/clusters.svg": clusters().chart(),
+        "measurements/clusters.svg": clusters().chart("Three replicas, without a network"),
     }
 
 

@@ -6,7 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable
 from typing import Any
 
-from docsite.bar_chart import bar_chart
+from docsite.bar_chart import Bar, bar_chart
 from docsite.markup import notice, table
 
 Result = dict[str, Any]
@@ -85,7 +85,7 @@ def network_chart(lookups: Result, network: Result) -> str:
     systems = dict.fromkeys(map(_system_of, network["rows"]))
     rows = {
         heading: {
-            column: {system: round(compared["best_rates"][load][system]) for system in systems}
+            column: {system: Bar([compared["best_rates"][load][system]]) for system in systems}
             for column, compared in columns.items()
         }
         for load, heading in CHARTED_LOADS.items()

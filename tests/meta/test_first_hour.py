@@ -47,6 +47,7 @@ TICKETS, PROGRAM = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
     (INSTALL_EXTRAS,),
     (INIT_EMBEDDED, EXPORT_EMBEDDED, SELL, BOOTSTRAP),
     (CHECK,),
+    (UP_WITH_LIAR, EXPORT_LIAR, PUT, STATUS),
 ) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
 DOCTOR, UI, PLAY, *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS = re.findall(
     r"`(quorate [^`]+)`", README
@@ -227,6 +228,20 @@ def test_two_of_three_machines_keep_selling(tmp_path: Path) -> None:
             seller.kill()
     numbers = re.findall(r"ticket (\d+)", "".join(seller.output for seller in sellers))
     assert len(set(numbers)) == len(numbers)
+
+
+def test_the_others_replace_a_lying_primary(tmp_path: Path) -> None:
+    """Five replicas need four equal votes, but n1 tells the truth to only two of the others.
+
+    With four replicas, n1 would lie to only one, and could remain the primary.
+    """
+    (folder := tmp_path / "project").mkdir()
+    terminal = Terminal(folder, f'PATH="{Path(sys.executable).parent}:$PATH"')
+    with terminal.start(f"{UP_WITH_LIAR} --port {free_port(5)}") as up:
+        wait_until(lambda: "5 replicas are up" in up.output)
+        other = terminal.after(EXPORT_LIAR)
+        other.run(f"{PUT.partition('#')[0]} --timeout {HANG_S}")
+        wait_until(lambda: re.search(r"n1 +backup", other.run(STATUS)))
 
 
 def test_the_worker_of_the_readme(tmp_path: Path) -> None:
