@@ -81,3 +81,26 @@ def test_a_lease_is_renewed_while_a_greenlet_computes(endpoints: str) -> None:
     by_name = endpoints.replace("127.0.0.1", "localhost")
     with Program(by_name, PATCH, CREATE, HOG) as program:
         assert program.finish() == ["True"]
+
+
+@pytest.mark.external
+@pytest.mark.parametrize("is_used_first", [False, True])
+def test_the_first_call_under_eventlet_says_to_use_gevent(
+    is_used_first: bool, folder: Path
+) -> None:
+    """eventlet would run the client's event loop in a greenlet of the caller's own thread."""
+    patch = "import warnings; warnings.simplefilter('ignore'); import eventlet.patcher as patcher"
+    call = """
+        patcher.monkey_patch()
+        try:
+            client.get("a")
+        except quorate.UsageError as error:
+            print("gevent" in str(error))
+    """
+    parts = (
+        (CREATE, USE_AND_FORK, patch)
+        if is_used_first
+        else (patch, "patcher.monkey_patch()", CREATE)
+    )
+    with Program(folder, *parts, call) as program:
+        assert program.finish()[-1] == "True"

@@ -2,7 +2,7 @@
 
 In such a program, `threading` starts greenlets, and its locks work only among the greenlets of one
 thread. A program may patch at any time, so call `is_patched` each time. All other functions require
-gevent.
+gevent, except for `reject_eventlet`.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ from collections.abc import Callable
 from typing import Any
 
 from quorate._util.fork import ProcessToken, this_process
+from quorate.errors import UsageError
 
 _main_hub: Any = None
 
@@ -22,6 +23,16 @@ def is_patched() -> bool:
     """Whether gevent has patched the standard library."""
     ask = getattr(sys.modules.get("gevent.monkey"), "is_anything_patched", None)
     return ask is not None and bool(ask())
+
+
+def reject_eventlet() -> None:
+    """Raise UsageError if eventlet has replaced threads with greenlets."""
+    ask = getattr(sys.modules.get("eventlet.patcher"), "is_monkey_patched", None)
+    if ask is not None and ask("thread"):
+        raise UsageError(
+            "Quorate's blocking client does not work in a program that eventlet has patched; use "
+            "gevent instead, as in `gunicorn -k gevent` or `celery worker -P gevent`"
+        )
 
 
 def original(module: str, name: str) -> Any:

@@ -188,6 +188,7 @@ class LoopThread:
 
     def _started_loop(self) -> asyncio.AbstractEventLoop:
         """`start`, for a caller that holds the mutex."""
+        greenlets.reject_eventlet()
         if greenlets.is_patched():
             greenlets.note_main_hub()
         if self._closed:
