@@ -1,14 +1,25 @@
-"""Rejects assignments to the handle of a replicated object or state machine."""
+"""Rejects assignments to the handle of a replicated object or state machine, and its pickling."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import TYPE_CHECKING, ClassVar, NoReturn, Self
+
+from quorate.errors import InvalidType
 
 
 class AssignmentGuard:
     """The base of a handle. A subclass lists its own attributes in `__slots__`."""
 
     _HOW_TO_CHANGE: ClassVar[str]
+
+    def __reduce__(self) -> NoReturn:
+        raise InvalidType(
+            f"cannot pickle or deep-copy {self!r}; pass its name to the other process, and open it "
+            "there"
+        )
+
+    def __copy__(self) -> Self:
+        return self
 
     if not TYPE_CHECKING:  # a type checker would otherwise accept every assignment
 

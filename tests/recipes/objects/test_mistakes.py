@@ -2,6 +2,7 @@
 
 import copy
 import os
+import pickle
 import re
 import sys
 from pathlib import Path
@@ -92,6 +93,15 @@ def test_the_advice_on_members_does_not_break_copying(endpoints: str) -> None:
         bank = client.replicated("bank", Bank)
         for handle in bank, bank._async:
             assert repr(copy.copy(handle)) == "<replicated Bank 'bank'>"
+
+
+def test_pickling_a_handle_says_to_pass_its_name(endpoints: str) -> None:
+    """`multiprocessing` pickles the arguments of a process in this way."""
+    with quorate.Client(endpoints) as client:
+        bank, visits = client.replicated("bank", Bank), client.state_machine("visits", Counter())
+        for handle in bank, bank._async, visits, visits._async:
+            with pytest.raises(quorate.InvalidType, match=re.escape(repr(handle))):
+                pickle.dumps(handle)
 
 
 def test_a_clock_the_order_of_a_set_and_an_edit_are_no_mistakes(author: Author) -> None:
