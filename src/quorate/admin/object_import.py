@@ -163,7 +163,7 @@ def _first_items(log: MachineLog, export: ObjectExport, object_id: str) -> list[
         ObjectKind.OBJECT,
         export.class_name,
         LogPosition.first(),
-        expires_at=document.next_expiry(),
+        expiries=document.expiries(),
     )
     return [
         Item(put.key, put.value, 0, 0, 1) for put in log.first_puts(manifest, document.snapshot())

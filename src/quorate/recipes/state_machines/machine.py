@@ -11,7 +11,7 @@ from quorate._util.fork import PerProcess
 from quorate._util.threads import native_mutex
 from quorate.errors import InvalidType, InvalidValue
 from quorate.recipes.state_machines.interface import StateMachine
-from quorate.recipes.state_machines.log import ObjectKind
+from quorate.recipes.state_machines.log import Expiry, ObjectKind
 from quorate.store.api.errors import Diverged
 
 
@@ -53,8 +53,8 @@ class DrivenMachine(Protocol):
     def state_checksum(self) -> bytes:
         """Return a value that is cheap to compute, and equal in all copies with the same log."""
 
-    def next_expiry(self) -> float | None:
-        """Return when a part of the state first becomes garbage, in seconds since 1970, if ever."""
+    def expiries(self) -> tuple[Expiry, ...]:
+        """Return the parts of the state that become garbage at some time."""
 
     def restore(self, snapshot: bytes | None) -> None:
         """Replace the state with a snapshot, or with the initial state. This runs in a thread."""
@@ -117,8 +117,9 @@ class UserMachine:
         """Return no checksum, because the copies compare the digests of their whole snapshots."""
         return b""
 
-    def next_expiry(self) -> None:
-        """Return None, because only the user's commands remove anything from the state."""
+    def expiries(self) -> tuple[Expiry, ...]:
+        """Return nothing, because only the user's commands remove anything from the state."""
+        return ()
 
     def restore(self, snapshot: bytes | None) -> None:
         """Replace the state. Raises Diverged if the user's code raises."""

@@ -268,7 +268,7 @@ class Snapshotter:
             if follower.checkpoint is not checkpoint:
                 self._report_machine_error()
             return
-        position, chunks, covered, checksum, expires_at = submission.state
+        position, chunks, covered, checksum, expiries = submission.state
         trimmed_at = entry.timestamp if is_trim else follower.manifest.trimmed_at
         class_name = follower.machine.class_name or follower.manifest.class_name
         described = msgspec.structs.replace(
@@ -277,7 +277,7 @@ class Snapshotter:
             position=position,
             checksum=checksum,
             trimmed_at=trimmed_at,
-            expires_at=expires_at,
+            expiries=expiries,
         )
         try:
             await log.write_snapshot(submission.id, described, chunks, covered, origin)

@@ -3,6 +3,7 @@
 import asyncio
 import math
 import time
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -383,8 +384,12 @@ async def test_a_new_sweeper_learns_from_the_manifest_when_keys_expire(site: Sit
 
 @on_site
 async def test_a_sweep_uses_at_most_half_of_the_free_space(site: Site) -> None:
+    """Each object has a snapshot of 300 kB, and has grown since, by a log of 60 kB.
+
+    Half of 620 kB would hold the old snapshot but not the new one, so nothing is loaded.
+    """
     await leave_large_objects(site, "abc", 300_000, 60_000)
-    for free_bytes, loads, entries in (200_000, 0, 1), (620_000, 3, 1), (700_000, 3, 0):
+    for free_bytes, loads, entries in (200_000, 0, 1), (620_000, 0, 1), (740_000, 3, 0):
         limit = (await site.client.info()).used_bytes + free_bytes / 2
         sweep = asyncio.create_task((sweeps := Sweeps(site)).run(3, free_bytes=free_bytes))
         await asyncio.sleep(3)
@@ -392,6 +397,46 @@ async def test_a_sweep_uses_at_most_half_of_the_free_space(site: Site) -> None:
             assert (await site.client.info()).used_bytes < limit
         assert sweeps.loads == loads
         assert await site.client.count(prefix="quorate/objects/a/log/entries/") == entries
+
+
+@on_site
+async def test_an_expired_key_does_not_make_a_sweep_load_an_object_that_does_not_fit(
+    site: Site,
+) -> None:
+    """Each new sweeper stands for a short program. The state has 300 kB, and the key is tiny."""
+    async with site.client.replicated("shop", Bank, idempotency_ttl=10) as shop:
+        await shop.call_idempotent("key", Bank.deposit, "s" * 300_000, 1)
+        await copy_of(shop).compact()
+    for free_bytes, loads in (400_000, 0), (400_000, 0), (700_000, 1), (700_000, 0):
+        await (sweeps := Sweeps(site)).run(20, free_bytes=free_bytes)
+        assert sweeps.loads == loads
+
+
+@on_site
+async def test_a_sweep_needs_no_room_for_the_keys_that_have_expired(site: Site) -> None:
+    """The snapshot exceeds half of the free space, but 300 kB of it are the result of one key."""
+
+    @dataclass
+    class Printer:
+        @quorate.command
+        def print_receipt(self) -> str:
+            return "r" * 300_000
+
+    async with site.client.replicated("shop", Printer, idempotency_ttl=10) as shop:
+        await shop.call_idempotent("key", Printer.print_receipt)
+        await copy_of(shop).compact()
+    assert await stored_bytes(site) > 300_000
+    await Sweeps(site).run(20, free_bytes=400_000)
+    assert await stored_bytes(site) < 2000
+
+
+@on_site
+async def test_no_sweep_loads_the_remains_of_a_deletion(site: Site) -> None:
+    """A process was killed after the first step of a deletion, which removes the head."""
+    await leave_log(site, "bank")
+    await site.client.delete(site.log.head_key)
+    await (sweeps := Sweeps(site)).run()
+    assert sweeps.loads == 0
 
 
 @on_site
@@ -490,4 +535,4 @@ async def test_a_waiting_writer_without_parts_is_not_garbage(site: Site) -> None
     await append_request(bank, Request(1, None, {"other": None}, 200, sent_at=time.time()))
     document = copy_of(bank).document
     assert document.queue
-    assert document.next_expiry() is None
+    assert document.expiries() == ()
