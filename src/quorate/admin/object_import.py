@@ -11,7 +11,7 @@ from quorate.errors import BadMessage, UsageError
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.workspace import Workspace
 from quorate.recipes.objects.creation import new_document
-from quorate.recipes.objects.maintenance.control import ObjectContents
+from quorate.recipes.objects.maintenance.control import ObjectContents, not_found
 from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD
 from quorate.recipes.objects.single_transaction import commit_once
 from quorate.recipes.state_machines.log import (
@@ -21,7 +21,7 @@ from quorate.recipes.state_machines.log import (
     ObjectKind,
     new_id,
 )
-from quorate.store.api.errors import ServiceError
+from quorate.store.api.errors import ObjectDeleted, ServiceError
 from quorate.store.api.items import Item
 from quorate.store.api.values import qualified_name
 
@@ -109,7 +109,10 @@ async def _update(log: MachineLog, export: ObjectExport, force: bool) -> ImportE
             workspace.set_field(name, fields.get(name))
         return ImportEffect.UPDATED if changed else ImportEffect.UNCHANGED
 
-    effect = await commit_once(log, document, work)
+    try:
+        effect = await commit_once(log, document, work)
+    except ObjectDeleted:
+        raise not_found(log) from None
     if effect is ImportEffect.UPDATED:
         try:
             await log.mark_imported()

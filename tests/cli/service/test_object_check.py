@@ -200,6 +200,43 @@ def test_which_objects_are_checked(quorate: Quorate, client: Client) -> None:
     assert checked(release(int)) == (1, "other", "shops/1")
 
 
+def test_an_object_that_is_deleted_after_the_listing_fails_no_command(
+    quorate: Quorate, client: Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Each listing includes a room that is gone by the time it is read."""
+    list_objects = Client.list_objects
+    monkeypatch.setattr(Client, "list_objects", lambda *args: [*list_objects(*args), "rooms/gone"])
+    store(client, "rooms/open", release(TracedEvent), TracedEvent("::1"))
+    for words in [], ["--prefix", "rooms/"]:
+        code, rows = check(quorate, release(Event), *words)
+        assert (code, *rows) == (0, "rooms/open")
+    assert quorate(*REMOVE_FIELDS, "--yes")[0] == 0
+    assert quorate(*REMOVE_FIELDS, "rooms/open", "rooms/gone")[0] == 1
+
+
+def test_an_object_that_is_deleted_during_the_question_is_skipped(
+    quorate: Quorate, client: Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Object a is deleted, and b is replaced by one whose values the operator has not seen."""
+
+    def delete_and_reply() -> str:
+        for name in "ab":
+            client.delete_object(name)
+        store(client, "b", release(TracedEvent), TracedEvent("::2"))
+        return "y"
+
+    for name in "abc":
+        store(client, name, release(TracedEvent), TracedEvent("::1"))
+    vars(sys.modules["release"])["Class"] = release(Event)
+    monkeypatch.setattr(
+        sys, "stdin", SimpleNamespace(isatty=lambda: True, readline=delete_and_reply)
+    )
+    code, out, _ = quorate(*REMOVE_FIELDS)
+    assert (code, "1 of 3" in out) == (0, True)
+    rows = check(quorate, release(Event))[1]
+    assert {name: bool(row["warnings"]) for name, row in rows.items()} == {"b": True, "c": False}
+
+
 def test_a_renamed_class_is_shown_with_its_new_name(quorate: Quorate, client: Client) -> None:
     store(client, "other", release(int, "Renamed"), 2)
     store(client, "other", release(int, "Renamed", former_names=["Ancient"]), 3)

@@ -49,7 +49,7 @@ def remove_fields_command(
 
     First stop each release that has these fields, because its next call adds them again. The
     release of the class can keep running. Each object changes in one transaction, so you can run
-    the command again after an interruption.
+    the command again after an interruption. An object that is deleted in the meantime is skipped.
 
     The exit code is 1 if an object was left out because of an error, or if none was found.
     """
@@ -72,16 +72,16 @@ def remove_fields_command(
         _print_losses(removals, json)
         if removals and not yes:
             _require_confirmation()
+        changed = 0
         for removal in removals:
             with _reporting_errors(removal.log.name, failed):
-                loop.call(removal.commit())
+                changed += loop.call(removal.commit())
 
     if not found:
         terminal.warn(
             f"Found no object that fits {definition.name}. Check the store and the namespace."
         )
     elif not json:
-        changed = sum(removal.log.name not in failed for removal in removals)
         terminal.say(f"Removed fields in {changed} of {format_count(len(found), 'object')}.")
     return CHECK_FAILED if failed or not found else 0
 

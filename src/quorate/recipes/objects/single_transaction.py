@@ -10,27 +10,35 @@ from quorate.errors import QuorateError
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.workspace import Workspace
-from quorate.recipes.objects.maintenance.control import not_found
 from quorate.recipes.objects.maintenance.reclamation import reclaim_space
 from quorate.recipes.state_machines.local_copy import LocalCopy
 from quorate.recipes.state_machines.log import MachineLog
+from quorate.store.api.errors import ObjectDeleted
 
 T = TypeVar("T")
 
 
 async def commit_once(
-    log: MachineLog, document: Document, work: Callable[[Workspace], T], *, may_create: bool = False
+    log: MachineLog,
+    document: Document,
+    work: Callable[[Workspace], T],
+    *,
+    may_create: bool = False,
+    object_id: str | None = None,
 ) -> T:
     """Load an object into an empty document, commit the changes of `work`, and return its result.
 
     With `may_create`, the object need not exist, and a full store reclaims space for it.
+    Otherwise, ObjectDeleted is raised if the object is gone. With `object_id`, a later object of
+    the same name counts as gone, too.
     """
     copy = LocalCopy(log, document, reclaim_space=reclaim_space if may_create else None)
     committer = Committer(copy, document)
     try:
         await copy.load()
-        if copy.follower.manifest is None and not may_create:  # the object has just been deleted
-            raise not_found(log)
+        manifest = copy.follower.manifest
+        if not may_create and (manifest is None or object_id not in (None, manifest.object_id)):
+            raise ObjectDeleted(f"{log} has just been deleted")
         await copy.prepare_to_write()
         outcome = await committer.submit(work)
         await committer.leave_queue()
