@@ -38,7 +38,7 @@ class AsyncObjectChanges(AsyncIterator[ObjectChange[T]]):
     async def __anext__(self) -> ObjectChange[T]:
         from quorate.recipes.objects.change_feed import ChangeFeed
 
-        copy = None if self._is_closed else await self._handle.loaded()
+        copy = None if self._is_closed else await self._copy()
         if copy is None or self._is_closed:
             raise StopAsyncIteration
         if self._feed is None or self._feed.copy is not copy:
@@ -46,6 +46,12 @@ class AsyncObjectChanges(AsyncIterator[ObjectChange[T]]):
         if (change := await self._feed.next()) is None:
             raise StopAsyncIteration
         return change
+
+    async def _copy(self) -> ObjectCopy:
+        # A stream ends with its object, even if the handle follows the name to a new object.
+        if self._feed is not None and self._feed.copy.follower.is_deleted:
+            return self._feed.copy
+        return await self._handle.loaded()
 
     async def __aenter__(self) -> Self:
         return self

@@ -107,6 +107,7 @@ PARTS = {
             "recipes/objects/maintenance/test_examination.py",
             "recipes/objects/test_blocking.py",
             "recipes/objects/test_creation.py",
+            "recipes/objects/test_deletion.py",
             "recipes/objects/test_mistakes.py",
             "server/test_object_scan.py",
             "cli/service/test_object*.py",

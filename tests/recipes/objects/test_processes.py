@@ -1,26 +1,31 @@
 """Replicated objects with real threads, processes and stores."""
 
+import contextlib
 import os
 import re
+import runpy
 import subprocess
 import sys
 import threading
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from unittest import mock
 
 import pytest
 
-from quorate import Client, LocalCluster, PermissionDenied, WritesLost
+from quorate import Client, LocalCluster, PermissionDenied, StoreFull, WritesLost
 from quorate.cli import run
 from quorate.client.async_client import core_of
 from quorate.client.blocking.client import async_client_of
 from quorate.recipes.state_machines import snapshotter
 from quorate.recipes.state_machines.snapshotter import Snapshotter
+from support.meta.source import BLOCK, ROOT
 from support.paths import TESTS
 from support.recipes.bank import Bank, Counter
 from support.servers.etcd import Etcd
 from support.servers.postgres import Postgres, dump, restore, role_url
+from support.system.conformance.services import running
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -197,3 +202,84 @@ def test_after_lost_writes_copies_and_proposers_say_so_once(postgres_server: Pos
         assert writer.call(Bank.deposit, "ada", 1) == reader.read(Bank.balance, "ada") == 2
         assert idle.call(Bank.deposit, "ada", 1) == 2
         assert client.propose("lunch", "cake") == "cake"
+
+
+def test_the_rooms_of_the_guide_expire_under_two_workers(tmp_path: Path) -> None:
+    """Two workers run the guide's job, with an interval of a second instead of ten minutes.
+
+    Each round adds a room that has been idle since 1970. The worker that has deleted the first room
+    is then stopped, so that the other one must delete the second. The busy room outlives both.
+    """
+    guide = (ROOT / "docs/guides/replicated-objects.md").read_text()
+    files = {block[2].strip(): block[3] for block in BLOCK.finditer(guide)}
+    (tmp_path / "rooms.py").write_text(files["rooms.py"])
+    assert "every(600," in files["expiry.py"]
+    (tmp_path / "expiry.py").write_text(files["expiry.py"].replace("every(600,", "every(1,"))
+    room = runpy.run_path(str(tmp_path / "rooms.py"))["Room"]
+    where, outputs = str(tmp_path / "store"), [tmp_path / "a.log", tmp_path / "b.log"]
+    source = "from expiry import client; client.start(); print('started', flush=True); input()"
+    with contextlib.ExitStack() as stack:
+        client = stack.enter_context(Client(where, timeout=HANG_S))
+        client.create_object("games/busy", room())
+        workers = {}
+        for output in outputs:
+            workers[output] = stack.enter_context(
+                subprocess.Popen(
+                    [sys.executable, "-c", source],
+                    cwd=tmp_path,
+                    env={**os.environ, "QUORATE": where},
+                    stdin=subprocess.PIPE,
+                    stdout=stack.enter_context(output.open("w")),
+                )
+            )
+            stack.callback(workers[output].kill)
+        wait_until(lambda: all("started" in output.read_text() for output in outputs))
+        for name in "games/first", "games/second":
+
+            def deleters(name: str = name) -> list[Path]:
+                return [output for output in outputs if name in output.read_text()]
+
+            client.create_object(name, room(used_at=0.0))
+            wait_until(deleters)
+            (output,) = deleters()
+            worker = workers.pop(output)
+            worker.communicate(b"\n", timeout=HANG_S)
+            assert (worker.returncode, client.list_objects("games/")) == (0, ["games/busy"])
+
+
+def assert_deletes_in_a_full_store(where: str, fill: Callable[[Client], object]) -> None:
+    """A new client, whose calls the full store rejects, can still delete on a condition."""
+    with Client(where, timeout=HANG_S) as client:
+        client.create_object("bank", Bank({"ada": 1}))
+        fill(client)
+    with Client(where, timeout=HANG_S) as client, client.replicated("bank", Bank) as bank:
+        with pytest.raises(StoreFull):
+            bank.call(Bank.deposit, "grace", 1)
+        assert not bank.delete(when=lambda state: state.balance("ada") == 0)
+        assert bank.delete(when=lambda state: state.balance("ada") == 1)
+        assert client.count(prefix="quorate/objects/") == 0
+
+
+@pytest.mark.parametrize("store", ["folder", "paxos", "pbft", "postgres"])
+def test_a_store_beyond_its_quota_accepts_a_deletion(store: str, tmp_path: Path) -> None:
+    """The store holds 100 kB of other data, which is twice its quota."""
+
+    def fill(client: Client) -> None:
+        client.put("ballast", bytes(100_000))
+        client.set_limits(quota_bytes=50_000)
+
+    with running(store, tmp_path / "store") as backend:
+        assert_deletes_in_a_full_store(backend.where, fill)
+
+
+@pytest.mark.external
+def test_etcd_accepts_a_deletion_during_its_alarm() -> None:
+    """With a quota of 1 MB, etcd raises its alarm within a few puts of 200 kB."""
+
+    def fill(client: Client) -> None:
+        with contextlib.suppress(StoreFull):
+            for _ in range(100):
+                client.put("ballast", bytes(200_000))
+
+    with Etcd(quota_backend_bytes=1_000_000) as etcd:
+        assert_deletes_in_a_full_store(etcd.url, fill)

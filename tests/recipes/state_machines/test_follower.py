@@ -6,6 +6,7 @@ import time
 from typing import Any
 from unittest import mock
 
+import msgspec
 import pytest
 from msgspec import msgpack
 
@@ -133,7 +134,7 @@ async def test_a_read_that_waits_for_an_entry_does_not_list_the_log(site: Site) 
     await deposit(other)
     await bank.read(balance)
     follower = copy_of(bank).follower
-    listings = follower._listings
+    listings = follower.listings
 
     async def advance_late(changes: list[Change]) -> None:
         await asyncio.sleep(1)
@@ -143,7 +144,7 @@ async def test_a_read_that_waits_for_an_entry_does_not_list_the_log(site: Site) 
     await deposit(other)
     assert await bank.read(balance) == 2
     await asyncio.sleep(1)
-    assert follower._listings == listings
+    assert follower.listings == listings
 
 
 @on_site
@@ -160,7 +161,7 @@ async def test_a_copy_of_an_absent_object_ignores_a_log_without_a_head(site: Sit
         await asyncio.sleep(0.1)
         assert await bank.read(balance) == 0
         await asyncio.sleep(0.1)
-        assert follower._listings == 1
+        assert follower.listings == 1
         follower.resynchronize()
         await asyncio.sleep(0.1)
         assert await bank.read_local(balance) == 0
@@ -484,7 +485,7 @@ async def test_a_copy_loads_a_snapshot_that_is_newer_than_its_listing(site: Site
     follower = copy_of(bank := await site.open()).follower
     latest = await site.manifest()
     assert await bank.read(balance) == 4
-    assert (follower._listings, follower.manifest) == (1, latest)
+    assert (follower.listings, follower.manifest) == (1, latest)
 
 
 @on_site
@@ -545,11 +546,13 @@ async def test_a_copy_that_lags_waits_for_its_own_entry(site: Site) -> None:
 
 
 @on_site
-async def test_a_snapshot_of_another_object_is_not_joined_with_the_listed_log(site: Site) -> None:
+async def test_a_snapshot_of_another_history_is_not_joined_with_the_listed_log(site: Site) -> None:
+    """The snapshot has the id of the listed object, as it would after an import."""
+
     async def replace(read_snapshot: Any) -> Any:
-        await site.log.delete()
-        await site.open()
-        return await read_snapshot()
+        manifest, snapshot = await read_snapshot()
+        position = manifest.position._replace(history=b"other")
+        return msgspec.structs.replace(manifest, position=position), snapshot
 
     await deposit(await site.open())
     site.intercept_once(MachineLog, "read_snapshot", replace)
@@ -559,6 +562,8 @@ async def test_a_snapshot_of_another_object_is_not_joined_with_the_listed_log(si
 
 @on_site
 async def test_a_copy_does_not_wait_for_the_entries_of_another_objects_snapshot(site: Site) -> None:
+    """The listed log is empty. It is replaced by one whose snapshot covers a deposit of 1."""
+
     async def replace(read_snapshot: Any) -> Any:
         await site.log.delete()
         await site.log.restore(backup)
@@ -569,8 +574,7 @@ async def test_a_copy_does_not_wait_for_the_entries_of_another_objects_snapshot(
     await site.log.delete()
     await site.open()
     site.intercept_once(MachineLog, "read_snapshot", replace)
-    with pytest.raises(Unavailable, match="do not belong together"):
-        await asyncio.wait_for(site.open(), 20)
+    assert await (await asyncio.wait_for(site.open(), 20)).read(balance) == 1
 
 
 @on_site
@@ -747,5 +751,5 @@ async def test_the_transport_cannot_vouch_for_a_state_from_the_local_disk(site: 
     follower = copy_of(await site.open(client=site.client)).follower
     site.patch(site.log.core, "has_kept_writes", lambda _store_id: True)
     assert follower._is_continued_by(follower.store_id + 1)
-    follower._listings = 0  # as when a directory has just been opened
+    follower.listings = 0  # as when a directory has just been opened
     assert not follower._is_continued_by(follower.store_id + 1)

@@ -22,8 +22,9 @@ machine an *object*.
 | `snapshotter` | stores snapshots, and deletes the entries that they cover |
 | `local_copy` | combines the modules above into the copy of one process |
 | `machine_copy` | the copy of a user's machine, which batches concurrent commands |
+| `deletion` | deletes a machine if a condition on its latest state holds |
 | `listing`, `inspection` | finds the names of objects; measures and verifies their stored keys |
-| `handle` | opens a copy on first use, and again after a fork |
+| `handle` | opens a copy on first use, and again after a fork or a deletion |
 
 Invariants:
 

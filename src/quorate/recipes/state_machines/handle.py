@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 from quorate._util.fork import PerProcess
 from quorate.recipes.state_machines.local_copy import LocalCopy
 from quorate.recipes.state_machines.log import MachineLog
-from quorate.store.api.errors import Unavailable
+from quorate.store.api.errors import ObjectDeleted, Unavailable
 
 C = TypeVar("C", bound=LocalCopy)
 
@@ -17,15 +17,23 @@ C = TypeVar("C", bound=LocalCopy)
 class CopyHandle(Generic[C]):
     """A program's reference to a copy. It may be created before a fork or an event loop.
 
+    Args:
+        log: The keys of the machine.
+        new_copy: Creates a copy.
+        follows_name: Whether a copy whose log was deleted is replaced once the name exists again.
+
     Attributes:
         log: The keys of the machine.
         copies: The copy of each process.
     """
 
-    def __init__(self, log: MachineLog, new_copy: Callable[[], C]) -> None:
+    def __init__(
+        self, log: MachineLog, new_copy: Callable[[], C], *, follows_name: bool = False
+    ) -> None:
         self.log = log
         self.copies = PerProcess[C]()
         self._new_copy = new_copy
+        self._follows_name = follows_name
         self._is_closed = False
         self._open_blocks = 0
         # A program that opens the machine for each request, and never closes it, would otherwise
@@ -40,9 +48,22 @@ class CopyHandle(Generic[C]):
         if copy is None or not copy.is_current:
             copy = self._new_copy()
             self.copies.set(copy)
+        elif self._follows_name and copy.follower.is_deleted:
+            await self._discard_deleted(copy)
+            return await self.loaded()
         if not copy.is_loaded:
             await copy.load()
         return copy
+
+    async def _discard_deleted(self, copy: C) -> None:
+        """Discard the copy of a deleted log. Raises ObjectDeleted unless a new log has the name."""
+        # The new log gets a new copy, and the old copy stays stopped. The calls and waiters that
+        # hold the old copy therefore fail. Otherwise, a move in one game could be made in the next.
+        if not await self.log.exists():
+            raise ObjectDeleted(f"{self.log} was deleted, and has not been created again")
+        if self.copies.get() is copy:  # otherwise another task has replaced or closed the copy
+            self.copies.discard()
+            copy.close_soon()
 
     async def enter(self) -> None:
         """Begin a `with` block, and load the copy."""

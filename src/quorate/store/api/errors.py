@@ -336,7 +336,9 @@ class ObjectDeleted(ObjectNotFound):
     """The replicated object or state machine was deleted while this copy was open.
 
     The copy stays stopped, so that a program does not silently go on with an empty state. To use
-    the name again, close the copy and open a new one.
+    the name again, close the copy and open a new one. That is not necessary for an object that was
+    opened with `create=False` and without a directory: its next use reaches a new object that has
+    the same name.
     """
 
     code = Code.OBJECT_DELETED

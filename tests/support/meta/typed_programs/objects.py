@@ -73,6 +73,8 @@ def blocking(client: quorate.Client) -> None:
         tickets.call(Tickets.sell, "2")  # rejected
         tickets.read(Tickets.exceeds)  # rejected
         tickets.call(int.bit_length)  # rejected
+        assert_type(tickets.delete(when=lambda state: state.sold == 0), bool)
+        tickets.delete(when=Tickets.exceeds)  # rejected
 
 
 async def asynchronous(client: quorate.AsyncClient) -> None:
@@ -84,6 +86,7 @@ async def asynchronous(client: quorate.AsyncClient) -> None:
         assert_type(await tickets.call_idempotent("order-1", Tickets.sell, 2), int)
         async for change in tickets.changes():
             assert_type(change, quorate.ObjectChange[Tickets])
+        assert_type(await tickets.delete(when=lambda state: state.sold == 0), bool)
         await tickets.call(Tickets.sell, amount=2)  # rejected
         await tickets.call_idempotent(1, Tickets.sell, 2)  # rejected
 

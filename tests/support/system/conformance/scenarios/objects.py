@@ -115,6 +115,35 @@ async def a_room_exists_from_its_first_call_until_it_is_deleted(stage: Stage) ->
     assert [await stage.client.object_exists(name) for name in rooms] == [False, False, True]
 
 
+async def a_join_either_prevents_the_deletion_of_an_empty_room_or_fails(stage: Stage) -> None:
+    """Each round races both on a new room of one name, which the two handles must follow."""
+    host, guest = (
+        client.replicated(stage.name, Bank, create=False) for client in (stage.client, stage.rival)
+    )
+
+    async def join() -> bool:
+        try:
+            return bool(await guest.call(Bank.deposit, "ada", 1))
+        except ObjectDeleted:
+            return False
+
+    async def race() -> None:
+        assert await stage.client.create_object(stage.name, Bank())
+        for handle in host, guest:
+            assert await handle.read(lambda state: state) == Bank()
+        is_deleted, has_joined = await asyncio.gather(
+            host.delete(when=lambda state: not state.balances), join()
+        )
+        assert is_deleted != has_joined
+        assert await host.delete(when=lambda state: state.balance("ada") == 1) == has_joined
+        assert await stage.rival.count(prefix=f"quorate/objects/{stage.name}/") == 0
+
+    await race()
+    await stage.outage()
+    for _ in range(3):
+        await race()
+
+
 async def a_call_that_two_processes_make_with_one_key_is_one_change(stage: Stage) -> None:
     amounts = itertools.count(1)
 
