@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import enum
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import Any
 
 import msgspec
@@ -15,10 +16,11 @@ from campaigns.objects.subjects import (
     NewBank,
     NewNumbers,
     Numbers,
+    Room,
     View,
     partner_of,
 )
-from quorate import AsyncClient
+from quorate import AsyncClient, ObjectNotFound
 from quorate.properties.history.linearizability import check_history
 from quorate.properties.history.models import UNKNOWN, Model, RecordedOperation
 from support.system.workload.setting import Violated
@@ -34,6 +36,7 @@ class Subject(enum.StrEnum):
     BANK = "bank"
     TENTATIVE_BANK = "bank with tentative calls"
     MACHINE = "state machine"
+    ROOM = "room"
 
     @property
     def is_bank(self) -> bool:
@@ -41,7 +44,11 @@ class Subject(enum.StrEnum):
 
 
 class Record(msgspec.Struct):
-    """What is known about an operation. A later record with the same number replaces this one."""
+    """What is known about an operation. A later record with the same number replaces this one.
+
+    The arguments of a deletion are the id and the numbers of the room that it has tested last. A
+    creation or a deletion that has returned False counts as rejected.
+    """
 
     subject: Subject
     number: int
@@ -126,12 +133,52 @@ async def _final_state(client: AsyncClient, subject: Subject) -> tuple[View, Mod
     return final.view(), BankEndingAs(final) if subject.is_bank else ListEndingAs(final.numbers)
 
 
+async def _check_rooms(client: AsyncClient, records: Collection[Record]) -> Counter[str]:
+    """Check that each acknowledged call is in the last state of its room. Raises Violated.
+
+    That state is either in the store, or one of which a deletion has found its condition true. The
+    deletion must not have been told that it had no effect.
+    """
+    last_states: dict[int, list[int]] = {}
+    deletions = [it for it in records if it.name == "deletion" and not it.is_rejected]
+    # Of several deletions with unknown outcomes, only the one that has seen most can have worked.
+    for deletion in sorted(deletions, key=lambda it: (it.result is not None, len(it.arguments))):
+        if deletion.arguments:
+            room = Room(deletion.arguments[0], list(deletion.arguments[1:]))
+            if room.may_close():
+                last_states[room.id] = room.numbers
+    deleted = [it.arguments[0] for it in deletions if it.result]
+    with contextlib.suppress(ObjectNotFound):
+        final = await client.replicated(Subject.ROOM, Room, create=False).read(lambda it: it)
+        last_states[final.id] = final.numbers
+        if final.id in deleted:
+            raise Violated("deletion", f"room {final.id} still exists after its deletion")
+    if len(set(deleted)) < len(deleted):
+        raise Violated("deletion", "two calls have both been told that they deleted one room")
+
+    kept = {number for numbers in last_states.values() for number in numbers}
+    for record in records:
+        if record.is_rejected and (record.number in kept or record.number in last_states):
+            raise Violated("deletion", f"{record} has taken effect")
+        if record.result is not None:
+            ((room_id, length),) = record.result
+            if room_id not in last_states or len(numbers := last_states[room_id]) < length:
+                raise Violated("deletion", f"the state that {record} has seen was lost")
+            if record.name == "call" and numbers[length - 1] != record.number:
+                raise Violated("deletion", f"{record} was lost")
+    counts = Counter(it.name for it in records if it.result)
+    counts["unknown deletion"] = sum(bool(it.arguments) and not it.result for it in deletions)
+    return counts
+
+
 async def check(
     client: AsyncClient, subject: Subject, records: Iterable[Record], now: int
 ) -> Counter[str]:
     """Judge the history of a subject. Returns counts of outcomes. Raises Violated."""
-    final, model = await _final_state(client, subject)
     latest = {record.number: record for record in records if record.subject is subject}.values()
+    if subject is Subject.ROOM:
+        return await _check_rooms(client, latest)
+    final, model = await _final_state(client, subject)
     history = [
         RecordedOperation(
             process=record.number,

@@ -18,7 +18,7 @@ from unittest import mock
 from campaigns.objects.oracle import Record, Subject, check
 from campaigns.objects.workload import HISTORY_CHANGES, Program, small_scale
 from campaigns.seeded_faults import summary
-from quorate import AsyncClient
+from quorate import AsyncClient, OutcomeUnknown
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import (
     FieldRead,
@@ -67,9 +67,11 @@ TIMEOUTS_S = (1.0, 3.0)
 LATENCY_S = 0.03
 THREAD_S = 0.05
 LOST_RESPONSE_SHARE = 0.5
-"""The share of appends through etcd's API after which one program loses its connections."""
+"""The share of appends and deletions through etcd's API after which one program is disconnected."""
 ENTRIES = b"/entries/"
 """The key of each log entry contains this text."""
+HEAD = b"/log/head"
+"""A deletion begins with the key that ends in this text."""
 CONTROL_SHARE = 10
 """Each control runs one seed for this many."""
 
@@ -96,6 +98,20 @@ def _skipped_while_paced(catch_up: Any) -> Any:
     return patched_catch_up
 
 
+def _whatever_has_changed(delete: Any) -> Any:
+    return lambda machine_log, origin, _revision: delete(machine_log, origin, 1 << 62)
+
+
+def _retrying_a_lost_response(delete: Any) -> Any:
+    async def patched_delete(*args: Any) -> bool:
+        try:
+            return await delete(*args)
+        except OutcomeUnknown:
+            return False
+
+    return patched_delete
+
+
 def _taking_time(in_thread: Any) -> Any:
     """Let other tasks run while a state is encoded or decoded, as they do beside a real thread."""
 
@@ -108,13 +124,18 @@ def _taking_time(in_thread: Any) -> Any:
 
 
 def _losing_responses(world: World, end_s: float, fill_txn: Any) -> Any:
-    """Until `end_s`, sometimes reset a program's connections between an append and its response."""
+    """Until `end_s`, sometimes reset a program's connections between a write and its response."""
 
     # A reset at a random time hardly ever makes a program retry an entry that is already in the
     # log. The other program stays connected, because only a watch shows that a key was put twice.
     async def respond(writer: Any, request: Any, *args: Any) -> Any:
         is_append = any(ENTRIES in operation.request_put.key for operation in request.success)
-        if is_append and world.now < end_s and random.random() < LOST_RESPONSE_SHARE:
+        is_deletion = any(it.request_delete_range.key.endswith(HEAD) for it in request.success)
+        if (
+            (is_append or is_deletion)
+            and world.now < end_s
+            and random.random() < LOST_RESPONSE_SHARE
+        ):
             world.counts[FaultKind.CONNECTION_RESET.value] += 1
             world.link("app1", "n1").reset_connections()
         return await fill_txn(writer, request, *args)
@@ -152,6 +173,14 @@ CONTROLS = {
         ),
         "etcd's API",
         Subject.MACHINE,
+    ),
+    "deletions": Control(
+        (log.MachineLog, "delete_if_unchanged", _whatever_has_changed), "one replica", Subject.ROOM
+    ),
+    "unknown deletions": Control(
+        (log.MachineLog, "delete_if_unchanged", _retrying_a_lost_response),
+        "etcd's API",
+        Subject.ROOM,
     ),
 }
 

@@ -75,6 +75,29 @@ class NewMachine(Machine):
         self.state = Numbers([*map(int, numbers)], zlib.crc32(b"".join(numbers)))
 
 
+@dataclass
+class Room:
+    """A list that is deleted and created again. Its `id` is the number of the call that created it.
+
+    Both releases use this class.
+    """
+
+    id: int
+    numbers: list[int] = field(default_factory=list)
+
+    @quorate.command
+    def join(self, number: int) -> View:
+        self.numbers.append(number)
+        return self.view()
+
+    def view(self) -> View:
+        return ((self.id, len(self.numbers)),)
+
+    def may_close(self) -> bool:
+        """Return the condition for a deletion, which each call reverses."""
+        return len(self.numbers) % 2 == 1
+
+
 class Overdrawn(Exception):
     """A transfer was rejected. The argument is what the command has seen."""
 

@@ -22,9 +22,10 @@ from campaigns.objects.subjects import (
     NewNumbers,
     Numbers,
     Overdrawn,
+    Room,
     View,
 )
-from quorate import AsyncClient, OutcomeUnknown, Unavailable, WritesLost
+from quorate import AsyncClient, ObjectNotFound, OutcomeUnknown, Unavailable, WritesLost
 from quorate.recipes.objects.calls import instance
 from quorate.recipes.objects.commit import turns
 from quorate.recipes.objects.commit.turns import Turns
@@ -124,6 +125,9 @@ class Program:
     async def run(self, where: Any, timeout_s: float) -> None:
         """Work until `should_stop`, and then until the copy has made one more call."""
         async with AsyncClient(where, timeout=timeout_s) as client:
+            if self.subject is Subject.ROOM:
+                await _RoomVisitor(self, client).run()
+                return
             copy = self._open(client)
             await asyncio.gather(*(self._work(copy, timeout_s) for _ in range(CALLERS)))
             async with asyncio.timeout(HANG_S):
@@ -201,3 +205,67 @@ class Program:
         with contextlib.suppress(TimeoutError, Unavailable):
             return (await copy.wait_committed(call.number, wait=timeout_s)).result()
         return None
+
+
+class _RoomVisitor:
+    """The callers of a program that join a room, delete it on a condition, and create it again.
+
+    They share one handle, which must follow the name from each room to the next.
+    """
+
+    def __init__(self, program: Program, client: AsyncClient) -> None:
+        self._program = program
+        self._client = client
+        self._room = client.replicated(
+            Subject.ROOM, Room, create=False, refresh_interval=REFRESH_INTERVAL_S
+        )
+
+    async def run(self) -> None:
+        await asyncio.gather(*(self._work() for _ in range(CALLERS)))
+        async with asyncio.timeout(HANG_S):
+            while not await self._perform("call"):
+                await asyncio.sleep(self._program.think_s)
+
+    async def _work(self) -> None:
+        while not self._program.should_stop():
+            await self._perform(random.choice(("call", "call", "deletion", "deletion", "read")))
+            await asyncio.sleep(random.uniform(0, self._program.think_s))
+
+    async def _perform(self, name: str) -> bool:
+        """Perform an operation, and create the room if it is missing. Returns whether it worked."""
+        record = Record(Subject.ROOM, random.getrandbits(50), name, self._program.now())
+        self._program.record(record)
+        is_missing = False
+        try:
+            record.result = await self._result(record)
+            record.is_rejected = record.result is None
+        except WritesLost:
+            raise
+        except (ObjectNotFound, Unavailable) as error:
+            record.is_rejected, is_missing = True, isinstance(error, ObjectNotFound)
+        except OutcomeUnknown:
+            pass
+        self._program.record(record)
+        if is_missing:
+            await self._perform("creation")
+        return record.result is not None
+
+    async def _result(self, record: Record) -> View | None:
+        """Return the view of the room that an operation has seen; None if it has returned False."""
+        if record.name == "call":
+            return await self._room.call(Room.join, record.number)
+        if record.name == "read":
+            return await self._room.read(Room.view)
+        if record.name == "creation":
+            room = Room(record.number)
+            return room.view() if await self._client.create_object(Subject.ROOM, room) else None
+
+        def may_close(room: Room) -> bool:
+            # The program may be killed as soon as the deletion has been sent.
+            record.arguments = (room.id, *room.numbers)
+            self._program.record(record)
+            return room.may_close()
+
+        if not await self._room.delete(when=may_close):
+            return None
+        return ((record.arguments[0], len(record.arguments) - 1),)
