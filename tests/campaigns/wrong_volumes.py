@@ -2,7 +2,7 @@
 
 The cluster has had a trial with a store of its own, and a rehearsal on copies of its volumes. Up to
 all replicas at a time then get no volume, another replica's, the trial's or the rehearsal's. One
-client writes throughout, and these promises are checked:
+client writes and reads throughout, and these promises are checked:
 
 identity      the client never gets another store's data, or older data, without an error
 durability    on its latest volumes, the store has exactly the writes that it may have acknowledged
@@ -60,7 +60,10 @@ class PaxosSite:
     Attributes:
         servers: For each host and volume, the last server that has started on it.
         store_id: The id of the production store.
+        has_followers: Whether a busy client asks followers to confirm its reads.
     """
+
+    has_followers = True
 
     def __init__(self, world: World, count: int = 3) -> None:
         self.world = world
@@ -163,6 +166,8 @@ class Writer:
             for number in itertools.count():
                 await asyncio.sleep(THINK_S)
                 try:
+                    if self._site.has_followers and revision:
+                        await self._read_back(client)
                     result = await client.txn(then=[Key(f"write/{number}").put("")])
                 except WritesLost:
                     self._site.world.counts["WritesLost"] += 1
@@ -174,6 +179,12 @@ class Writer:
                         raise Violated("identity", f"write {number} went to another history")
                     self.acknowledged[number] = store_id = result.store_id
                     revision = result.revision
+
+    async def _read_back(self, client: AsyncClient) -> None:
+        """Read the last write. After a few seconds, the client confirms these reads itself."""
+        number = next(reversed(self.acknowledged))
+        if await client.get(f"write/{number}") is None:
+            raise Violated("identity", f"a read has missed write {number}")
 
     async def wait_for_write(self) -> None:
         """Wait until the production store acknowledges another write."""

@@ -26,6 +26,8 @@ from support.simulator import World, run_seed
 class PbftSite(PaxosSite):
     """PBFT replicas whose volumes are directories on their hosts."""
 
+    has_followers = False
+
     def __init__(self, world: World) -> None:
         super().__init__(world, 4)
         self._keys = {name: new_private_key() for name in self.names}

@@ -14,6 +14,7 @@ import pytest
 
 from quorate import AsyncClient
 from quorate.recipes.locks import lock_ownership
+from quorate.store.transports.native.followers import BUSY_QUERIES
 from support.simulator import World, run_seed, start_service
 from support.system.profiling import CallCounter
 
@@ -21,8 +22,10 @@ ROUNDS = 20
 PINNED = {
     ("write", 1): 1_218,
     ("write", 64): 114,
-    ("read", 1): 637,
-    ("read", 64): 37,
+    ("read", 1): 684,
+    ("read", 64): 39,
+    ("busy read", 1): 240,
+    ("busy read", 64): 30,
     ("lock", 1): 2_854,
     ("lock", 64): 598,
 }
@@ -58,6 +61,7 @@ async def lock(client: AsyncClient, key: str) -> None:
 OPERATIONS: dict[str, Callable[[AsyncClient, str], Awaitable[None]]] = {
     "write": write,
     "read": read,
+    "busy read": read,
     "lock": lock,
 }
 
@@ -71,6 +75,9 @@ def calls_for_each(operation: str, callers: int) -> float:
         async with AsyncClient(start_service(world), timeout=30) as client:
             keys = [f"key/{number}" for number in range(callers)]
             await asyncio.gather(*(write(client, key) for key in keys))
+            if operation == "busy read":  # the client connects to the followers
+                for _ in range(2 * BUSY_QUERIES):
+                    await read(client, "key")
             with CallCounter() as counter:
                 await asyncio.gather(*(caller(client, key) for key in keys))
         return counter.count_in_service

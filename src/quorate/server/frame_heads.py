@@ -31,7 +31,7 @@ def placeholder(head: bytes) -> messages.Request:
             if count > messages.OPERATIONS_MAX:
                 raise BadMessage(f"write must have at most {messages.OPERATIONS_MAX:,} commands")
             return messages.Write(0, first, 0, 0, [messages.NoOp()] * count)
-        case "q":
+        case "q" | "d" | "g":
             return messages.Query(_numbers(head, 1)[0][0], [])
         case "v" | "k" | "u" | "c":
             return messages.Unwatch(_numbers(head, 1)[0][0])

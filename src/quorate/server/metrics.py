@@ -127,9 +127,22 @@ class ReplicaCollector(Collector):
         )
         yield _counters(
             "server_requests_total",
-            "Reads and writes accepted from clients.",
+            "Reads, writes and requests for the ballot that were accepted from clients.",
             "type",
-            {"read": statistics.reads, "write": report.writes},
+            {
+                "read": statistics.reads,
+                "write": report.writes,
+                "ballot": statistics.ballot_requests,
+            },
+        )
+        yield _counters(
+            "server_reads_total",
+            "Reads served under Paxos, by who asks the followers to confirm the leadership.",
+            "confirmed_by",
+            {
+                "client": statistics.client_confirmed_reads,
+                "leader": statistics.leader_confirmed_reads,
+            },
         )
         yield _histogram(
             "server_write_duration_seconds",

@@ -7,6 +7,7 @@ import pytest
 
 from quorate import HealthReason, PermissionDenied, Unavailable
 from quorate.recipes.keys.outages import PROBE_S, OutageMonitor, confirm_or_report
+from quorate.store.api.messages import BackgroundGet
 from support.recipes.bank import Bank
 from support.recipes.objects import Site, on_site
 from support.virtual_time import in_virtual_time
@@ -45,7 +46,12 @@ async def test_no_problem_outlives_the_tasks_of_its_event_loop(site: Site) -> No
 @on_site
 async def test_copies_share_one_probe_which_ends_with_the_last_of_them(site: Site) -> None:
     probe = mock.AsyncMock(side_effect=PermissionDenied("only the first object is denied"))
-    site.patch(site.log.core, "get", probe)
+    read = site.log.core.read
+    site.patch(
+        site.log.core,
+        "read",
+        lambda request, *args: probe() if type(request) is BackgroundGet else read(request, *args),
+    )
     for expected in (3, 6):
         async with site.client.replicated("a", Bank), site.client.replicated("b", Bank):
             await asyncio.sleep(3.1 * PROBE_S)

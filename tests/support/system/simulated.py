@@ -14,6 +14,7 @@ from quorate.store.api import messages
 from quorate.store.api.errors import Unavailable
 from quorate.store.replication import log_compaction
 from quorate.store.state import history, keyspace
+from quorate.store.transports.native import followers
 from quorate.store.transports.native.admin import status
 from support.simulator import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
 from support.system.workload.setting import Violated
@@ -32,12 +33,17 @@ def start_replicas(world: World, *, etcd: bool = False) -> None:
 
 @contextlib.contextmanager
 def limits(world: World) -> Iterator[None]:
-    """Make pages small, and make some seeds truncate their logs and forget their history early."""
+    """Make pages small, and make some seeds truncate their logs and forget their history early.
+
+    In every other seed, clients count as busy from their second query on, and confirm their reads.
+    """
     log_bytes = world.draw.choice((4 << 20, 20_000, 2_000))
     changes = world.draw.choice((10_000, 50))
+    busy_queries = 2 if world.seed % 2 else followers.BUSY_QUERIES
     with (
         mock.patch.object(log_compaction, "LOG_BYTES_MIN", log_bytes),
         mock.patch.object(history, "HISTORY_MAX", changes),
+        mock.patch.object(followers, "BUSY_QUERIES", busy_queries),
         mock.patch.object(messages, "PAGE_MAX", 4),
         mock.patch.object(keyspace, "PAGE_MAX", 4),
     ):

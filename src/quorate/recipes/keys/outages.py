@@ -12,6 +12,7 @@ from weakref import WeakValueDictionary, ref
 
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.errors import PermissionDenied, RequestFailed, Unavailable
+from quorate.store.api.messages import BackgroundGet
 from quorate.store.health.problems import HealthReason
 from quorate.store.health.registry import STALL_S, HealthIndicator
 
@@ -89,7 +90,7 @@ class OutageMonitor:
     async def _probe(self) -> None:
         # A denial is a response, and concerns only one copy, whose own watch reports it.
         with contextlib.suppress(PermissionDenied):
-            await self._core.get(next(iter(self._keys.values())))
+            await self._core.read(BackgroundGet(next(iter(self._keys.values()))))
 
 
 _monitors = WeakValueDictionary[ref[asyncio.Future[None]], OutageMonitor]()

@@ -38,8 +38,9 @@ RELEASE = tuple(int(number) for number in re.findall(r"\d+", __version__)[:3])
 _PARTS = {
     messages.encode_body("w"): (4, messages.Command),
     messages.encode_body("q"): (1, messages.Read),
+    messages.encode_body("d"): (1, messages.Read),
 }
-"""For the tags of Write and Query: the number of fields before their parts, and those parts."""
+"""For the tags of writes and queries: the number of fields before their parts, and those parts."""
 
 
 def includes(format: int, kind: type | enum.Enum) -> bool:

@@ -28,6 +28,8 @@ A client can request more data than fits in memory, so the rest is sent as the c
 client's other requests, such as lease renewals, are handled in between.
 """
 
+_Frames = Iterator[messages.ReadResponse | messages.UnconfirmedResponse]
+
 
 class TimeSlice:
     """Limits the time spent on responses in one iteration of the event loop."""
@@ -66,12 +68,23 @@ class ReadResponder:
         self._machine = machine
         self._charges = Charges(memory or ClientMemory(machine))
         self._slice = TimeSlice()
-        self._waiting: dict[Requester, deque[Iterator[messages.ReadResponse]]] = {}
+        self._waiting: dict[Requester, deque[_Frames]] = {}
         self._timer: asyncio.TimerHandle | None = None
 
-    def add(self, requester: Requester, query: messages.Query) -> None:
-        """Respond to a query, immediately if possible. A long response takes several frames."""
-        frames = self._frames(query)
+    def add(
+        self,
+        requester: Requester,
+        query: messages.Query,
+        unconfirmed: messages.BallotReport | None = None,
+    ) -> None:
+        """Respond to a query, immediately if possible. A long response takes several frames.
+
+        `unconfirmed` is the leader's own report, if the client has to confirm the response.
+        """
+        parts = self._frames(query)
+        frames: _Frames = parts
+        if unconfirmed is not None:
+            frames = (messages.UnconfirmedResponse(part, unconfirmed) for part in parts)
         must_wait = requester in self._waiting or self._slice.is_over()
         if must_wait or not self._send(requester, frames):
             self._waiting.setdefault(requester, deque()).append(frames)
@@ -83,7 +96,7 @@ class ReadResponder:
         self._waiting.pop(requester, None)
         self._charges.refund_client(requester)
 
-    def _send(self, requester: Requester, frames: Iterator[messages.ReadResponse]) -> bool:
+    def _send(self, requester: Requester, frames: _Frames) -> bool:
         """Send frames while the client reads and the slice lasts. Returns whether all were sent."""
         for frame in frames:
             requester.send(frame)

@@ -13,6 +13,10 @@ class Statistics:
         writes: The number of commands accepted from clients, including lease renewals.
         reads: The number of reads accepted from clients.
         monitoring_reads: How many of those reads came from dashboards.
+        client_confirmed_reads: The reads that a Paxos leader has served at once, for the client to
+            confirm.
+        leader_confirmed_reads: The reads that a Paxos leader has served after confirming them.
+        ballot_requests: How often the replica has reported its ballot to a client.
         failed_writes: The number of accepted write batches that were aborted because the replica
             lost leadership or stalled.
         leader_changes: How often the replica has learned of a new leader.
@@ -25,6 +29,9 @@ class Statistics:
         self.writes = 0
         self.reads = 0
         self.monitoring_reads = 0
+        self.client_confirmed_reads = 0
+        self.leader_confirmed_reads = 0
+        self.ballot_requests = 0
         self.failed_writes = 0
         self.leader_changes = 0
         self.write_latency = Histogram()

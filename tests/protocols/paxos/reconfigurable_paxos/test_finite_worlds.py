@@ -28,7 +28,10 @@ PROTOCOL = "reconfigurable_paxos"
 GUIDE = ROOT / "docs/guides/run-a-cluster.md"
 BEGIN = "<!-- Written by tests/protocols/paxos/reconfigurable_paxos/test_finite_worlds.py. -->\n\n"
 END = "\n<!-- End of the generated text. -->"
-COLUMNS = {ReadPath.READ_INDEX: "States, and CPU time"}
+COLUMNS = {
+    ReadPath.READ_INDEX: "States, if the leader confirms reads",
+    ReadPath.ONE_ROUND_TRIP: "States, if the client confirms reads",
+}
 """The heading of the table's column for each way of reading."""
 
 
@@ -64,9 +67,12 @@ ROWS = [
     Row("promoted_learner", marks=QUICK),
     Row("inherited_change", marks=QUICK),
     Row("outdated_members", marks=QUICK),
+    Row("unaware_member", marks=SLOW),
     Row("emptied_disk", marks=QUICK),
     Row("copied_disk", marks=QUICK),
     Row("rolled_back_disk", marks=QUICK),
+    Row("foreign_volume", marks=SLOW),
+    Row("foreign_volume", {"is_copy": True}, marks=SLOW),
     Row("readmitted_disk", marks=SLOW),
     Row("crash", marks=QUICK),
 ]

@@ -4,9 +4,14 @@ from __future__ import annotations
 
 from typing import Self
 
-from quorate.kernel import Context, Effect, Event, Message, NodeId, SetTimer
+from quorate.kernel import Context, Effect, Event, Message, NodeId, Receive, SetTimer
 from quorate.protocols.paxos.multi_paxos import ReplicaState
 from quorate.protocols.paxos.multi_paxos.replica import ELECTION_MS
+from quorate.protocols.paxos.reconfigurable_paxos.clients import (
+    BallotReport,
+    GetBallot,
+    UnconfirmedRead,
+)
 from quorate.protocols.paxos.reconfigurable_paxos.messages import Begin
 from quorate.protocols.paxos.reconfigurable_paxos.replica import Replica
 
@@ -18,15 +23,19 @@ class BoundedReplica(Replica):
     """A `Replica` whose timers expire only a few times, so that a world of them is finite.
 
     The class overrides no handler of a message, so the checker explores the code that is served.
+    Its own two handlers take the place of the host, which responds to reads in one round trip.
     """
 
     timeouts: tuple[str, ...] = ()  # each timer may expire as often as its name is listed here
     is_rival: bool = False  # may start one election at any moment, as it would after `TimeoutNow`
     is_running: bool = False  # had started, and was confirmed, before the run began
+    is_foreign: bool = False  # has another store, so its host connects it to no other replica
     in_transit: tuple[tuple[NodeId, Message], ...] = ()  # what it had sent before the run began
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
         """Handle an event as `Replica` does, but start no timer that may not expire any more."""
+        if self.is_foreign and type(event) is Receive and event.src in self.members.names:
+            return self, ()
         after, effects = super().step(event)
         return after, tuple(
             effect
@@ -70,3 +79,17 @@ class BoundedReplica(Replica):
             self.start_election(ctx)
         else:
             ctx.set_timer("rival", RIVAL_MS)
+
+    def on_get_ballot(self, ctx: Context, src: NodeId, m: GetBallot) -> None:
+        if (ballot := self.reported_ballot) is None:
+            return ctx.ignore("has no vote")
+        ctx.send(src, BallotReport(m.tag, self.timeline.store_id, ballot))
+
+    def on_unconfirmed_read(self, ctx: Context, src: NodeId, m: UnconfirmedRead) -> None:
+        if (ballot := self.reported_ballot) is None or (barrier := self.read_barrier) is None:
+            return ctx.ignore("not the leader")
+        # The host responds only if it has applied the barrier, so this is the oldest state that a
+        # response can show.
+        slot = max(self.decided, barrier)
+        store_id = self.timeline.store_id
+        ctx.send(src, BallotReport(m.tag, store_id, ballot, self.members.voters, slot))

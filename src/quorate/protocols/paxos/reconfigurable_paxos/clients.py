@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import enum
 
-from quorate.kernel import Context, NodeId
-from quorate.protocols.paxos.multi_paxos import Chosen, Client, ReadIndex
+from quorate.kernel import Ballot, Context, Majority, Message, NodeId
+from quorate.protocols.paxos.multi_paxos import Chosen, Client, ReadIndex, ReadIndexReady
 
 
 class Reader(Client):
@@ -45,11 +45,79 @@ class Reader(Client):
         ctx.send(replica, ReadIndex(tag))
 
 
+class UnconfirmedRead(Message, frozen=True):
+    """Client → leader: respond to the read `tag` at once, without asking the followers."""
+
+    tag: int
+
+
+class GetBallot(Message, frozen=True):
+    """Client → replica: asks for the highest ballot that it has promised, to confirm a read."""
+
+    tag: int
+
+
+class BallotReport(Message, frozen=True):
+    """Voter → client: its store and its ballot. The response to `UnconfirmedRead` also has the
+    leader's `voters`, and the `slot` at which the leader has read."""
+
+    tag: int
+    store_id: int
+    ballot: Ballot
+    voters: tuple[NodeId, ...] = ()
+    slot: int | None = None
+
+
+class ConfirmingReader(Reader):
+    """Reads in one round trip: it asks the followers for their ballots while the leader responds.
+
+    A served client asks only as many followers as it needs. This client asks all, and any of their
+    reports may be delayed forever, so the checker tries every such choice. A test compares the rule
+    in this class with that of the served client, which cannot import a protocol.
+    """
+
+    cluster: tuple[NodeId, ...] = ()  # the replicas that it can reach
+    reports: frozenset[tuple[NodeId, BallotReport]] = frozenset()
+
+    def read(self, ctx: Context, replica: NodeId, tag: int) -> None:
+        ctx.send(replica, UnconfirmedRead(tag))
+        ctx.broadcast([name for name in self.cluster if name != replica], GetBallot(tag))
+
+    def on_ballot_report(self, ctx: Context, src: NodeId, m: BallotReport) -> None:
+        self.reports |= {(src, m)}
+        for _, leader in sorted(self.reports, key=lambda each: (each[0], each[1].tag)):
+            if leader.slot is not None and self.is_confirmed(leader):
+                ctx.output(ReadIndexReady(leader.tag, leader.slot))
+
+    def is_confirmed(self, leader: BallotReport) -> bool:
+        """Return whether a majority of the leader's voters supports the leader's response."""
+        # A successor needs the promise of one of them, which would then report a higher ballot. A
+        # removed member may still have the leader's ballot, but a successor does not need it.
+        supporters = {name for name, report in self.reports if self.supports(report, leader)}
+        return Majority(leader.voters).won(frozenset(supporters).intersection(leader.voters))
+
+    def supports(self, report: BallotReport, leader: BallotReport) -> bool:
+        """Return whether a report shows that its sender had promised nothing to a successor of the
+        leader when the read began."""
+        # A report for an earlier read may be from before an election. A replica of another store
+        # may have the same name and the same ballot, but knows nothing of this store's promises.
+        return (
+            report.tag == leader.tag
+            and report.ballot == leader.ballot
+            and report.store_id == leader.store_id
+        )
+
+
 class ReadPath(enum.StrEnum):
     """How the client of a world reads."""
 
     READ_INDEX = "read_index"
     """The leader asks a quorum to confirm that it still leads."""
+    ONE_ROUND_TRIP = "one_round_trip"
+    """The leader responds at once, and the client asks the followers to confirm the response."""
 
 
-READERS: dict[ReadPath, type[Reader]] = {ReadPath.READ_INDEX: Reader}
+READERS: dict[ReadPath, type[Reader]] = {
+    ReadPath.READ_INDEX: Reader,
+    ReadPath.ONE_ROUND_TRIP: ConfirmingReader,
+}

@@ -16,18 +16,22 @@ from typing import Any
 from msgspec.structs import replace
 
 from quorate.kernel import Map, Network, NodeId, Property, World, WorldMaker, sometimes
+from quorate.protocols.paxos.multi_paxos import Heartbeat
 from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
 from quorate.protocols.paxos.reconfigurable_paxos.clients import ReadPath
 from quorate.protocols.paxos.reconfigurable_paxos.messages import (
     Greet,
     Members,
     MembersChanged,
+    Provenance,
     RemoveMember,
+    Timeline,
     value_of,
 )
 from quorate.protocols.paxos.reconfigurable_paxos.properties import members_change, read_served
 from quorate.protocols.paxos.reconfigurable_paxos.world_builder import (
     FIRST,
+    NAMES,
     SECOND,
     THREE_VOTERS,
     blank,
@@ -148,6 +152,24 @@ def outdated_members(reads: ReadPath = INDEX) -> World:
     )
 
 
+def unaware_member(reads: ReadPath = INDEX) -> World:
+    """n1 has removed n4, which does not know that. n2 replaces n1 and acknowledges a write.
+
+    Either leader gets a read. n4 still has the ballot of n1, and believes that it votes.
+    """
+    four = first_members((*NAMES, "n4"))
+    log = log_of(FIRST, value_of(four.without("n4")))
+    replicas = [running(name, four, votes=log, decided=1, is_rival=name == "n2") for name in NAMES]
+    return finite_world(
+        "n1 leads, and has removed a fourth voter without its knowledge",
+        [*replicas, running("n4", four)],
+        client(reads, "n2", ["n1", "n2"]),
+        [read_served],
+        changes=1,
+        network=Network.FIFO,
+    )
+
+
 # Disks and crashes.
 
 
@@ -157,8 +179,8 @@ def _beside_deposed_leader(
     """Build a world in which `third` has lost the promise with which n2 has deposed n1.
 
     With `has_voted`, it has also lost the vote with which n2 has had a write chosen. n1 still
-    believes that it leads. It gets a write, and either leader gets a read. `peer_fields` are fields
-    of n1 and n2.
+    believes that it leads, until a heartbeat of n2 arrives. n1 gets a write, and either leader gets
+    a read. `peer_fields` are fields of n1 and n2.
     """
     log = log_of(SECOND, b"a") if has_voted else log_of(SECOND)
     replicas = [
@@ -166,6 +188,7 @@ def _beside_deposed_leader(
         running("n2", promised=SECOND, votes=log, decided=len(log), **peer_fields),
         third,
     ]
+    replicas[1].in_transit = (("n1", Heartbeat(SECOND, len(log), 0)),)
     past = "have deposed n1 and chosen a write" if has_voted else "have deposed n1"
     return finite_world(
         f"n2 and n3 {past} without the knowledge of n1, and {fault}",
@@ -197,6 +220,20 @@ def rolled_back_disk(has_voted: bool = True, reads: ReadPath = INDEX) -> World:
         has_voted=has_voted,
         peer_incarnations=Map({"n3": (disk_of("n3"), "a later incarnation")}),
     )
+
+
+def foreign_volume(is_copy: bool = False, reads: ReadPath = INDEX) -> World:
+    """As `emptied_disk`, but the address of n3 leads to a voter of another store, with n1's ballot.
+
+    With `is_copy`, that store is a cluster of copies, which has no id of its own yet.
+    """
+    if is_copy:
+        fault = "n3 votes in a cluster of copies"
+        third = running("n3", is_foreign=True, provenance=Provenance.FORK)
+    else:
+        fault = "n3 votes in another store"
+        third = running("n3", is_foreign=True, timeline=Timeline(store_id=2))
+    return _beside_deposed_leader(fault, third, reads, has_voted=True)
 
 
 def readmitted_disk(reads: ReadPath = INDEX) -> World:
@@ -245,9 +282,11 @@ WORLDS: Mapping[str, WorldMaker] = {
     "promoted_learner": promoted_learner,
     "inherited_change": inherited_change,
     "outdated_members": outdated_members,
+    "unaware_member": unaware_member,
     "emptied_disk": emptied_disk,
     "copied_disk": copied_disk,
     "rolled_back_disk": rolled_back_disk,
+    "foreign_volume": foreign_volume,
     "readmitted_disk": readmitted_disk,
     "crash": crash,
 }

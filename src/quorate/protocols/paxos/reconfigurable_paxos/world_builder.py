@@ -12,7 +12,12 @@ from quorate._util.sizes import format_count
 from quorate.kernel import Ballot, Flexible, Majority, Map, Network, NodeId, Property, World
 from quorate.protocols.paxos.multi_paxos import Snapshot, Vote
 from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
-from quorate.protocols.paxos.reconfigurable_paxos.clients import READERS, Reader, ReadPath
+from quorate.protocols.paxos.reconfigurable_paxos.clients import (
+    READERS,
+    ConfirmingReader,
+    Reader,
+    ReadPath,
+)
 from quorate.protocols.paxos.reconfigurable_paxos.messages import Member, Members, value_of
 from quorate.protocols.paxos.reconfigurable_paxos.properties import SAFETY
 
@@ -94,6 +99,8 @@ def finite_world(
     the log, including those that are there from the start.
     """
     reads = reader.count + reader.reads_first if reader.reads_at else 0
+    if isinstance(reader, ConfirmingReader):
+        reader = replace(reader, cluster=tuple(each.me for each in replicas))
     return World(
         processes=(
             *(replace(each, versions_max=1 + changes, backoff_max=0) for each in replicas),

@@ -8,6 +8,8 @@ So the leader first asks a quorum to confirm its leadership, and obtains the rea
 covers every write acknowledged before the leader asked. Once the store has applied that slot, the
 read can be served. One confirmation serves all reads that arrived before it was requested.
 
+A busy client collects the quorum's confirmation itself, and bypasses this module; see ADR 105.
+
 Source: Ongaro, Consensus (thesis) 2014, section 6.4.
 """
 
@@ -34,7 +36,7 @@ def read_key(read: Read) -> tuple[type, int]:
 
     The ids of all kinds of watches belong to one namespace, and the ids of queries to another.
     """
-    return Query if type(read) is Query else Watch, read.id
+    return Query if isinstance(read, Query) else Watch, read.id
 
 
 class PendingReads:
@@ -69,6 +71,10 @@ class PendingReads:
     def __bool__(self) -> bool:
         """Return whether any client is waiting for a read."""
         return bool(self._queued or self._in_flight)
+
+    def __contains__(self, requester: Requester) -> bool:
+        """Return whether this client is waiting for a read."""
+        return requester in self._queued or requester in self._in_flight
 
     def add(self, requester: Requester, read: Read) -> None:
         """Queue a read for the next round.

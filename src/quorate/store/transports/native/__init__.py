@@ -7,6 +7,7 @@ A request passes through these modules:
 - `dispatcher` implements `ClientTransport`: it batches requests, retries them and times them out.
   `stall_history` tells it how long to wait for a silent leader.
 - `session` numbers the writes.
+- `reads` holds the reads until they are confirmed, for which a busy client asks the `followers`.
 - `leader` finds the leader and reconnects. For a PBFT cluster, `transports.pbft` takes its place.
 - `connection` is one socket to one replica, which `tls_verification` and `cluster_pin` verify.
   For a folder, `folder_launcher` first starts the process that serves it.

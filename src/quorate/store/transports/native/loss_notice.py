@@ -13,14 +13,6 @@ from quorate.store.api.errors import WritesLost
 log = logging.getLogger("quorate")
 
 
-class BackgroundGet(messages.Get, frozen=True, tag=1):
-    """A Get whose result the program never sees. It is encoded like any other.
-
-    A mirror reads its prefix at intervals. If that read received the only WritesLost, the program's
-    next call would get the data of another store without an error.
-    """
-
-
 class LossNotice:
     """Rejects a client's first request for the program's own keys after a loss, with WritesLost.
 
@@ -98,7 +90,7 @@ class LossNotice:
 
 def names_own_key(request: messages.Command | messages.Read) -> bool:
     """Return whether a request reads or writes keys of the program, and not only of recipes."""
-    if isinstance(request, BackgroundGet):
+    if isinstance(request, messages.BackgroundGet):
         return False
     parts = messages.parts_of(request) if isinstance(request, messages.Txn) else [request]
     keys = [getattr(part, "key", getattr(part, "start", None)) for part in parts]

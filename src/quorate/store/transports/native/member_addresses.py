@@ -24,7 +24,7 @@ class MemberAddresses:
 
         `store_id` names the store that the client uses. Its members outrank those of other stores.
         """
-        self._node_at[source] = hello.node
+        self.note_node(source, hello.node)
         version = hello.store_id == store_id, hello.members_version
         known = self._store_id == store_id, self._version
         # Suppose that n3 was down while n4 and n5 replaced n1 and n2. If the client believed n3
@@ -37,6 +37,10 @@ class MemberAddresses:
             self._store_id = hello.store_id
             self._version = hello.members_version
 
+    def note_node(self, address: Address, node: str) -> None:
+        """Record which member of the client's cluster responds at an address."""
+        self._node_at[address] = node
+
     def added_to(self, configured: Sequence[Address]) -> list[Address]:
         """Return the configured addresses, followed by those of all other members."""
         # A member that responds at a configured address is not tried at a second one. Behind NAT
@@ -44,3 +48,9 @@ class MemberAddresses:
         reached = {self._node_at.get(at) for at in configured}
         others = [at for node, at in self._members.items() if node not in reached]
         return list(dict.fromkeys((*configured, *others)))
+
+    def except_for(self, node: str, configured: Sequence[Address]) -> list[Address]:
+        """Return the addresses of `added_to`, without those that are known to lead to `node`."""
+        advertised = self._members.get(node)
+        addresses = self.added_to(configured)
+        return [at for at in addresses if at != advertised and self._node_at.get(at) != node]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from quorate.kernel import Context, NodeId
+from quorate.kernel import Ballot, Context, NodeId
 from quorate.protocols.paxos import multi_paxos
 from quorate.protocols.paxos.multi_paxos import (
     Heartbeat,
@@ -26,6 +26,11 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
 )
 from quorate.protocols.paxos.reconfigurable_paxos import finite_worlds as worlds
 from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
+from quorate.protocols.paxos.reconfigurable_paxos.clients import (
+    BallotReport,
+    ConfirmingReader,
+    ReadPath,
+)
 from quorate.workbench.mutants import mutant
 
 # Reads.
@@ -76,6 +81,97 @@ class ConfirmsLeaderWithoutVote(BoundedReplica):
 
     def on_heartbeat(self, ctx: Context, src: NodeId, m: Heartbeat) -> None:
         multi_paxos.Replica.on_heartbeat(self, ctx, src, m)
+
+
+# Reads in one round trip.
+
+ONE_ROUND_TRIP = ReadPath.ONE_ROUND_TRIP
+
+
+@mutant(breaks="no stale read", world=worlds.deposed_leader, reads=ONE_ROUND_TRIP)
+class TrustsLeaderAlone(ConfirmingReader):
+    """A client accepts the leader's response without the reports of a majority."""
+
+    def is_confirmed(self, leader: BallotReport) -> bool:
+        return True
+
+
+@mutant(breaks="no stale read", world=worlds.deposed_leader, reads=ONE_ROUND_TRIP)
+class CountsAnyBallot(ConfirmingReader):
+    """A client counts the report of a follower that has promised a later ballot."""
+
+    def supports(self, report: BallotReport, leader: BallotReport) -> bool:
+        return ConfirmingReader.supports(self, replace(report, ballot=leader.ballot), leader)
+
+
+@mutant(breaks="no stale read", world=worlds.deposed_leader, reads=ONE_ROUND_TRIP)
+class CountsEarlierReport(ConfirmingReader):
+    """A client counts a report that it has requested for an earlier read."""
+
+    def supports(self, report: BallotReport, leader: BallotReport) -> bool:
+        return ConfirmingReader.supports(self, replace(report, tag=leader.tag), leader)
+
+
+@mutant(breaks="no stale read", world=worlds.foreign_volume, reads=ONE_ROUND_TRIP)
+class CountsAnyStore(ConfirmingReader):
+    """A client counts the report of a replica of another store."""
+
+    def supports(self, report: BallotReport, leader: BallotReport) -> bool:
+        return ConfirmingReader.supports(self, replace(report, store_id=leader.store_id), leader)
+
+
+@mutant(breaks="no stale read", world=worlds.unaware_member, reads=ONE_ROUND_TRIP)
+class CountsRemovedMember(ConfirmingReader):
+    """A client counts the report of a replica that is not among the leader's voters."""
+
+    def is_confirmed(self, leader: BallotReport) -> bool:
+        supporters = {name for name, report in self.reports if self.supports(report, leader)}
+        return 2 * len(supporters) > len(leader.voters)
+
+
+@mutant(breaks="no stale read", world=worlds.rolled_back_disk, reads=ONE_ROUND_TRIP)
+class ReportsWithoutVote(BoundedReplica):
+    """A node that may not vote reports its ballot, although it may have forgotten a promise."""
+
+    @property
+    def reported_ballot(self) -> Ballot | None:
+        return self.promised
+
+
+@mutant(breaks="no stale read", world=worlds.foreign_volume, reads=ONE_ROUND_TRIP, is_copy=True)
+class ReportsFromCopy(BoundedReplica):
+    """A copy that votes with other copies reports its ballot under the id of its original."""
+
+    @property
+    def reported_ballot(self) -> Ballot | None:
+        return self.promised if self.ready else None
+
+
+@mutant(breaks="no stale read", world=worlds.new_leader, reads=ONE_ROUND_TRIP)
+class RespondsBeforeBarrier(BoundedReplica):
+    """A new leader responds at once, before it has decided the writes of its predecessor."""
+
+    @property
+    def read_barrier(self) -> int | None:
+        return 0 if self.state is ReplicaState.LEADER and not self.inherited_change else None
+
+
+@mutant(breaks="no stale read", world=worlds.inherited_change, reads=ONE_ROUND_TRIP)
+class RespondsBeforeInheritedChange(BoundedReplica):
+    """A new leader responds at once, before it has decided the change that it found in the log."""
+
+    @property
+    def read_barrier(self) -> int | None:
+        return self.barrier if self.state is ReplicaState.LEADER else None
+
+
+@mutant(breaks="no stale read", world=worlds.new_leader, reads=ONE_ROUND_TRIP)
+class RespondsAsFollower(BoundedReplica):
+    """A replica that does not lead responds at once, although it may lack the latest writes."""
+
+    @property
+    def read_barrier(self) -> int | None:
+        return None if self.inherited_change else self.barrier
 
 
 # Disks.

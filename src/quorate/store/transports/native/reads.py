@@ -1,0 +1,223 @@
+"""A client's pending reads, and the confirmation that their responses are not stale.
+
+A leader may have been deposed without knowing, so a majority must confirm each of its responses.
+Usually the leader asks the followers, and a read takes two round trips. A busy client of a Paxos
+cluster asks the followers itself, while the query is on its way to the leader, and needs only one.
+If that fails for any reason, the client sends the query again, for the leader to confirm.
+
+`BallotReport.is_confirmed_by` has the rule, and ADR 105 has the reasons.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from collections.abc import Callable, Iterator, Sequence
+from typing import Any
+
+import msgspec
+
+from quorate.store.api import messages
+from quorate.store.api.errors import Code, ServiceError, Unavailable, error_for
+from quorate.store.transports.native.connection import Link
+from quorate.store.transports.native.followers import Follower, Followers
+from quorate.store.transports.start_wait import StartWait
+
+READS_PER_FRAME_MAX = messages.FRAME_BYTES_MAX // (2 * messages.KEY_BYTES_MAX + 32)
+FOLLOWER_WAIT_S = 0.02
+"""How long a response waits for the reports of followers, in addition to their usual round trip."""
+
+
+class PendingRead(msgspec.Struct, eq=False):
+    """A read, and the future of its result."""
+
+    request: messages.Read
+    future: asyncio.Future[Any]
+    deadline: float
+    waits_for_start: StartWait = StartWait.NOTHING
+
+    def fail(self, error: ServiceError) -> None:
+        """End the call with an error, unless the call has ended."""
+        if not self.future.done():
+            self.future.set_exception(error)
+
+
+class _Query(msgspec.Struct, eq=False):
+    """The reads that were sent in one frame.
+
+    Attributes:
+        reads: The reads.
+        link: The link to the leader.
+        sent_at: When the frame was sent, on the event loop's clock.
+        awaited: The followers that were asked to confirm the response, and have yet to report.
+        reports: The reports of the other followers that were asked.
+        held: The parts of the response that have arrived, but are not confirmed yet.
+        timer: Ends the wait for the followers.
+    """
+
+    reads: list[PendingRead]
+    link: Link
+    sent_at: float
+    awaited: list[Follower]
+    reports: list[messages.BallotReport] = []
+    held: list[messages.UnconfirmedResponse] = []
+    timer: asyncio.TimerHandle | None = None
+
+
+class PendingReads:
+    """The reads that await a response. A read has no effect, so resending it is always safe.
+
+    Args:
+        ids: The source of ids for queries. It must never repeat an id.
+        followers: The followers that can confirm reads; None unless the store is a Paxos cluster.
+
+    Attributes:
+        unsent: The reads for the next frame.
+        store_id: The id of the store that served the latest read.
+    """
+
+    def __init__(self, ids: Iterator[int], followers: Followers | None) -> None:
+        self.unsent: list[PendingRead] = []
+        self.store_id = 0
+        self._queries: dict[int, _Query] = {}
+        self._ids = ids
+        self._loop = asyncio.get_running_loop()
+        self._followers = followers
+        if followers is not None:
+            followers.on_report = self._on_follower_report
+
+    def __bool__(self) -> bool:
+        return bool(self.unsent or self._queries)
+
+    def _all(self) -> list[PendingRead]:
+        return [*self.unsent, *(read for query in self._queries.values() for read in query.reads)]
+
+    def send(self, link: Link) -> None:
+        """Send the unsent reads to the leader."""
+        unsent = self.unsent
+        self.unsent = []
+        for start in range(0, len(unsent), READS_PER_FRAME_MAX):
+            reads = unsent[start : start + READS_PER_FRAME_MAX]
+            is_background = all(type(read.request) is messages.BackgroundGet for read in reads)
+            if self._followers is None or is_background:
+                self._send_query(link, reads)
+            else:
+                self._send_query(link, reads, self._followers.choose(link, self._loop.time()))
+
+    def _send_query(
+        self, link: Link, reads: list[PendingRead], followers: Sequence[Follower] = ()
+    ) -> None:
+        query_id = next(self._ids)
+        self._queries[query_id] = _Query(reads, link, self._loop.time(), list(followers))
+        kind = messages.UnconfirmedQuery if followers else messages.Query
+        link.write(kind(query_id, [read.request for read in reads]))
+        for follower in followers:
+            follower.ask(query_id)
+
+    def requeue(self) -> None:
+        """Queue the pending reads again, because their link was lost."""
+        self.unsent = [read for read in self._all() if not read.future.done()]
+        self._queries = {}
+        if self._followers is not None:
+            self._followers.on_connected()
+
+    # Messages of the leader.
+
+    def on_response(self, response: messages.ReadResponse) -> None:
+        """Deliver a response that the leader has confirmed."""
+        query = self._queries.get(response.id)
+        if query is not None and self._followers is not None:
+            self._followers.note_read_index(self._loop.time() - query.sent_at)
+        self._deliver(response)
+
+    def on_unconfirmed(self, message: messages.UnconfirmedResponse) -> None:
+        """Hold a response until the followers have confirmed it."""
+        self.on_leader_report(message.leader)
+        if (query := self._queries.get(message.response.id)) is not None:
+            query.held.append(message)
+            self._check_confirmation(message.response.id, query)
+
+    def on_leader_report(self, report: messages.BallotReport) -> None:
+        """Record the leader's ballot, by which the followers for later reads are chosen."""
+        if self._followers is not None:
+            self._followers.leader = report
+
+    def on_error(self, link: Link, response: messages.ErrorResponse) -> None:
+        """Fail or resend the reads of a query that the leader has rejected."""
+        query = self._queries.pop(response.id, None)
+        reads = [] if query is None else query.reads
+        for read in reads:
+            # A single read may have caused the error, so retry each one separately.
+            if len(reads) > 1 or response.code is Code.OVERLOADED:
+                self._send_query(link, [read])
+            else:
+                read.fail(response.error())
+
+    def _deliver(self, response: messages.ReadResponse) -> None:
+        self.store_id = response.store_id
+        query = self._queries.get(response.id)
+        if query is None:
+            return
+        if response.first + len(response.results) >= len(query.reads):
+            del self._queries[response.id]  # otherwise more results will follow
+        for read, result in zip(query.reads[response.first :], response.results, strict=False):
+            if isinstance(result, int):
+                read.fail(error_for(Code(result)))
+            elif not read.future.done():
+                read.future.set_result(result)
+
+    # Confirmation by the followers.
+
+    def _on_follower_report(self, follower: Follower, report: messages.BallotReport) -> None:
+        # A report counts only for the query with which it was requested. Suppose that n3 reports
+        # n1's ballot for one read, and the report is delayed. n3 then elects n2, which acknowledges
+        # a write, and the client begins another read at n1. The report arrives after that read has
+        # begun, but says nothing about the time since the election.
+        query = self._queries.get(report.id)
+        if query is not None and follower in query.awaited:
+            query.awaited.remove(follower)
+            query.reports.append(report)
+            self._check_confirmation(report.id, query)
+
+    def _check_confirmation(self, id: int, query: _Query) -> None:
+        """Deliver the held response if it is confirmed. Otherwise wait, or ask the leader again."""
+        if not query.held:
+            return
+        # Nothing in an unconfirmed response may reach the program. A deposed leader may lack a key
+        # that its successor has written, so even "not found" and an error code can be stale.
+        if query.held[0].leader.is_confirmed_by(query.reports):
+            if query.timer is not None:
+                query.timer.cancel()
+            held, query.held = query.held, []
+            for part in held:
+                self._deliver(part.response)
+        elif not query.awaited:
+            self._fall_back(id)
+        elif query.timer is None:
+            usual_s = max(follower.round_trip_s for follower in query.awaited)
+            query.timer = self._loop.call_later(usual_s + FOLLOWER_WAIT_S, self._fall_back, id)
+
+    def _fall_back(self, id: int) -> None:
+        """Discard an unconfirmed response, and send its reads again for the leader to confirm."""
+        if (query := self._queries.pop(id, None)) is not None:
+            for follower in query.awaited:
+                follower.report = None  # so later reads do not wait for this follower
+            self._send_query(query.link, query.reads)
+
+    # Timeouts.
+
+    def expire(self, now: float, why: str) -> float:
+        """Fail the reads that have timed out. Returns the next deadline."""
+        earliest = math.inf
+        for read in self._all():
+            if read.deadline <= now:
+                read.fail(Unavailable(why))
+            else:
+                earliest = min(earliest, read.deadline)
+        self.unsent = [read for read in self.unsent if not read.future.done()]
+        return earliest
+
+    def fail_all(self, failure: Callable[[str], ServiceError], why: str) -> None:
+        """Fail every read."""
+        for read in self._all():
+            read.fail(failure(why))
