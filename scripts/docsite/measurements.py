@@ -267,13 +267,23 @@ def _span(store: dict[str, Any], when: str) -> str:
 
 
 def _locks() -> Parts:
-    found = load_result("locks")
-    systems = [
-        (f"{LOCK_SYSTEMS.get(row['system'], row['system'])} {row['version']}", row)
-        for row in found["rows"]
-    ]
+    found, blocking = load_result("locks"), load_result("locks-blocking")
 
-    def of_systems(columns: dict[str, str], absent: str) -> str:
+    def labelled(result: dict[str, Any], client: str) -> list[tuple[str, dict[str, Any]]]:
+        return [
+            (
+                f"{LOCK_SYSTEMS.get(row['system'], row['system'])} {row['version']}"
+                + (f", {client}" if row["system"] in LOCK_STORES else ""),
+                row,
+            )
+            for row in result["rows"]
+        ]
+
+    systems = labelled(found, "asyncio")
+
+    def of_systems(
+        systems: list[tuple[str, dict[str, Any]]], columns: dict[str, str], absent: str
+    ) -> str:
         rows: list[tuple[object, ...]] = []
         for name, row in systems:
             cells = (row.get(key, "–") for key in columns.values())
@@ -328,8 +338,9 @@ def _locks() -> Parts:
         "ttl_s": found["ttl_s"],
         "machine": found["machine"],
         "load": found["load"],
-        "trouble": of_systems(trouble, "never"),
-        "cost": of_systems(cost, "–"),
+        "trouble": of_systems(labelled(blocking, "blocking") + systems, trouble, "never"),
+        "cost": of_systems(systems, cost, "–"),
+        "blocking": blocking,
     }
 
 
