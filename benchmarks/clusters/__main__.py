@@ -43,9 +43,9 @@ ROUNDS = {"rates": 5, "faults": 10}
 JVM_WARM_UP_ROUNDS = 6
 FAULTS = {"killed": signal.SIGKILL, "silent": signal.SIGSTOP}
 CALLS_AFTER_FAULT = 30
-CLUSTERS_AT_ONCE = 10
-STAGGER_S = 1.0
-"""The time between the starts of two trials that overlap."""
+STAGGER_S = 2.0
+"""The time between the starts of two trials that overlap. A trial keeps the CPUs busy for about a
+second, and a client with a short timeout would fail more often if they were saturated."""
 
 
 class Setup(NamedTuple):
@@ -240,7 +240,7 @@ def overlapping_trials(setup: Setup, fault: str, count: int) -> list[Row]:
     return in_processes(system, Load(count, 1, items=0, is_blocking=True), work)
 
 
-def measure_faults(setups: list[Setup], rounds: int) -> Iterator[Row]:
+def measure_faults(setups: list[Setup], rounds: int, overlap: int) -> Iterator[Row]:
     """Yield a row for each round, fault and system. A trial with a short pause runs alone."""
     for _, fault, setup in product(range(rounds), FAULTS, setups):
         if fault not in setup.slow_faults:
@@ -248,8 +248,8 @@ def measure_faults(setups: list[Setup], rounds: int) -> Iterator[Row]:
                 yield fail_leader(setup, fault, cluster)
 
     for setup in setups:
-        for fault, done in product(setup.slow_faults, range(0, rounds, CLUSTERS_AT_ONCE)):
-            yield from overlapping_trials(setup, fault, min(CLUSTERS_AT_ONCE, rounds - done))
+        for fault, done in product(setup.slow_faults, range(0, rounds, overlap)):
+            yield from overlapping_trials(setup, fault, min(overlap, rounds - done))
 
 
 def main() -> None:
@@ -259,6 +259,7 @@ def main() -> None:
     parser.add_argument("--system", default="", help="only systems whose names begin with this")
     parser.add_argument("--tuned", action="store_true", help="only systems with short timeouts")
     parser.add_argument("--rounds", type=int, help="rounds for each figure")
+    parser.add_argument("--overlap", type=int, default=10, help="the most slow trials at once")
     parser.add_argument("--seconds", type=float, default=1.0, help="the duration of each mix")
     options, began_at = parser.parse_args(), time.monotonic()
     rounds = options.rounds or ROUNDS[options.part]
@@ -275,7 +276,7 @@ def main() -> None:
         rows = measure_rates(setups, rounds, options.seconds)
     else:
         output |= {"records": len(REPLICAS), "silence_s": clients.SILENCE_S}
-        rows = measure_faults(setups, rounds)
+        rows = measure_faults(setups, rounds, options.overlap)
     for row in rows:
         print(f"{time.monotonic() - began_at:3.0f} s", *row.values(), file=sys.stderr)
         output["rows"].append(row)
