@@ -94,6 +94,7 @@ async def test_a_bootstrap_changes_nothing_if_one_volume_is_left(site: PbftSite)
     assert {site.label(name).stage for name in site.names[1:]} == {Stage.BLANK}
 
 
+@pytest.mark.slow
 @on_site
 async def test_a_bootstrap_gives_the_remedy_if_half_of_the_directories_were_moved(
     site: PbftSite,
@@ -102,9 +103,9 @@ async def test_a_bootstrap_gives_the_remedy_if_half_of_the_directories_were_move
     await site.create_store(PRODUCTION)
     site.stop()
     site.copy_volumes()
-    site.mount(site.names[:2], Volume.COPY)
-    site.mount(site.names[2:], PRODUCTION)
-    with pytest.raises(Unavailable, match=r"n1, n2 have .* all replicas") as raised:
+    site.mount(site.names[:2], PRODUCTION)
+    site.mount(site.names[2:], Volume.COPY)
+    with pytest.raises(Unavailable, match=r"n3, n4 have .* all replicas") as raised:
         await StoreCreation(target_of(site)).run(600, print)
     assert not raised.value.retryable  # it has not waited for its timeout
 
