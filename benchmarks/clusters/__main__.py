@@ -62,7 +62,7 @@ class Setup(NamedTuple):
 
 
 QUORATE = Setup("Quorate", servers.quorate, scoreboards.replicated)
-ZOOKEEPER = Setup("ZooKeeper", servers.zookeeper, clients.zookeeper, ("silent",))
+ZOOKEEPER = Setup("ZooKeeper", partial(servers.zookeeper, jvm_options=()), clients.zookeeper)
 SETUPS = {
     "rates": [
         QUORATE,
@@ -79,7 +79,7 @@ SETUPS = {
             partial(servers.etcd, is_tuned=True),
             partial(clients.etcd, timeout_s=clients.TUNED_TIMEOUT_S),
         ),
-        ZOOKEEPER,
+        Setup("ZooKeeper", servers.zookeeper, clients.zookeeper, ("silent",)),
         Setup(
             "ZooKeeper, tuned",
             partial(servers.zookeeper, is_tuned=True),

@@ -26,6 +26,8 @@ T = TypeVar("T")
 REPLICAS = range(3)
 ETCD, NATS = PEERS / "bin/etcd", PEERS / "bin/nats-server"
 JAVA = "java", "-Xmx1000m", "-cp", ":".join(f"/usr/share/java/{name}.jar" for name in JARS)
+QUICK_START = "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"
+"""Options with which a JVM starts in about half the CPU time, but never reaches its full speed."""
 RETRY_DELAY_S = 0.05
 
 
@@ -109,7 +111,9 @@ def etcd(directory: Path, *, is_tuned: bool = False) -> Iterator[Cluster]:
 
 
 @contextlib.contextmanager
-def zookeeper(directory: Path, *, is_tuned: bool = False) -> Iterator[Cluster]:
+def zookeeper(
+    directory: Path, *, is_tuned: bool = False, jvm_options: Sequence[str] = QUICK_START
+) -> Iterator[Cluster]:
     """Run ZooKeeper with the timeouts of its sample configuration, or with Quorate's if tuned."""
 
     def mode_of(address: str) -> bytes:
@@ -132,7 +136,7 @@ def zookeeper(directory: Path, *, is_tuned: bool = False) -> Iterator[Cluster]:
         own = [f"dataDir={data}", f"clientPort={_port_of(clients[index])}"]
         (data / "zoo.cfg").write_text("\n".join(shared + own))
         main = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
-        commands.append([*JAVA, main, data / "zoo.cfg"])
+        commands.append([*JAVA, *jvm_options, main, data / "zoo.cfg"])
     with _running(commands, directory) as pids:
         yield Cluster(clients, pids, lambda: list(map(mode_of, clients)).index(b"leader"))
 
