@@ -168,6 +168,16 @@ PARTS = {
         ),
         ("client/blocking", "client/test_housekeeping.py"),
     ),
+    # How a client confirms its reads, and chooses the followers for that.
+    "reads": Part(
+        ("store/transports/native/followers.py", "store/transports/native/reads.py"),
+        (
+            "store/transports/native/test_dispatcher.py",
+            "store/transports/native/test_followers.py",
+            "store/transports/native/test_reads.py",
+            "system/test_reads.py",
+        ),
+    ),
     # The client's side of sessions, authentication, and the fences.
     "rest": Part(
         (

@@ -7,18 +7,21 @@ import math
 from itertools import combinations_with_replacement, count, product
 from types import SimpleNamespace
 from typing import Any
+from unittest import mock
 
 import pytest
 
 from quorate.kernel import Ballot, Emit, Receive
 from quorate.protocols.paxos.multi_paxos import ReadIndexReady
 from quorate.protocols.paxos.reconfigurable_paxos import clients as checked
-from quorate.store.api.errors import Code
+from quorate.store.api.errors import Code, Compacted, PermissionDenied, Unavailable
 from quorate.store.api.messages import (
     BallotReport,
+    ErrorResponse,
     Get,
     Query,
     ReadResponse,
+    RequestKind,
     UnconfirmedQuery,
     UnconfirmedResponse,
 )
@@ -41,7 +44,7 @@ class Client:
         self.followers: Any = SimpleNamespace(
             choose=lambda *_: list(self.asked.values()),
             note_read_index=lambda _: None,
-            on_connected=lambda: None,
+            on_connected=mock.Mock(),
         )
         self.written: list[Query] = []
         self.link: Any = SimpleNamespace(write=self.written.append)
@@ -142,6 +145,56 @@ async def test_a_response_from_a_lost_link_is_not_confirmed_by_a_later_report() 
     await asyncio.sleep(2 * FOLLOWER_WAIT_S)
     assert not future.done()
     assert client.sent() == [(UnconfirmedQuery, 1), (UnconfirmedQuery, 2)]
+
+
+@in_virtual_time
+async def test_a_new_link_resends_only_the_reads_that_still_wait() -> None:
+    """One read was cancelled, and another has timed out before it was sent."""
+    client = Client("n2")
+    cancelled, _ = client.read(keys=2)
+    cancelled.cancel()
+    client.reads.requeue()
+    assert len(client.reads.unsent) == 1
+    late = PendingRead(Get(b"late"), asyncio.get_running_loop().create_future(), deadline=0)
+    client.reads.unsent.append(late)
+    assert client.reads.expire(1, "too late") == math.inf
+    client.reads.send(client.link)
+    assert isinstance(late.future.exception(), Unavailable)
+    assert client.written[-1].reads == [Get(b"key")]
+    client.followers.on_connected.assert_called_once()
+
+
+@in_virtual_time
+async def test_a_confirmed_response_delivers_results_and_errors() -> None:
+    """The first of three reads was cancelled. The response also names the leader's latest ballot,
+    and a response or an error for a query that has ended is ignored."""
+    client = Client("n2")
+    cancelled, failed, found = client.read(keys=3)
+    cancelled.cancel()
+    client.report(1)
+    client.report(1)
+    for first, result in enumerate((None, int(Code.COMPACTED), "an item")):
+        client.respond(1, result, first)
+    assert (type(failed.exception()), found.result()) == (Compacted, "an item")
+    assert client.followers.leader.ballot == BALLOT
+
+    client.reads.on_response(ReadResponse(1, 0, 1, [None], STORE_ID))
+    client.reads.on_error(client.link, ErrorResponse(RequestKind.QUERY, 1, Code.OVERLOADED))
+    assert client.sent() == [(UnconfirmedQuery, 1)]
+
+
+@in_virtual_time
+async def test_the_reads_of_a_rejected_query_are_retried_one_by_one() -> None:
+    """Only one of the two reads may lack the permission. An overloaded leader gets a read again,
+    and closing the client ends that read."""
+    client = Client("n2")
+    denied, waiting = client.read(keys=2)
+    for id, code in enumerate((Code.PERMISSION_DENIED, Code.PERMISSION_DENIED, Code.OVERLOADED), 1):
+        client.reads.on_error(client.link, ErrorResponse(RequestKind.QUERY, id, code))
+    assert client.sent() == [(UnconfirmedQuery, 1), (Query, 2), (Query, 3), (Query, 4)]
+    assert (type(denied.exception()), waiting.done()) == (PermissionDenied, False)
+    client.reads.fail_all(Unavailable, "the client was closed")
+    assert type(waiting.exception()) is Unavailable
 
 
 @pytest.mark.parametrize(
