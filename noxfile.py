@@ -31,6 +31,8 @@ SEED = os.environ.get("SEED", "").split()
 OTHER_CHECKOUT = os.environ.get("QUORATE_TEST_CHECKOUT")
 PYTHON = sys.executable
 ETCD = ("--etcd", "benchmarks/peers/bin")
+DELAYED = ("scripts/with-delay", "450", PYTHON)
+"""Python with a round trip of 1 ms on loopback. Waking the delay line adds about 50 µs each way."""
 
 CHECKER = "tests/workbench/modelcheck"
 PROTOCOLS = ("tests/workbench/mutants", "tests/protocols")
@@ -61,6 +63,7 @@ MUTATED = {
     "embedded": "embedded replicas or connection strings",
     "bootstrap": "the creation or the labels of a store",
     "client": "the blocking client or a client's housekeeping",
+    "reads": "a client's reads",
     "rest": "the rest of the service",
 }
 """The parts of tests/campaigns/mutation/scope.py."""
@@ -199,6 +202,12 @@ def nightly_campaigns(session: Session) -> None:
 def nightly_seeds(session: Session) -> None:
     """After changing replication with Paxos."""
     python(session, "-m", "benchmarks.campaigns", "simulated")
+
+
+@part
+def nightly_reads(session: Session) -> None:
+    """After changing how a Paxos cluster or its clients confirm reads."""
+    python(session, "-m", "benchmarks.campaigns", "deposed_leaders")
 
 
 @part
@@ -559,12 +568,18 @@ def bench_network(session: Session) -> None:
 def bench_clusters(session: Session) -> None:
     """After changing a cluster's timeouts, or the path of a call. Needs root."""
     script(session, "cluster-peers")
-    # Waking the delay line and the receiver adds about 50 µs, so a round trip takes 1 ms.
-    delayed = "scripts/with-delay", "450", PYTHON
     for name, *options in (("rates",), ("faults", "--tuned")):
         benchmark = "-m", "benchmarks.clusters", name, *session.posargs
-        record(session, f"clusters-{name}", *delayed, *benchmark, program="bash")
+        record(session, f"clusters-{name}", *DELAYED, *benchmark, program="bash")
         record(session, f"clusters-{name}-loopback", *benchmark, *options)
+
+
+@part
+def bench_reads(session: Session) -> None:
+    """After changing how a Paxos cluster or its clients confirm reads. Needs root."""
+    benchmark = "-m", "benchmarks.reads", *session.posargs
+    record(session, "reads", *DELAYED, *benchmark, program="bash")
+    record(session, "reads-loopback", *benchmark)
 
 
 @part

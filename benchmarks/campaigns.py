@@ -1,7 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
 Usage: python -m benchmarks.campaigns [seeds] [walks] [traitors] [ablation] [simulated] [guards]
-       [jobs] [postgres_seeds] [liars] [volumes]
+       [jobs] [postgres_seeds] [liars] [volumes] [deposed_leaders]
 
 The exit code is 1 if a seed violates a property of code from which no guard was removed.
 """
@@ -34,6 +34,7 @@ LIAR_SEEDS = os.environ.get("QUORATE_BYZANTINE_SEEDS", "0:5000")
 """The first seed of the service on PBFT, and the one after the last."""
 LIAR_SEEDS_AT_ONCE = 500
 LINES_SEEDS = 20
+DEPOSED_LEADER_SEEDS = 300
 VOLUME_SEEDS = ("Paxos", "wrong_volumes", 200), ("PBFT", "wrong_volumes_pbft", 60)
 
 
@@ -103,6 +104,12 @@ def volumes() -> dict[str, Any]:
         for protocol, name, count in VOLUME_SEEDS
     ]
     return {"machine": describe_machine(), "rows": rows}
+
+
+def deposed_leaders() -> dict[str, Any]:
+    """Seeds in which busy clients read from a leader that has been deposed without knowing."""
+    row = added(in_parts("tests/campaigns/seeded_reads.py", DEPOSED_LEADER_SEEDS))
+    return {"machine": describe_machine(), **row}
 
 
 def jobs() -> dict[str, Any]:
@@ -203,6 +210,7 @@ if __name__ == "__main__":
         "postgres_seeds": postgres_seeds,
         "liars": lambda: liars(recording),
         "volumes": volumes,
+        "deposed_leaders": deposed_leaders,
         "traitors": traitors,
         "ablation": ablation,
     }
