@@ -9,9 +9,16 @@ import pytest
 
 import quorate
 from quorate import AsyncReplicated, ObjectDeleted
+from quorate.recipes.state_machines.follower import MachineFollower
 from quorate.recipes.state_machines.log import MachineLog
 from support.client.helpers import spy
-from support.recipes.object_faults import change_store_id, make_distant, without_watch
+from support.recipes.object_faults import (
+    change_store_id,
+    delayed,
+    losing_writes,
+    make_distant,
+    without_watch,
+)
 from support.recipes.objects import Site, copy_of, on_site
 
 
@@ -60,17 +67,36 @@ async def fill_store(site: Site) -> None:
 
 @on_site
 async def test_an_object_is_deleted_only_if_the_condition_holds(site: Site) -> None:
-    """The deleter's own copy stops at once, and only one call is told that it has deleted."""
+    """Only one call is told that it has deleted the object, and no key of the object is left."""
     room, other = await guest(site), await guest(site)
     await other.call(Room.join, "bob")
     assert await room.delete(when=Room.is_empty) is False
     assert await room.delete(when=lambda state: state.players) is True
     assert await site.count() == 0
-    with pytest.raises(ObjectDeleted):
-        await room.read_local(host_of)
     for handle in room, other, site.client.replicated("bank", Room):
         assert await handle.delete(when=bool) is False
     assert await site.count() == 0
+
+
+@on_site
+async def test_a_local_read_never_shows_what_its_own_copy_has_deleted(site: Site) -> None:
+    """The watch delivers the deletion a second late."""
+    room = await guest(site)
+    site.intercept_once(MachineFollower, "_advance_batch", delayed(1))
+    assert await room.delete(when=Room.is_empty)
+    with pytest.raises(ObjectDeleted):
+        await room.read_local(host_of)
+
+
+@on_site
+async def test_a_deletion_reports_lost_writes_instead_of_testing_the_old_state(site: Site) -> None:
+    """The room is empty only because a restore has lost bob's call."""
+    room = await guest(site)
+    async with losing_writes(site, room):
+        await room.call(Room.join, "bob")
+    with pytest.raises(quorate.WritesLost):
+        await room.delete(when=Room.is_empty)
+    assert await site.client.object_exists("bank")
 
 
 @on_site
@@ -339,3 +365,18 @@ async def test_an_object_that_is_replaced_while_it_is_opened_is_not_damaged(site
         await site.client.delete_object("bank")
         site.intercept_once(MachineLog, "read_snapshot", interfere)
         assert await (await guest(site)).read(host_of) == "grace"
+
+
+@on_site
+async def test_an_object_whose_import_has_only_begun_is_not_damaged(site: Site) -> None:
+    """The room is deleted after the listing. An import has since stored only the same manifest."""
+
+    async def begin_import(read: Any) -> Any:
+        manifest = await site.client.get(site.log.watched + b"manifest")
+        await site.client.delete_object("bank")
+        await site.client.put(manifest.key, manifest.value)
+        return await read()
+
+    site.intercept_once(MachineLog, "read_snapshot", begin_import)
+    with pytest.raises(quorate.ObjectNotFound):
+        await guest(site)

@@ -48,7 +48,7 @@ async def delete_if(copy: LocalCopy, holds: Callable[[], Awaitable[bool]]) -> bo
             if await log.delete_if_unchanged(origin, revision):
                 break
         except WrongStore:
-            follower.resynchronize()
+            pass  # nothing was deleted, and catching up loads the log of the present store
         except OutcomeUnknown:
             # Another attempt could not tell this deletion from that of another process, and would
             # claim to have deleted nothing. So the caller gets the error. A job that lists objects

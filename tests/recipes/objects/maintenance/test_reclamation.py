@@ -17,9 +17,11 @@ from campaigns.objects.longevity import Room
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.objects.commit import turns
 from quorate.recipes.objects.commit.committer import Committer
+from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import Request, TransactionPart
 from quorate.recipes.objects.maintenance import reclamation
 from quorate.recipes.objects.maintenance.sweep_lease import SweepLease
+from quorate.recipes.objects.single_transaction import commit_once
 from quorate.recipes.state_machines import appender
 from quorate.recipes.state_machines.follower import MachineFollower
 from quorate.recipes.state_machines.local_copy import LocalCopy
@@ -428,6 +430,30 @@ async def test_a_sweep_needs_no_room_for_the_keys_that_have_expired(site: Site) 
     assert await stored_bytes(site) > 300_000
     await Sweeps(site).run(20, free_bytes=400_000)
     assert await stored_bytes(site) < 2000
+
+
+@on_site
+async def test_a_sweep_stores_no_snapshot_of_an_object_that_has_just_grown(site: Site) -> None:
+    """The object gains 300 kB while the sweep loads it, and only 200 kB are free."""
+
+    async def grow_first(read: Any) -> Any:
+        await bank.call(Bank.deposit, "s" * 300_000, 1)
+        return await read()
+
+    await deposit(bank := await site.open())
+    site.intercept_once(MachineFollower, "_follow", grow_first)
+    with spy(LocalCopy, "compact") as compact:
+        await (sweeps := Sweeps(site)).run(0, free_bytes=200_000)
+    assert (sweeps.loads, compact.call_count) == (1, 0)
+
+
+@on_site
+async def test_a_table_of_keys_without_a_time_never_expires(site: Site) -> None:
+    """A faulty writer can give a field any name, which must not stop the copies."""
+    bank = await site.open()
+    await commit_once(site.log, Document(), lambda it: it.set_field("$keys/never", b"{}"))
+    await bank.read(Bank.balance, "a")
+    assert copy_of(bank).document.expiries() == ()
 
 
 @on_site
