@@ -16,7 +16,6 @@ from support.simulator import run_seed
 
 PACKAGE = Path(quorate.__file__).parent
 SHIPPED = (
-    "protocols/paxos/reconfigurable_paxos",
     "runtime",
     "store/api",
     "store/transports/native",
@@ -25,6 +24,11 @@ SHIPPED = (
     "store/state",
 )
 FILES = [path for folder in SHIPPED for path in sorted((PACKAGE / folder).glob("*.py"))]
+# The other modules of the protocol hold its worlds, which no cluster runs.
+FILES += [
+    PACKAGE / "protocols/paxos/reconfigurable_paxos" / name
+    for name in ("messages.py", "replica.py")
+]
 
 
 def functions(code: CodeType) -> Iterator[CodeType]:

@@ -7,6 +7,7 @@ by that command, and are never compared.
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Mapping
 from typing import Any, NamedTuple
@@ -21,7 +22,7 @@ from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import Bounded
 from quorate.protocols.paxos.reconfigurable_paxos.clients import ReadPath
 from quorate.protocols.paxos.reconfigurable_paxos.finite_worlds import WORLDS
 from quorate.workbench.modelcheck import check
-from quorate.workbench.mutants import find_mutant
+from quorate.workbench.mutants import Mutant, find_mutant, find_mutants
 from support.meta.source import ROOT
 
 PROTOCOL = "reconfigurable_paxos"
@@ -42,6 +43,7 @@ class Row(NamedTuple):
     settings: Mapping[str, object] = {}
     reorders: bool = False
     marks: tuple[pytest.MarkDecorator, ...] = ()
+    reads: tuple[ReadPath, ...] = tuple(ReadPath)
 
     @property
     def options(self) -> str:
@@ -54,7 +56,10 @@ class Row(NamedTuple):
         world = build_world(PROTOCOL, self.world, self.settings)
         in_order = world.network is Network.FIFO and not self.reorders
         bounds = "; ".join((*world.bounds, f"messages arrive in {'' if in_order else 'any '}order"))
-        return [f"`{self.options}`", paragraphs(WORLDS[self.world])[0], f"A{bounds[1:]}."]
+        happens = paragraphs(WORLDS[self.world])[0]
+        if self.settings or self.reorders:
+            happens = f"A variant of `{self.world}`."
+        return [f"`{self.options}`", happens, f"A{bounds[1:]}."]
 
 
 QUICK = (pytest.mark.slow, pytest.mark.essential)
@@ -63,6 +68,8 @@ NIGHTLY = (pytest.mark.nightly,)
 ROWS = [
     Row("deposed_leader", marks=QUICK),
     Row("new_leader", marks=QUICK),
+    Row("handover", marks=QUICK),
+    Row("pre_vote", marks=SLOW),
     Row("small", marks=QUICK),
     Row("promoted_learner", marks=QUICK),
     Row("inherited_change", marks=QUICK),
@@ -75,11 +82,20 @@ ROWS = [
     Row("foreign_volume", {"is_copy": True}, marks=SLOW),
     Row("readmitted_disk", marks=SLOW),
     Row("crash", marks=QUICK),
+    Row("small", {"removed": "n1"}, marks=NIGHTLY),
+    Row("small", {"removed": "n2"}, marks=NIGHTLY),
+    Row("small", {"writes_at": "n1"}, marks=NIGHTLY, reads=(ReadPath.READ_INDEX,)),  # the largest
+    Row("small", reorders=True, marks=NIGHTLY),
+    Row("promoted_learner", {"writes_at": "n1"}, marks=NIGHTLY),
+    Row("promoted_learner", reorders=True, marks=NIGHTLY),
+    Row("crash", {"node": "n1"}, marks=SLOW),
+    Row("crash", {"node": "n2"}, marks=NIGHTLY),
+    Row("crash", {"writes_at": "n1"}, marks=NIGHTLY),
 ]
 
 
 def cases() -> list[Any]:
-    """Every row with every way of reading. Only the read index is checked in the quick tier."""
+    """Every row with each of its ways of reading. The quick tier uses only the read index."""
     return [
         pytest.param(
             row,
@@ -88,7 +104,7 @@ def cases() -> list[Any]:
             marks=SLOW if row.marks is QUICK and reads is not ReadPath.READ_INDEX else row.marks,
         )
         for row in ROWS
-        for reads in ReadPath
+        for reads in row.reads
     ]
 
 
@@ -149,3 +165,33 @@ def test_the_checker_finds_a_stale_read_if_a_rule_for_reads_is_removed(name: str
     violation = check(find_mutant(PROTOCOL, name).trial()).violation
     assert violation is not None
     assert violation.name == "no stale read"
+
+
+def has_no_row(mutant: Mutant) -> bool:
+    """Whether the world of a mutant differs from every world in the guide's table."""
+    control = mutant.control().processes
+    return all(
+        control != build_world(PROTOCOL, row.world, {**row.settings, "reads": reads}).processes
+        for row in ROWS
+        for reads in ReadPath
+    )
+
+
+@pytest.mark.slow
+def test_the_other_worlds_of_mutants_hold_with_the_rule_in_place() -> None:
+    """A mutant proves nothing if its world fails anyway. This test also fails if one of those rules
+    is deleted from the replica."""
+    for mutant in filter(has_no_row, find_mutants(PROTOCOL)):
+        result = check(mutant.control())
+        assert (result.exit_code, result.stop_reason) == (0, None), mutant.name
+
+
+def test_the_guide_lists_every_mutant() -> None:
+    """Its table of rules has the mutants of both replicas, and no others."""
+    listed = set(
+        re.findall(
+            r"`(\w+)`", GUIDE.read_text().partition("| Rule | Mutants |")[2].partition("\n\n")[0]
+        )
+    )
+    mutants = {each.name for name in (PROTOCOL, "multi_paxos") for each in find_mutants(name)}
+    assert listed == mutants

@@ -30,6 +30,7 @@ class BoundedReplica(Replica):
     is_rival: bool = False  # may start one election at any moment, as it would after `TimeoutNow`
     is_running: bool = False  # had started, and was confirmed, before the run began
     is_foreign: bool = False  # has another store, so its host connects it to no other replica
+    volume: str = ""  # where its host finds its files; they are a copy unless this is `storage`
     in_transit: tuple[tuple[NodeId, Message], ...] = ()  # what it had sent before the run began
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
@@ -50,7 +51,7 @@ class BoundedReplica(Replica):
         else:
             # A host names each incarnation, and tells the replica where its files are.
             incarnation = f"{self.incarnation}+" if self.disk else f"new disk of {self.me}"
-            self.on_begin(ctx, self.me, Begin(incarnation, self.current_storage))
+            self.on_begin(ctx, self.me, Begin(incarnation, self.volume))
         if not recovered:
             for to, message in self.in_transit:
                 ctx.send(to, message)

@@ -26,6 +26,7 @@ from quorate.protocols.paxos.reconfigurable_paxos.messages import (
     Provenance,
     RemoveMember,
     Timeline,
+    TransferLeadership,
     value_of,
 )
 from quorate.protocols.paxos.reconfigurable_paxos.properties import members_change, read_served
@@ -63,6 +64,22 @@ def deposed_leader(reads: ReadPath = INDEX) -> World:
 def new_leader(reads: ReadPath = INDEX) -> World:
     """n1 acknowledges a write. n2 replaces n1, and gets a read before it has decided that write."""
     return finite_world("n1 leads", _with_rival(), client(reads, "n1", ["n2"]), [read_served])
+
+
+def handover(reads: ReadPath = INDEX) -> World:
+    """n1 hands its leadership over to n2, which acknowledges a write. Either gets a read."""
+    replicas = [running(name) for name in NAMES]
+    replicas[0].in_transit = (("n1", TransferLeadership("n2")),)
+    start = "n1 leads, and is asked to hand over to n2"
+    return finite_world(start, replicas, client(reads, "n2", ["n1", "n2"]), [read_served])
+
+
+def pre_vote(reads: ReadPath = INDEX) -> World:
+    """n2 and n3 miss the leader, and n2 replaces it after a pre-vote. Either leader gets a read."""
+    # After the first election timeout, the leader is only late.
+    replicas = [running("n1"), *(running(n, timeouts=("election",) * 2) for n in ("n2", "n3"))]
+    reader = client(reads, "n2", ["n1", "n2"])
+    return finite_world("n1 leads", replicas, reader, [read_served], network=Network.FIFO)
 
 
 # Changes of members.
@@ -110,10 +127,7 @@ def _completes(leader: NodeId, members: Members) -> Property:
 
 
 def inherited_change(reads: ReadPath = INDEX) -> World:
-    """n2 replaces n1, and finds the removal of n3 and an acknowledged write undecided in its log.
-
-    n2 gets a read and another write.
-    """
+    """n2 replaces n1, and finds an undecided change of members. It gets a read and a write."""
     without_n3 = THREE_VOTERS.without("n3")
     log = log_of(FIRST, value_of(without_n3), b"a")
     return finite_world(
@@ -131,10 +145,7 @@ def inherited_change(reads: ReadPath = INDEX) -> World:
 
 
 def outdated_members(reads: ReadPath = INDEX) -> World:
-    """n3 is elected by n2, although n1 has removed them both and has acknowledged a write alone.
-
-    The majority that elects n3 does not intersect the current one. n3 gets a read and a write.
-    """
+    """n3 is elected by a majority that has been removed since. It gets a read and a write."""
     without_n3 = THREE_VOTERS.without("n3")
     changes = value_of(without_n3), value_of(without_n3.without("n2"))
     replicas = [
@@ -200,7 +211,7 @@ def _beside_deposed_leader(
 
 
 def emptied_disk(has_voted: bool = True, reads: ReadPath = INDEX) -> World:
-    """n3 starts on an empty disk, after it has helped n2 to depose n1."""
+    """n3 starts on an empty disk, while both n1 and n2 believe that they lead and get reads."""
     fault = "n3 starts on an empty disk"
     return _beside_deposed_leader(fault, blank("n3"), reads, has_voted=has_voted)
 
@@ -258,8 +269,7 @@ def readmitted_disk(reads: ReadPath = INDEX) -> World:
 
 
 def crash(node: NodeId = "n3", writes_at: NodeId = "n2", reads: ReadPath = INDEX) -> World:
-    """n2 replaces n1, and `node` crashes and restarts at any point. After a write, either gets a
-    read."""
+    """n2 replaces n1, and a replica crashes and restarts. After a write, n1 or n2 gets a read."""
     world = finite_world(
         "n1 leads",
         _with_rival(),
@@ -271,13 +281,15 @@ def crash(node: NodeId = "n3", writes_at: NodeId = "n2", reads: ReadPath = INDEX
         world,
         crashes=1,
         crashable=frozenset({node}),
-        bounds=(*world.bounds, f"only {node} crashes"),
+        bounds=(*world.bounds, f"1 crash, of {node}"),
     )
 
 
 WORLDS: Mapping[str, WorldMaker] = {
     "deposed_leader": deposed_leader,
     "new_leader": new_leader,
+    "handover": handover,
+    "pre_vote": pre_vote,
     "small": removed_member,  # `quorate check` explores this world unless it is told another
     "promoted_learner": promoted_learner,
     "inherited_change": inherited_change,

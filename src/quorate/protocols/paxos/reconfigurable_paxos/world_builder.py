@@ -67,7 +67,7 @@ def running(name: NodeId, members: Members = THREE_VOTERS, **fields: Any) -> Bou
 def copied(name: NodeId, members: Members = THREE_VOTERS, **fields: Any) -> BoundedReplica:
     """Build a replica that starts on a copy of its disk, and whose host notices that."""
     return running(
-        name, members, is_running=False, storage="a volume", current_storage="a copy", **fields
+        name, members, is_running=False, storage="a volume", volume="another volume", **fields
     )
 
 
@@ -98,6 +98,7 @@ def finite_world(
     `shows` are the properties that some run must reach. `changes` is the most changes of members in
     the log, including those that are there from the start.
     """
+    writes = f"1 write at {reader.replicas[0]}" if reader.count else "no write"
     reads = reader.count + reader.reads_first if reader.reads_at else 0
     if isinstance(reader, ConfirmingReader):
         reader = replace(reader, cluster=tuple(each.me for each in replicas))
@@ -111,7 +112,7 @@ def finite_world(
         crashable=frozenset(),
         bounds=(
             f"at first, {start}",
-            f"{format_count(reader.count, 'write')}, {format_count(reads, 'read')} and "
+            f"{writes}, {format_count(reads, 'read')} and "
             f"{format_count(changes, 'change')} of members",
             *_timer_bounds(replicas),
         ),

@@ -1,27 +1,32 @@
 """Mutants of Reconfigurable Multi-Paxos: one for each safety argument in its replica's comments.
 
-The mutants of reads are here too, although the replica inherits its reads from Multi-Paxos.
+The replica inherits its reads and its votes from Multi-Paxos. Their mutants are here too, unless
+the small world of Multi-Paxos catches them.
 """
 
 from __future__ import annotations
 
 from msgspec.structs import replace
 
-from quorate.kernel import Ballot, Context, NodeId
+from quorate.kernel import Ballot, Context, Majority, NodeId
 from quorate.protocols.paxos import multi_paxos
 from quorate.protocols.paxos.multi_paxos import (
     Heartbeat,
     HeartbeatAck,
+    Promise,
     Propose,
     ReadIndex,
     ReplicaState,
+    Vote,
 )
 from quorate.protocols.paxos.reconfigurable_paxos import (
     Greet,
     Member,
     Members,
+    OriginalSeen,
     RemoveMember,
     Replica,
+    members_in,
     value_of,
 )
 from quorate.protocols.paxos.reconfigurable_paxos import finite_worlds as worlds
@@ -32,6 +37,7 @@ from quorate.protocols.paxos.reconfigurable_paxos.clients import (
     ReadPath,
 )
 from quorate.workbench.mutants import mutant
+from quorate.workbench.mutants.paxos import reconfigurable_paxos_worlds as rules
 
 # Reads.
 
@@ -174,6 +180,28 @@ class RespondsAsFollower(BoundedReplica):
         return None if self.inherited_change else self.barrier
 
 
+# Votes.
+
+
+@mutant(breaks="log agreement", world=rules.delayed_accept)
+class LearnsWithoutPromise(BoundedReplica):
+    """A replica that learns a value from a later leader does not raise its promise."""
+
+    def decide(self, ctx: Context, slot: int, vote: Vote) -> None:
+        promised = self.promised
+        Replica.decide(self, ctx, slot, vote)
+        self.promised = promised
+
+
+@mutant(breaks="log agreement", world=rules.delayed_accept)
+class TakesFirstVote(BoundedReplica):
+    """A new leader proposes the first vote that is reported for a slot, instead of the highest."""
+
+    def on_promise(self, ctx: Context, src: NodeId, m: Promise) -> None:
+        unknown = tuple((slot, vote) for slot, vote in m.votes if slot not in self.reported)
+        Replica.on_promise(self, ctx, src, Promise(m.ballot, unknown))
+
+
 # Disks.
 
 
@@ -229,6 +257,77 @@ class ConfirmsCopiedDisk(BoundedReplica):
         Replica.on_greet(self, ctx, src, replace(m, copied=False))
 
 
+@mutant(breaks="no stale read", world=rules.copies_of_different_ages)
+class IgnoresLaterCopy(BoundedReplica):
+    """A copy votes before it has learned what a later copy knows to be decided."""
+
+    def copy_is_confirmed(self) -> bool:
+        return Replica.copy_is_confirmed(replace(self, decided_min=0))
+
+
+@mutant(breaks="no stale read", world=rules.copies_beside_original)
+class CopiesNeedOnlyMajority(BoundedReplica):
+    """A copy votes once a majority has confirmed it, although an original may be in use."""
+
+    def copy_is_confirmed(self) -> bool:
+        return Majority(self.members.names).won(self.confirmed | {self.me})
+
+
+@mutant(breaks="no stale read", world=rules.copies_beside_original, was_blank=True)
+class IgnoresReturnedOriginal(BoundedReplica):
+    """A confirmation from a blank disk still counts after that node's original has returned."""
+
+    def on_original_seen(self, ctx: Context, src: NodeId, m: OriginalSeen) -> None:
+        pass
+
+
+@mutant(breaks="log agreement", world=rules.copy_of_sole_voter)
+class CopyIgnoresConfiguredNodes(BoundedReplica):
+    """A copy from before other nodes joined does not wait for the nodes in its configuration."""
+
+    def copy_is_confirmed(self) -> bool:
+        return Replica.copy_is_confirmed(replace(self, configured=frozenset()))
+
+
+@mutant(breaks="log agreement", world=rules.copy_of_sole_voter, learners=True)
+class CopyIgnoresLearners(BoundedReplica):
+    """A copy does not wait for its learners, although they may have become voters."""
+
+    def copy_is_confirmed(self) -> bool:
+        voters = tuple(member for member in self.members.all if member.votes)
+        return Replica.copy_is_confirmed(replace(self, members=replace(self.members, all=voters)))
+
+
+# Bootstrap.
+
+
+@mutant(breaks="agreement on members", world=rules.two_emptied_disks)
+class BootstrapsWithMajority(BoundedReplica):
+    """The first node creates a cluster once a majority has reported blank disks."""
+
+    def try_bootstrap(self, ctx: Context) -> None:
+        if self.quorums.phase1.won(frozenset({self.me, *self.blank})):
+            founders = sorted((Member(self.me, self.disk), *self.blank.values()))
+            self.join(ctx, Members(1, tuple(founders)))
+
+
+@mutant(breaks="agreement on members", world=rules.two_emptied_disks)
+class CountsOldReports(BoundedReplica):
+    """The first node counts a report of a blank disk that was meant for its own earlier disk."""
+
+    def greeted_before_bootstrap(self, ctx: Context, src: NodeId, m: Greet) -> None:
+        Replica.greeted_before_bootstrap(self, ctx, src, replace(m, bootstrap_disk=self.disk))
+
+
+@mutant(breaks="no cluster without a request", world=rules.missing_volumes)
+class BootstrapsUnasked(BoundedReplica):
+    """A served node takes missing volumes for a first start, and creates a cluster."""
+
+    def greeted_before_bootstrap(self, ctx: Context, src: NodeId, m: Greet) -> None:
+        Replica.greeted_before_bootstrap(self, ctx, src, m)
+        self.try_bootstrap(ctx)
+
+
 # Changes of members.
 
 
@@ -248,6 +347,17 @@ class IgnoresInheritedChange(BoundedReplica):
 
     def lead_if_promised(self, ctx: Context) -> None:
         multi_paxos.Replica.lead_if_promised(self, ctx)
+
+
+@mutant(breaks="log agreement", world=rules.gap_beyond_change)
+class FillsSlotsBeyondInheritedChange(BoundedReplica):
+    """A new leader trusts the promises of the old voters for slots after a change of members."""
+
+    def lead_if_promised(self, ctx: Context) -> None:
+        changes = [slot for slot, vote in self.reported.items() if members_in(vote.value)]
+        multi_paxos.Replica.lead_if_promised(self, ctx)
+        if changes and self.state is ReplicaState.LEADER:
+            self.inherited_change = min(changes)
 
 
 @mutant(breaks="log agreement", world=worlds.inherited_change)

@@ -1,0 +1,135 @@
+"""Worlds in which the checker tests single rules of Reconfigurable Multi-Paxos.
+
+Each world shows what goes wrong without one rule. With the rule in place, most of them only wait.
+The protocol's own `finite_worlds` are those in which a cluster also serves its client.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec.structs import replace
+
+from quorate.kernel import Map, Network, NodeId, World, always
+from quorate.protocols.paxos.multi_paxos import Accept, CatchUp
+from quorate.protocols.paxos.reconfigurable_paxos import (
+    Greet,
+    Member,
+    MembersChanged,
+    OriginalSeen,
+    value_of,
+)
+from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
+from quorate.protocols.paxos.reconfigurable_paxos.clients import ReadPath
+from quorate.protocols.paxos.reconfigurable_paxos.world_builder import (
+    FIRST,
+    NAMES,
+    SECOND,
+    THREE_VOTERS,
+    blank,
+    client,
+    copied,
+    disk_of,
+    finite_world,
+    first_members,
+    log_of,
+    running,
+)
+
+NO_CLIENT = client(ReadPath.READ_INDEX, "", [])
+READS_AT_N2 = client(ReadPath.READ_INDEX, "", ["n2"], reads_first=True, acknowledged=1)
+WRITTEN = log_of(FIRST, b"a")
+
+
+def delayed_accept() -> World:
+    """n3 may learn a value of n2, get an Accept that n1 sent before it was deposed, and lead."""
+    log = log_of(SECOND, b"b")
+    from_n1 = ("n3", Accept(FIRST, 1, b"a", 0)), ("n3", CatchUp(0))
+    replicas = [
+        running("n1", promised=SECOND, votes=log, in_transit=from_n1),
+        running("n2", promised=SECOND, votes=log, decided=1),
+        running("n3", is_rival=True, in_transit=(("n2", CatchUp(0)),)),
+    ]
+    start = "n1 and n2 have chosen a write, of which n3 has not heard"
+    return finite_world(start, replicas, NO_CLIENT, network=Network.FIFO)
+
+
+def gap_beyond_change() -> World:
+    """As `outdated_members`, but n1 has decided two writes, and n2 reports only the second."""
+    without_n3 = THREE_VOTERS.without("n3")
+    log = log_of(FIRST, value_of(without_n3), value_of(without_n3.without("n2")), b"a", b"b")
+    replicas = [
+        running("n1", votes=log, decided=4),
+        running("n2", votes=log.drop([3]), decided=1, in_transit=(("n1", CatchUp(1)),)),
+        running("n3", is_rival=True),
+    ]
+    start = "n1 has removed n3 and n2, and has then decided two writes alone"
+    return finite_world(start, replicas, NO_CLIENT, changes=2, network=Network.FIFO)
+
+
+# Copies of disks.
+
+
+def _greeted_copy(name: NodeId, **fields: Any) -> BoundedReplica:
+    """Build a copy that knows the current incarnations of the others, which saves greetings."""
+    current = Map((peer, (disk_of(peer), f"{disk_of(peer)}+")) for peer in NAMES)
+    return copied(name, peer_incarnations=current, is_rival=name == "n2", **fields)
+
+
+def copies_of_different_ages() -> World:
+    """All replicas start on copies, and only that of n1 has the last write. n2 may be elected."""
+    replicas = [_greeted_copy("n1", votes=WRITTEN, decided=1), *map(_greeted_copy, ("n2", "n3"))]
+    return finite_world("all disks are copies", replicas, READS_AT_N2, network=Network.FIFO)
+
+
+def copies_beside_original(was_blank: bool = False) -> World:
+    """n2 and n3 start on copies, and only the original disk of n1 has the last write.
+
+    With `was_blank`, n1 has confirmed the copies from a blank disk, before its original returned.
+    Their hosts report the original before the copies confirm each other. To get this order, each
+    report travels on the link from the other copy.
+    """
+    copies = [_greeted_copy("n2"), _greeted_copy("n3")]
+    if was_blank:
+        for copy, other in zip(copies, ("n3", "n2"), strict=True):
+            copy.confirmed = frozenset({"n1"})
+            copy.in_transit = ((other, OriginalSeen("n1")),)
+    replicas = [running("n1", votes=WRITTEN, decided=1), *copies]
+    return finite_world("only n1 has its original", replicas, READS_AT_N2, network=Network.FIFO)
+
+
+def copy_of_sole_voter(learners: bool = False) -> World:
+    """n1 starts on a copy from when it was the only voter. n2 has become a voter since.
+
+    With `learners`, the copy knows n2 and n3 as learners. Otherwise only its configuration names
+    them.
+    """
+    members = first_members(["n1"], ["n2", "n3"] if learners else [])
+    promotion = value_of(members.with_member(Member("n2", disk_of("n2"))))
+    replicas = [
+        copied("n1", members, configured=frozenset(() if learners else NAMES)),
+        running("n2", members, votes=log_of(FIRST, promotion, b"a"), decided=2),
+        running("n3", members),
+    ]
+    writer = client(ReadPath.READ_INDEX, "n1", [])
+    return finite_world("n1 starts on an early copy of its disk", replicas, writer, changes=1)
+
+
+# Bootstrap.
+
+
+def two_emptied_disks() -> World:
+    """n1 and n2 start on empty disks. A report that n3 sent for the first bootstrap is delayed."""
+    report = Greet(disk_of("n3"), (), disk_of("n3"), "", 0, disk_of("n1"))
+    replicas = [blank("n1"), blank("n2"), running("n3", in_transit=(("n1", report),))]
+    return finite_world("only n3 has its disk", replicas, NO_CLIENT)
+
+
+def missing_volumes() -> World:
+    """All replicas of a served cluster start without their volumes, and no operator intervenes."""
+    replicas = [blank(name, served=True) for name in NAMES]
+    world = finite_world("all disks are empty", replicas, NO_CLIENT)
+    unasked = always(
+        "no cluster without a request", lambda state: not state.outputs(MembersChanged)
+    )
+    return replace(world, properties=(unasked,))
