@@ -233,7 +233,8 @@ async def test_a_mistaken_condition_deletes_nothing(site: Site) -> None:
         return state.is_empty()
 
     room = await guest(site)
-    for mistake in True, Room.ping, is_empty, lambda it: it.is_empty, lambda it: [it.join("eve")]:
+    functions = is_empty, lambda it: it.is_empty, lambda it: [it.join("eve")]
+    for mistake in True, Room, Room.ping, *functions:
         with pytest.raises(quorate.UsageError):
             await room.delete(when=mistake)
     assert await room.read(host_of) == "ada"
