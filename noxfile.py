@@ -453,8 +453,16 @@ def bench_service(session: Session) -> None:
     speed(session, "service", *ETCD)
     speed(session, "security", *ETCD)
     speed(session, "etcd-api", *ETCD)
-    speed(session, "failover")
     python(session, "scripts/figures.py", "benchmark")
+
+
+@part
+def bench_failover(session: Session) -> None:
+    """After changing elections, or how clients find the leader. Compares QUORATE_TEST_CHECKOUT."""
+    before = ("--before", OTHER_CHECKOUT) if OTHER_CHECKOUT else ()
+    speed(session, "failover")
+    speed(session, "failover-starved", *before)
+    record(session, "failover-seeds", "-m", "campaigns.failover", *before)
 
 
 @part

@@ -26,6 +26,7 @@ COMMANDS = {
     "etcd-api": etcd_api.etcd_api_command,
     "etcd-watch": etcd_api.etcd_watch_command,
     "failover": failover.failover_command,
+    "failover-starved": failover.starved_command,
     "security": security.security_command,
     "service": service.service_command,
     "simulate": simulator.simulate_command,

@@ -1,4 +1,4 @@
-"""A local cluster whose leader is killed, paused, cut off, or given a slow disk."""
+"""A local cluster whose leader is stopped, killed, paused, cut off, or given a slow disk."""
 
 from __future__ import annotations
 
@@ -12,11 +12,12 @@ from pathlib import Path
 from quorate.kernel import NodeId
 from quorate.runtime.disk import Disk
 from quorate.store.api.errors import Unavailable
+from quorate.store.api.messages import ReplicaRole
 from quorate.store.transports.native.admin import status
 from quorate.testing.cluster import FaultyCluster
 
 ROOT = Path(__file__).resolve().parents[2]
-FAULTS = ("killed", "paused", "cut off", "slow disk")
+FAULTS = ("stopped", "killed", "paused", "cut off", "slow disk")
 SLOW_S = 3.0
 SLOW = ".slow"
 
@@ -51,7 +52,11 @@ class FailingCluster(FaultyCluster):
 
     def inject(self, fault: str, node: NodeId) -> None:
         """Inject one of FAULTS into a replica."""
-        if fault == "killed":
+        if fault == "stopped":
+            process = self.processes[node]
+            process.terminate()
+            self._faults.callback(process.wait)
+        elif fault == "killed":
             self.crash(node)
         elif fault == "paused":
             self._faults.enter_context(self.pause(node))
@@ -69,13 +74,15 @@ class FailingCluster(FaultyCluster):
         self.start(wait=False)
 
     async def settled(self) -> NodeId:
-        """Wait until all replicas follow one leader, and return its name."""
+        """Wait until all replicas vote and follow one leader, and return its name."""
         while True:
             answers = (status(endpoint, 1.0) for endpoint in self.endpoints)
             reports = await asyncio.gather(*answers, return_exceptions=True)
             leaders = {r.leader for r in reports if not isinstance(r, BaseException)}
             failed = [r for r in reports if isinstance(r, BaseException)]
-            if not failed and len(leaders) == 1 and "" not in leaders:
+            roles = {r.role for r in reports if not isinstance(r, BaseException)}
+            is_led = len(leaders) == 1 and "" not in leaders
+            if not failed and is_led and ReplicaRole.JOINING not in roles:
                 return leaders.pop()
             if any(not isinstance(error, Unavailable) for error in failed):
                 raise failed[0]

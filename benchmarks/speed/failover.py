@@ -1,41 +1,63 @@
-"""How long do clients wait for a write when the leader fails?
+"""How long do clients wait for a write when the leader fails, and is it replaced without need?
 
-Clients are connected and write all the time, to three local replicas. Then the leader is killed,
-paused, cut off from the others, or has a disk that takes 3 s for each fsync. The gap is the
-longest time between two acknowledged writes of a client.
-Command: `python -m benchmarks.speed failover`.
+Clients are connected and write all the time, to three local replicas, while one of them holds a
+lock. Then the leader is stopped, killed, paused, cut off from the others, or has a disk that takes
+3 s for each fsync. The gap is the longest time between two acknowledged writes of a client.
+Commands: `python -m benchmarks.speed failover`, and `failover-starved` for a leader that has not
+failed, but gets little CPU time.
 """
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
+import os
 import random
+import re
+import statistics
+import subprocess
+import sys
 import tempfile
 import time
+from collections.abc import AsyncIterator, Iterator
+from json import loads
 from pathlib import Path
 from typing import Annotated, Any
+from unittest import mock
 
 from benchmarks.machine import describe_machine
-from benchmarks.speed.failing_cluster import FAULTS, FailingCluster
+from benchmarks.speed.failing_cluster import FAULTS, ROOT, FailingCluster
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
 from quorate.client.async_client import AsyncClient
 from quorate.runtime.event_loop import run
-from quorate.store.api.errors import ServiceError
+from quorate.store.api.errors import LockLost, ServiceError
+from quorate.store.transports.native.admin import status
+from quorate.store.transports.native.dispatcher import Dispatcher
 
 CLIENTS = 4
 PAUSE_S = 0.02
-FAULT_S = 1.0
-"""The shortest duration of a fault."""
+FAULT_S = 0.3
+"""A fault lasts until each client has finished a write that it began this long after the fault."""
+ROLLING = "rolling restart"
+ROLLING_RESTARTS = 3
+STARVED_NICENESS = 10
+"""A replica then gets a tenth of the CPU time that a busy process gets."""
+ERRORS = "failed_calls", "miscounted_writes", "lost_locks"
+
+Row = dict[str, Any]
 
 
 class _Writer:
     """A client that writes again and again, and notes the longest gap since `reset`."""
 
-    def __init__(self, client: AsyncClient, number: int) -> None:
+    def __init__(self, client: AsyncClient, number: int, pause_s: float) -> None:
+        self.writes = 0
+        self.failures = 0
+        self.is_stopping = False
         self._client = client
         self._key = f"writer {number}"
+        self._pause_s = pause_s
         self.reset()
 
     def reset(self) -> None:
@@ -45,72 +67,173 @@ class _Writer:
         self.gap_s = 0.0
 
     async def work(self) -> None:
-        """Write until cancelled."""
-        while True:
+        """Write until `is_stopping` is set."""
+        while not self.is_stopping:
             began = time.monotonic()
-            with contextlib.suppress(ServiceError):
+            try:
                 await self._client.put(self._key, b"x" * 64)
+            except ServiceError:
+                self.failures += 1
+            else:
                 now = time.monotonic()
+                self.writes += 1
                 self.gap_s = max(self.gap_s, now - self.latest)
                 self.latest = now
                 self.begun = began
-            await asyncio.sleep(PAUSE_S)
+            await asyncio.sleep(self._pause_s)
+
+    async def miscounted_writes(self) -> int:
+        """Return by how many writes the key's version differs from the acknowledged writes."""
+        item = await self._client.get(self._key)
+        return abs(self.writes - (0 if item is None else item.version))
 
 
-async def _gaps(directory: Path, fault: str, times: int, starting: asyncio.Lock) -> list[float]:
-    """The longest gap of any client, for each time that the leader fails. In seconds."""
-    cluster = FailingCluster(directory)
-    gaps = list[float]()
+@contextlib.asynccontextmanager
+async def _loaded(
+    cluster: FailingCluster, row: Row, pause_s: float
+) -> AsyncIterator[list[_Writer]]:
+    """Keep writers busy and a lock held during the block, and then add the ERRORS to `row`."""
     async with contextlib.AsyncExitStack() as stack:
-        stack.callback(cluster.stop)
-        async with starting:
-            await asyncio.to_thread(cluster.start)
         clients = [
             await stack.enter_async_context(AsyncClient(cluster.endpoints, timeout=30))
             for _ in range(CLIENTS)
         ]
-        writers = [_Writer(client, number) for number, client in enumerate(clients)]
-        tasks = [asyncio.create_task(writer.work()) for writer in writers]
+        for client in clients:
+            await client.get("connected")
+        writers = [_Writer(client, number, pause_s) for number, client in enumerate(clients)]
+        row["lost_locks"] = 0
+        try:
+            async with clients[0].lock("held throughout") as lock, asyncio.TaskGroup() as tasks:
+                for writer in writers:
+                    tasks.create_task(writer.work())
+                yield writers
+                for writer in writers:
+                    writer.is_stopping = True
+                lock.check()
+        except* LockLost:
+            row["lost_locks"] = 1
+        row["writes"] = sum(writer.writes for writer in writers)
+        row["failed_calls"] = sum(writer.failures for writer in writers)
+        row["miscounted_writes"] = sum([await writer.miscounted_writes() for writer in writers])
+
+
+@contextlib.contextmanager
+def _cluster() -> Iterator[FailingCluster]:
+    with (
+        tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-") as scratch,
+        FailingCluster(Path(scratch)) as cluster,
+    ):
+        yield cluster
+
+
+async def _fail_leader(cluster: FailingCluster, writers: list[_Writer], fault: str) -> None:
+    cluster.inject(fault, await cluster.settled())
+    struck = time.monotonic()
+    while any(writer.begun < struck + FAULT_S for writer in writers):
+        await asyncio.sleep(PAUSE_S)
+
+
+async def _restart_all(cluster: FailingCluster) -> None:
+    for node in cluster.names:
+        cluster.inject("stopped", node)
+        await asyncio.to_thread(cluster.heal)
+        await cluster.settled()
+
+
+async def _measure(cluster: FailingCluster, fault: str, times: int) -> Row:
+    """Measure the longest gap of any client, for each time that the fault strikes."""
+    row: Row = {"leader": fault, "times": times}
+    gaps = list[float]()
+    async with _loaded(cluster, row, 0 if fault == ROLLING else PAUSE_S) as writers:
         for _ in range(times):
-            leader = await cluster.settled()
+            await cluster.settled()
             await asyncio.sleep(random.uniform(0.3, 0.5))
             for writer in writers:
                 writer.reset()
-            struck = time.monotonic()
-            cluster.inject(fault, leader)
-            await asyncio.sleep(FAULT_S)
-            while any(writer.begun < struck + FAULT_S / 2 for writer in writers):
-                await asyncio.sleep(PAUSE_S)
+            if fault == ROLLING:
+                await _restart_all(cluster)
+            else:
+                await _fail_leader(cluster, writers, fault)
             gaps.append(max(writer.gap_s for writer in writers))
-            cluster.heal()
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
-    return gaps
+            await asyncio.to_thread(cluster.heal)
+    return row | {"p50_s": statistics.median(gaps), "max_s": max(gaps)}
 
 
-async def _all_gaps(directory: Path, times: int) -> dict[str, list[float]]:
-    """The gaps for every fault, measured on clusters that run side by side."""
-    starting = asyncio.Lock()  # twelve replicas that start at once may miss their deadline
-    work = (_gaps(directory / fault, fault, times, starting) for fault in FAULTS)
-    return dict(zip(FAULTS, await asyncio.gather(*work), strict=True))
+def _report(result: dict[str, Any], *, json: bool) -> int:
+    """Print a result, and return the exit code, which is 1 if it has any of the ERRORS."""
+    rows = result["rows"]
+    if json:
+        terminal.print_json({"machine": describe_machine(), "clients": CLIENTS} | result)
+    else:
+        cells = [
+            [f"{row[key]:.2f}" if isinstance(row[key], float) else str(row[key]) for key in row]
+            for row in rows
+        ]
+        terminal.table([key.replace("_", " ") for key in rows[0]], cells)
+    return int(any(row[error] for row in rows for error in ERRORS))
 
 
 def failover_command(
-    times: Annotated[int, Option(min=1, help="Repetitions of each fault.")] = 50,
+    times: Annotated[int, Option(min=1, help="Repetitions of each fault.")] = 20,
     json: Json = False,
 ) -> int:
-    """Measure how long clients wait for a write when the leader fails."""
-    with tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-") as scratch:
-        found = run(_all_gaps(Path(scratch), times))
-    rows: list[dict[str, Any]] = []
-    for fault, gaps in found.items():
-        gaps.sort()
-        p50, p99 = (gaps[round(share * (len(gaps) - 1))] for share in (0.5, 0.99))
-        rows.append({"leader": fault, "times": times, "p50_s": p50, "p99_s": p99})
-    if json:
-        terminal.print_json({"machine": describe_machine(), "clients": CLIENTS, "rows": rows})
-        return 0
-    cells = [(r["leader"], str(times), f"{r['p50_s']:.2f}", f"{r['p99_s']:.2f}") for r in rows]
-    terminal.table(("leader", "times", "p50 s", "p99 s"), cells)
-    return 0
+    """Measure how long clients wait for a write when the leader fails, or all replicas restart."""
+    rows = []
+    for fault in (*FAULTS, ROLLING):  # one at a time, or a restart would slow down another cluster
+        with _cluster() as cluster:
+            count = min(times, ROLLING_RESTARTS) if fault == ROLLING else times
+            rows.append(run(_measure(cluster, fault, count)))
+    return _report({"rows": rows}, json=json)
+
+
+async def _term(cluster: FailingCluster) -> int:
+    """Return the round of the leader's ballot, which each election raises."""
+    endpoint = cluster.endpoints[cluster.names.index(await cluster.settled())]
+    return int(re.split(r"\D", (await status(endpoint, 30)).ballot)[0])
+
+
+async def _count_unrest(cluster: FailingCluster, seconds: float) -> Row:
+    row: Row = {}
+    async with _loaded(cluster, row, PAUSE_S) as writers:
+        term = await _term(cluster)
+        with mock.patch.object(
+            Dispatcher, "on_connected", autospec=True, side_effect=Dispatcher.on_connected
+        ) as on_connected:
+            for process in cluster.processes.values():
+                os.setpriority(os.PRIO_PROCESS, process.pid, STARVED_NICENESS)
+            await asyncio.sleep(seconds)
+        row["load"] = os.getloadavg()[0]
+        row["max_s"] = max(writer.gap_s for writer in writers)
+        row["reconnections"] = on_connected.call_count
+        row["elections"] = await _term(cluster) - term
+    return row
+
+
+def print_unrest(seconds: float) -> None:
+    """Run replicas at a low priority, and print their elections and reconnections as JSON."""
+    with _cluster() as cluster:
+        terminal.print_json(run(_count_unrest(cluster, seconds)))
+
+
+def starved_command(
+    before: Annotated[Path | None, Option(help="A checkout to alternate with this one.")] = None,
+    seconds: Annotated[float, Option(min=1, help="The duration of each run.")] = 30,
+    rounds: Annotated[int, Option(min=1, help="The runs of each checkout.")] = 3,
+    busy: Annotated[int, Option(min=0, help="Busy processes to start beside the replicas.")] = 4,
+    json: Json = False,
+) -> int:
+    """Count elections and reconnections while the replicas get little CPU time, but none fails."""
+    checkouts = {"now": ROOT} if before is None else {"before": before.resolve(), "now": ROOT}
+    program = f"from {__name__} import print_unrest; print_unrest({seconds})"
+    rows = []
+    with contextlib.ExitStack() as stack:
+        for _ in range(busy):
+            spinning = subprocess.Popen([sys.executable, "-c", "while True: pass"])
+            stack.enter_context(spinning)
+            stack.callback(spinning.kill)
+        for name, checkout in [*checkouts.items()] * rounds:
+            path = os.pathsep.join([str(checkout / "src"), str(ROOT)])
+            environment = os.environ | {"PYTHONPATH": path}
+            printed = subprocess.check_output([sys.executable, "-c", program], env=environment)
+            rows.append({"code": name} | loads(printed))
+    return _report({"seconds": seconds, "rows": rows}, json=json)

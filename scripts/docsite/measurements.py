@@ -104,7 +104,7 @@ def _studies() -> Parts:
 
 
 def _speed() -> Parts:
-    service, failover, store = map(load_result, ("service", "failover", "store"))
+    service, store = map(load_result, ("service", "store"))
     found = {
         (r["operation"], r["clients"], r["connections"] < r["clients"], r["system"]): r
         for r in service["rows"]
@@ -124,10 +124,6 @@ def _speed() -> Parts:
         *("callers", "operation", "connection", "Quorate/s", "etcd/s", "ratio"),
         *("p50/p99 ms: Quorate", "etcd", "CPU µs: Quorate", "etcd"),
     )
-    gaps: list[tuple[object, ...]] = [
-        (r["leader"], r["times"], f"{r['p50_s']:.2f} s", f"{r['p99_s']:.2f} s")
-        for r in failover["rows"]
-    ]
     large_store: list[tuple[object, ...]] = [
         (f"memory of a replica with {store['keys']:,} keys of {store['value_bytes']:,} bytes",
          f"{store['memory_mb']:,.0f} MB"),
@@ -140,9 +136,56 @@ def _speed() -> Parts:
     return {
         "throughput": table(headings, rows),
         "machine": service["machine"],
-        "failover": table(("leader", "times", "p50", "p99"), gaps),
+        **_sections(failover=_failover_on_processes() | _failover_in_virtual_time()),
         "sizes": table(("what", "figure"), large_store),
         **_security(),
+    }
+
+
+def _seconds(row: dict[str, Any], *keys: str) -> list[str]:
+    return [f"{row[key]:.2f} s" for key in keys]
+
+
+def _failover_on_processes() -> Parts:
+    live, starved = load_result("failover"), load_result("failover-starved")
+    errors = "failed_calls", "miscounted_writes", "lost_locks"
+    gaps: list[tuple[object, ...]] = [
+        (r["leader"], r["times"], *_seconds(r, "p50_s", "max_s"), *(r[key] for key in errors))
+        for r in live["rows"]
+    ]
+    runs: list[tuple[object, ...]] = [
+        (r["code"], round(r["load"]), r["elections"], r["reconnections"], *_seconds(r, "max_s"))
+        for r in starved["rows"]
+    ]
+    error_headings = (key.replace("_", " ") for key in errors)
+    return {
+        "clients": live["clients"],
+        "live": table(("leader", "times", "median", "maximum", *error_headings), gaps),
+        "starved_s": round(starved["seconds"]),
+        "starved": table(("code", "load", "elections", "reconnections", "longest gap"), runs),
+    }
+
+
+def _failover_in_virtual_time() -> Parts:
+    result = load_result("failover-seeds")
+    codes = [code for code in ("before", "now") if code in result]
+    pauses: list[tuple[object, ...]] = []
+    for rows in zip(*(result[code]["pauses"] for code in codes), strict=True):
+        for code, r in zip(codes, rows, strict=True):
+            leader = r["leader"] + (", after hiccups" if r["after_hiccups"] else "")
+            figures = _seconds(r, "p50_s", "p95_s", "max_s")
+            pauses.append((leader, r["replicas"], code, r["seeds"], *figures))
+    counts = list(product(("elections", "reconnections"), codes))
+    calm: list[tuple[object, ...]] = [
+        (r["trouble"], r["seconds"], *(result[code]["calm"][index][key] for key, code in counts))
+        for index, r in enumerate(result["now"]["calm"])
+    ]
+    commit = result.get("before_commit")
+    headings = "leader", "replicas", "code", "seeds", "median", "95 %", "maximum"
+    return {
+        "before": f" The code called *before* is that of commit `{commit}`." if commit else "",
+        "pauses": table(headings, pauses),
+        "calm": table(("condition", "seconds", *(f"{key} {code}" for key, code in counts)), calm),
     }
 
 
