@@ -56,6 +56,7 @@ PARTS = {
             "store/replication/test_memory_limit.py",
             "store/replication/test_*_check.py",
             "admin/test_bootstrap.py",
+            "system/test_failover.py",
             "system/test_wrong_*.py",
             "system/test_failover.py",
         ),
