@@ -68,6 +68,8 @@ def start(world: World, **settings: object) -> None:
 
 @simulate(seeds=2)
 async def test_longer_times_mean_fewer_heartbeats_and_a_later_election(world: World) -> None:
+    """The leader sends two heartbeats per second to each follower. It is then paused and not
+    killed, because the followers would not wait 5 s for a leader whose connections have closed."""
     start(world, timing=Timing(heartbeat_interval=0.5, election_timeout=5))
     await asyncio.sleep(40)
     leader = (await status("n1:2", 1)).leader
@@ -77,7 +79,7 @@ async def test_longer_times_mean_fewer_heartbeats_and_a_later_election(world: Wo
     assert sent == pytest.approx(2 * 10 / 0.5, abs=4)
 
     follower = max(set(NAMES) - {leader})
-    world.host(leader).crash()
+    world.host(leader).pause()
     await asyncio.sleep(4)
     assert (await status(f"{follower}:2", 1)).leader == leader
     await asyncio.sleep(40)
