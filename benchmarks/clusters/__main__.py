@@ -41,6 +41,9 @@ from benchmarks.scoreboards import Scoreboard, first_players
 PROCESSES = 1, 12
 ROUNDS = {"rates": 5, "faults": 10}
 JVM_WARM_UP_ROUNDS = 6
+WARM_UP_WRITES = 3
+"""How often each process runs a mix before it is measured. The reads in between are enough
+for Quorate's client to connect to the followers, so that no round includes a handshake."""
 FAULTS = {"killed": signal.SIGKILL, "silent": signal.SIGSTOP}
 CALLS_AFTER_FAULT = 30
 STAGGER_S = 2.0
@@ -131,7 +134,7 @@ def run_mixes(
         board.total()  # fills the cache of this process
     writes, rounds = 0, {}
     for name, mix in lookups(board).items():
-        writes += run_round(mix, 0).writes  # warms up
+        writes += sum(run_round(mix, 0).writes for _ in range(WARM_UP_WRITES))
         barrier()
         rounds[name] = run_round(mix, seconds)
         writes += rounds[name].writes
