@@ -170,13 +170,16 @@ async def scenario(world: World, bait: Bait | None = None) -> int:
     await world.host("writer").run(counter.write, [f"{name}:7001" for name in new_side])
 
     if bait is Bait.EMPTIED:
-        world.heal()
-        world.partition([leader, other], rest)
         site.mount([other], Volume.NONE)
+        world.partition([other], rest)
+        world.link(leader, other).reset_connections()  # they hold the news of the election
+        world.link(leader, other).heal()
         await eventually(lambda: site.mounted[other] in site.servers[other])
         await eventually(lambda: replicator_of(site, other).status().leader == leader)
         counter.may_read = True
         await asyncio.sleep(draw.uniform(1, 3))  # no majority is connected, so no read may succeed
+        # The leader is now one of only two voters, and must notice if its successor steps down.
+        replicator_of(site, leader).node.extend_timer("election", lambda: 0.0)
         world.heal()
     counter.may_read = True
     await counter.wait_for_reads()
