@@ -12,7 +12,7 @@ import sys
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from quorate.errors import ProtocolBug
+from quorate.errors import DataLost, ProtocolBug
 from support.simulator import SimulationError, run_seed
 from support.system.patches import Patch, patched
 from support.system.workload.setting import Violated
@@ -47,7 +47,7 @@ def search(guard: Guard, seeds: range) -> tuple[int, str]:
                 error = error.__cause__ or error  # of a program on some host
             if isinstance(error, Violated) and guard.promise in ("", error.promise):
                 return seed, error.promise
-            if isinstance(error, ProtocolBug) and not guard.promise:
+            if isinstance(error, ProtocolBug | DataLost) and not guard.promise:
                 return seed, "invariants"  # a replica has stopped instead of diverging
             if error is not None and not guard.promise:
                 raise error
