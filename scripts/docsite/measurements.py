@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import statistics
 from collections import Counter, defaultdict
 from collections.abc import Callable
 from importlib import import_module
@@ -43,7 +44,7 @@ Parts = dict[str, object]
 def pages() -> dict[str, str]:
     """Render the pages, by their paths in docs/."""
     parts: dict[str, Callable[[], Parts]] = {
-        "speed": lambda: _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
+        "speed": lambda: _speed() | _sections(reads=_reads(), sizing=_sizing(), etcd=_etcd_api()),
         "objects": lambda: _objects() | _sections(groups=_groups(), embedded=_embedded_speed()),
         "locks": lambda: (
             _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over())
@@ -52,6 +53,7 @@ def pages() -> dict[str, str]:
             _faults()
             | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders())
             | _sections(embedded=_embedded_faults(), volumes=_wrong_volumes())
+            | _sections(deposed=_deposed_leaders())
         ),
         "databases": lambda: _atomic_commit() | _sections(outbox=_outbox()),
         "byzantine": _byzantine,
@@ -218,6 +220,32 @@ def _plain_and_secured(figure: dict[str, Any]) -> tuple[str, str]:
     ratios = figure["ratio"], min(figure["ratios"]), max(figure["ratios"])
     median, least, most = (f"{100 * (ratio - 1):+.0f}" for ratio in ratios)
     return f"{figure['plain']:,.0f} → {figure['secured']:,.0f}", f"{median} % ({least} to {most})"
+
+
+def _reads() -> Parts:
+    settings = load_result("reads-loopback"), load_result("reads")
+    rows = []
+    for found in settings:
+        for processes, rounds in found["rounds"].items():
+            ratios = [each["client"]["per_s"] / each["leader"]["per_s"] for each in rounds]
+            rates, costs = (_by_way(rounds, figure) for figure in ("per_s", "replica_us"))
+            ratio = f"{statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})"
+            rows.append((f"{found['round_trip_ms']:.2f} ms", processes, rates, ratio, costs))
+    header = "round trip", "processes", "reads per s, leader → client", "ratio", "replicas' CPU µs"
+    frozen_ms = [slowest for found in settings for slowest in found["frozen_ms"]]
+    return {
+        "table": table(header, rows),
+        "rounds": len(rounds),
+        "frozen": f"{min(frozen_ms):.0f} to {max(frozen_ms):.0f}",
+        "freezes": len(frozen_ms),
+        "machine": found["machine"],
+    }
+
+
+def _by_way(rounds: list[dict[str, dict[str, int]]], figure: str) -> str:
+    """Format the median of a figure for each way of reading."""
+    medians = (statistics.median(each[way][figure] for each in rounds) for way in rounds[0])
+    return " → ".join(f"{median:,.0f}" for median in medians)
 
 
 def _sizing() -> Parts:
@@ -819,6 +847,13 @@ def _liars() -> Parts:
             [(each["guard"], each["broken"], each["seeds"]) for each in found["guards"]],
         ),
     }
+
+
+def _deposed_leaders() -> Parts:
+    found = load_result("deposed_leaders")
+    ways = "reads confirmed by clients", "reads confirmed by leaders"
+    row = found["seeds"], *(found["done"][way] for way in ways), len(found["failures"])
+    return {"seeds": table(("seeds", *ways, "violations"), [row])}
 
 
 def _wrong_volumes() -> Parts:
