@@ -36,6 +36,15 @@ class TaskSet:
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
 
+def allow_collection(task: asyncio.Task[None]) -> asyncio.Task[None]:
+    """Let a pending task be garbage-collected without a warning, and return the task.
+
+    This is for the tasks of a client, which a program may drop without closing it.
+    """
+    task._log_destroy_pending = False  # type: ignore[attr-defined]
+    return task
+
+
 async def first_of(*waits: Coroutine[Any, Any, object]) -> None:
     """Wait until the first of several coroutines finishes, and cancel the others."""
     tasks = [asyncio.create_task(wait) for wait in waits]

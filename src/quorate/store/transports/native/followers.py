@@ -14,6 +14,7 @@ from contextvars import Context
 from typing import Any
 
 from quorate._util.backoff import Backoff
+from quorate._util.tasks import allow_collection
 from quorate.errors import UsageError
 from quorate.store.api.errors import TlsError
 from quorate.store.api.messages import BallotReport, GetBallot
@@ -78,7 +79,7 @@ class Follower:
                 self._reconnect_at = now + self._backoff.next_delay_s()
                 # The caller's context variables could keep the client alive.
                 self._task = Context().run(asyncio.create_task, self._stay_connected())
-                self._task._log_destroy_pending = False  # type: ignore[attr-defined]
+                allow_collection(self._task)
         elif now > min(self._asked_at.values(), default=now) + SILENCE_S:
             self._task.cancel()
         else:
