@@ -20,11 +20,9 @@ from support.recipes.objects import Site, on_site
 from support.recipes.releases import SharedObject, change_nothing, migrated, record, shop
 
 
-async def plan(site: Site, kind: type, *, is_limited: bool = False) -> Any:
+async def plan(site: Site, kind: type, *, is_listed: bool = False) -> Any:
     definition = definition_of(kind)
-    return await plan_removal(
-        site.log, definition, skips_other_classes=False, is_limited=is_limited
-    )
+    return await plan_removal(site.log, definition, skips_other_classes=False, is_listed=is_listed)
 
 
 @on_site
@@ -60,7 +58,7 @@ async def test_a_cpu_limit_applies_to_both_the_replay_and_the_search(site: Site)
     site.patch(examination, "call_with_cpu_limit", note_limit)
     await plan(site, Bank)
     assert limits == []
-    await plan(site, Bank, is_limited=True)
+    await plan(site, Bank, is_listed=True)
     assert len(limits) == 2
 
 

@@ -63,7 +63,7 @@ def remove_fields_command(
             with _reporting_errors(name, failed):
                 log = MachineLog(core, name, None)
                 work = plan_removal(
-                    log, definition, skips_other_classes=not names, is_limited=not names
+                    log, definition, skips_other_classes=not names, is_listed=not names
                 )
                 if (removal := loop.call(work)) is not None:
                     found.append(removal)

@@ -38,9 +38,9 @@ def overflow(*_: object) -> None:
     raise OverflowError
 
 
-async def check(log: MachineLog, *, is_limited: bool = True) -> Any:
+async def check(log: MachineLog, *, is_listed: bool = True) -> Any:
     bank = definition_of(Bank)
-    return await check_object(log, bank, skips_other_classes=False, is_limited=is_limited)
+    return await check_object(log, bank, skips_other_classes=False, is_listed=is_listed)
 
 
 async def store_field(site: Site, name: str, json: bytes) -> None:
@@ -96,7 +96,7 @@ async def test_a_named_object_has_no_limit(site: Site) -> None:
     await (await site.open()).call(Bank.deposit, "ada", 1)
     site.patch(examination, "call_with_cpu_limit", overflow)
     assert not (await control.summarize(site.log)).unverified
-    assert (await check(site.log, is_limited=False)).status is CheckStatus.FITS
+    assert (await check(site.log, is_listed=False)).status is CheckStatus.FITS
 
 
 @on_site
