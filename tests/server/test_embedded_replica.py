@@ -9,6 +9,7 @@ import socket
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -21,6 +22,7 @@ from quorate.store.config.addresses import address
 from quorate.store.config.embedded import node_name
 from quorate.store.config.location import resolve
 from quorate.store.transports.native import folder_launcher
+from quorate.store.transports.native.reads import PendingReads
 from support.servers.process import Process, ProcessFault
 from support.system.embedded import (
     EmbeddedHosts,
@@ -107,6 +109,19 @@ def test_an_asyncio_client_starts_all_replicas_of_its_machine(hosts: EmbeddedHos
     pids = hosts.pid(0), hosts.pid(1)
     assert colour(hosts.client(0)) == b"green"
     assert (hosts.pid(0), hosts.pid(1)) == pids  # they have outlived the first client
+
+
+def test_a_busy_program_confirms_its_reads_at_the_replicas_of_other_hosts(
+    hosts: EmbeddedHosts,
+) -> None:
+    """A leader responds without confirmation only to a client that has logged in at a follower."""
+    writer, reader, _ = hosts.start(3)
+    writer.put("colour", "green")
+    hold = PendingReads.on_unconfirmed
+    with mock.patch.object(PendingReads, "on_unconfirmed", autospec=True, side_effect=hold) as held:
+        wait_until(lambda: {colour(reader) for _ in range(50)} == {b"green"} and held.called)
+    writer.put("colour", "red")
+    assert colour(reader) == b"red"
 
 
 def test_an_idle_program_keeps_its_replica_running_until_it_closes_its_client(
