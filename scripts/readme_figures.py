@@ -61,7 +61,12 @@ def _violations(campaigns: list[Result]) -> str:
 
 
 def _speed() -> dict[str, Any]:
-    return {"clusters": clusters(), "update": _lead_of_one_update(), "redis": _lead_of_redis()}
+    return {
+        "clusters": clusters(),
+        "loopback": clusters("-loopback"),
+        "update": _lead_of_one_update(),
+        "redis": _lead_of_redis(),
+    }
 
 
 def _lead_of_one_update() -> str:

@@ -18,6 +18,7 @@ NOTES = (
     "Bars show medians, and lines show the range of all runs. Each panel has its own scale.",
     "All systems wait for the disk, and only Quorate uses TLS. Django's database has no failover.",
     "The reads of ZooKeeper and NATS are not linearizable. Tuned systems have short timeouts.",
+    "The delay costs CPU time for each packet, which favours a system that sends few packets.",
 )
 
 
@@ -28,7 +29,12 @@ class ClusterComparison:
         self.rates, self.faults = rates, faults
         self._per_s = _panels(rates, "load", "per_s", decimals=0)
         self._pauses_s = _panels(faults, "fault", "pause_s", decimals=2)
-        self._systems = list(dict.fromkeys(row["system"] for row in rates["rows"]))
+        self._systems = rates["systems"]
+
+    @property
+    def round_trip(self) -> str:
+        """The measured round-trip time of each link, with its unit."""
+        return f"{round(self.rates['round_trip_ms'], 1):g} ms"
 
     def rate_table(self) -> str:
         """Tabulate the median and the range of each rate."""
@@ -63,14 +69,14 @@ class ClusterComparison:
     def pause(self, fault: str) -> str:
         """Give Quorate's median and longest pause."""
         pauses_s = self._pauses_s[fault][OURS].values
-        return f"{median(pauses_s):.1f} s (at most {max(pauses_s):.1f} s)"
+        return f"{median(pauses_s):.2f} s (at most {max(pauses_s):.2f} s)"
 
     def best_other_pause(self, fault: str) -> str:
         """Give the shortest median pause of any other system."""
         others = (bar for system, bar in self._pauses_s[fault].items() if system != OURS)
-        return f"{min(median(bar.values) for bar in others):.1f} s"
+        return f"{min(median(bar.values) for bar in others):.2f} s"
 
-    def chart(self, title: str, *notes: str) -> str:
+    def chart(self) -> str:
         """Draw the rates, and the pauses of callers when the leader fails."""
         rows = {
             f"{heading}: operations per second (longer is better)": {
@@ -80,7 +86,8 @@ class ClusterComparison:
         }
         pauses = f"Pause of callers in seconds, {self.faults['rounds']} runs (shorter is better)"
         rows[pauses] = {heading: self._pauses_s[fault] for fault, heading in FAULTS.items()}
-        return notice("benchmarks/results") + bar_chart(title, rows, OURS, (*NOTES, *notes))
+        title = f"Three replicas, with a round trip of {self.round_trip} on every link"
+        return notice("benchmarks/results") + bar_chart(title, rows, OURS, NOTES)
 
     def _ratios(self, load: str) -> list[float]:
         """Divide Quorate's median rate by that of each peer."""
@@ -100,7 +107,7 @@ def _panels(result: Result, group: str, quantity: str, decimals: int) -> dict[st
     values: dict[str, dict[str, list[float]]] = defaultdict(lambda: defaultdict(list))
     for row in result["rows"]:
         values[row[group]][row["system"]].append(row[quantity])
-    systems = dict.fromkeys(row["system"] for row in result["rows"])
+    systems = result["systems"]
     return {
         name: {system: Bar(found[system], decimals) for system in systems if system in found}
         for name, found in values.items()

@@ -68,13 +68,14 @@ def charts() -> dict[str, str]:
     results = load_result("objects-lookups"), load_result("objects-network")
     return {
         "measurements/objects-network.svg": object_jobs.network_chart(*results),
-        "measurements/clusters.svg": clusters().chart("Three replicas, without a network"),
+        "measurements/clusters.svg": clusters().chart(),
     }
 
 
-def clusters() -> ClusterComparison:
-    """Load the comparison of a cluster with other replicated systems."""
-    return ClusterComparison(load_result("clusters-rates"), load_result("clusters-faults"))
+def clusters(suffix: str = "") -> ClusterComparison:
+    """Load the comparison with other clusters: over a network, or else with "-loopback"."""
+    rates, faults = (load_result(f"clusters-{part}{suffix}") for part in ("rates", "faults"))
+    return ClusterComparison(rates, faults)
 
 
 def _sections(**sections: Parts) -> Parts:
@@ -1049,6 +1050,7 @@ def _objects() -> Parts:
         "searches": object_jobs.comparison(load_result("objects-searches")),
         "network": object_jobs.over_network(load_result("objects-network")),
         "clusters": clusters(),
+        "loopback": clusters("-loopback"),
         "tally": object_jobs.tally,
         "fixed": object_jobs.fixed_load(load_result("objects-fixed-load")),
         "methods": object_jobs.method_costs(load_result("objects-methods")),
