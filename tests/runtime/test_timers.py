@@ -31,3 +31,16 @@ async def test_a_postponed_timer_waits_for_its_new_deadline(world: World) -> Non
         timers.set("node", "a", (after_ms, after_ms))
     await fired.wait()
     assert round(world.now) == 5
+
+
+@simulate(seeds=1)
+async def test_a_timer_that_expires_early_fires_once(world: World) -> None:
+    """The timer a is set for one second, and b is not set."""
+    fired: list[str] = []
+    timers = Timers(lambda _role, timer: fired.append(timer))
+    timers.set("node", "a", (1000, 1000))
+    for timer in "ab":
+        timers.expire("node", timer)
+    assert fired == ["a"]
+    await asyncio.sleep(2)
+    assert fired == ["a"]

@@ -222,6 +222,19 @@ async def test_a_host_that_is_no_member_learns_how_to_become_one(world: World) -
         assert machine.config is not None
 
 
+@simulate(seeds=1)
+async def test_a_host_learns_that_it_is_no_member_from_a_leader_that_starts_later(
+    world: World,
+) -> None:
+    """The first search finds no leader, and the next one is due within a second."""
+    machine = Machine()
+    async with machine.running():
+        program = await machine.attach()
+        machine.cluster = store_with("host1", "host3")
+        await asyncio.sleep(2)
+        assert "quorate member add host2:7001" in program.statuses[-1].warning
+
+
 @pytest.mark.parametrize(
     ("port", "error", "problem"),
     [

@@ -69,6 +69,16 @@ def test_an_invalid_write_never_reaches_the_log(tmp_path: Path) -> None:
     assert node.submitted == []
 
 
+@pytest.mark.parametrize("kind", [messages.Query, messages.UnconfirmedQuery])
+def test_both_kinds_of_query_are_validated(tmp_path: Path, kind: type[messages.Query]) -> None:
+    """The query has one read too many."""
+    replicator, _ = paxos_leader(tmp_path)
+    query = kind(1, [messages.Get(b"k")] * (messages.OPERATIONS_MAX + 1))
+    client = FakeClient()
+    Handler(replicator, mock.Mock()).handle(ANONYMOUS, query, client)
+    assert [response.code for response in client.received] == [Code.INVALID_ARGUMENT]
+
+
 @pytest.mark.parametrize("asked", REQUESTS, ids=lambda request: type(request).__name__)
 def test_a_follower_refers_clients_to_the_leader(asked: messages.Request) -> None:
     replicator, _ = paxos_replicator(config_of("n2"), leader="n2")

@@ -19,7 +19,7 @@ from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd.store_id import StoreIdentity
 from support.servers.etcd import Etcd
 from support.store.transports.etcd.tools import connect, losing_answers, run, transport_of
-from support.waiting import eventually
+from support.waiting import HANG_S, eventually
 
 CALLS: dict[str, Callable[[AsyncClient], Awaitable[Any]]] = {
     "get": lambda client: client.get("n"),
@@ -154,6 +154,29 @@ async def test_a_loss_is_noticed_on_a_connection_that_outlives_it(
             assert await count(client) == 10
 
 
+@pytest.mark.parametrize("sign", ["a lower revision", "another cluster id"])
+@run
+async def test_a_user_who_may_not_read_the_id_notices_a_loss_after_a_reconnection(
+    etcd: Etcd, sign: str
+) -> None:
+    """Such a client has only the headers of responses, and compares them across connections."""
+    with mock.patch.object(StoreIdentity, "change", side_effect=PermissionDenied("denied")):
+        async with connect(etcd.url) as client:
+            await count(client)
+            disconnect(client)
+            identity = transport_of(client)._keys.identity
+            if sign == "a lower revision":
+                identity.revision += 1000
+            else:
+                identity._cluster_id ^= 1
+            await transport_of(client)._keys.channel.connect(
+                asyncio.get_running_loop().time() + HANG_S
+            )
+            with pytest.raises(WritesLost):
+                await client.get("n")
+            assert await count(client) == 2
+
+
 @run
 async def test_a_reconnection_and_higher_tokens_are_no_loss(etcd: Etcd) -> None:
     """Another client changes the store's id with `quorate raise-tokens`."""
@@ -184,8 +207,10 @@ def test_a_client_remembers_the_store_on_its_next_event_loop(etcd: Etcd) -> None
 async def test_only_the_creator_of_a_store_prints_a_line(
     etcd: Etcd, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Two clients use an empty etcd, one after the other."""
-    for _ in range(2):
-        async with connect(etcd.url) as client:
-            await count(client)
+    """Two clients find etcd empty at the same time. A third one later changes the store's id."""
+    async with connect(etcd.url) as first, connect(etcd.url) as second:
+        await asyncio.gather(count(first), count(second))
+        former_id = transport_of(first).store_id
+    async with connect(etcd.url) as operator:
+        await core_of(operator).write(RaiseTokens(fencing_token(former_id, 10**12)))
     assert capsys.readouterr().err == f"quorate: created a new, empty store in {etcd.url}\n"

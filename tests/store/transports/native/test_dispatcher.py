@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 
 from quorate import Code, StoreFull
-from quorate.client.async_client import AsyncClient
+from quorate.client.async_client import AsyncClient, core_of
 from quorate.store.api import messages
 from quorate.store.api.errors import OutcomeUnknown, Unavailable
 from quorate.store.api.messages import (
@@ -29,6 +29,7 @@ from quorate.store.transports.native.leader import LeaderSearch
 from support.client.scripted import ScriptedClient, ScriptedReplica
 from support.simulator import World, simulate, start_service
 from support.store.results import applied, deleted
+from support.system.failover import recorded_links
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 
@@ -132,6 +133,42 @@ async def test_each_silent_leader_is_left_equally_soon(world: World) -> None:
             for name in NAMES:
                 world.link("scenario", name).drop_connections()
             await client.put("key", "value", timeout=1.9 * SILENCE_S)
+
+
+@pytest.mark.parametrize(
+    ("has_other_replicas", "limits_s"), [(True, [0.5, 0.75]), (False, [0.75, 0.75])]
+)
+@simulate(seeds=1)
+async def test_a_client_leaves_a_leader_early_only_once_and_only_in_a_cluster(
+    world: World, has_other_replicas: bool, limits_s: list[float]
+) -> None:
+    """A read gets no response. The client finds the same leader again, so it has left too early."""
+    clock = asyncio.get_running_loop().time
+    async with ScriptedClient() as client:
+        core_of(client).target.connector().has_other_replicas = has_other_replicas
+        read = asyncio.create_task(client.get("key"))
+        for limit_s in limits_s:
+            leader = await client.next_replica()
+            leader.heard_at = clock()
+            await leader.lost.wait()
+            assert clock() - leader.heard_at == pytest.approx(limit_s, abs=0.05)
+        read.cancel()
+
+
+@simulate(seeds=1)
+async def test_the_pings_of_a_client_that_only_watches_are_no_sign_of_a_stall(world: World) -> None:
+    """The idle client pings its leader once a second. A later read still leaves after 0.5 s."""
+    start_replicas(world)
+    with recorded_links() as links:
+        async with AsyncClient(ENDPOINTS) as client, client.watch("key") as changes:
+            await anext(changes)
+            await asyncio.sleep(3)
+            link, paused_at = links[-1], world.now
+            world.host(link.hello.node).pause()
+            read = asyncio.create_task(client.get("key"))
+            await link.lost.wait()
+            assert world.now - paused_at == pytest.approx(0.5, abs=0.05)
+            await read
 
 
 @simulate(seeds=1)
@@ -361,3 +398,16 @@ async def test_a_write_in_doubt_stays_pending_if_the_next_leader_rejects_it(worl
         await asyncio.sleep(0.1)
         assert not writing.done()
         writing.cancel()
+
+
+@simulate(seeds=1)
+async def test_a_watch_has_caught_up_only_when_a_read_has_its_response(world: World) -> None:
+    """The leader sends all earlier changes before that response."""
+    async with ScriptedClient() as client:
+        watch = mock.Mock(**{"spec.start": b"key"})
+        catching_up = asyncio.create_task(core_of(client).catch_up(watch))
+        leader = await asyncio.wait_for(client.next_replica(), 1)
+        query = await leader.asked.get()
+        assert not catching_up.done()
+        leader.answer(ReadResponse(query.id, 0, 1, [None]))
+        await catching_up

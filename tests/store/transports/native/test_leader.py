@@ -19,7 +19,7 @@ from quorate.store.transports.native.admin import status
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import connect
 from quorate.store.transports.native.dispatcher import timeout_message
-from quorate.store.transports.native.leader import LeaderSearch
+from quorate.store.transports.native.leader import PROBE_MAX_S, PROBE_S, LeaderSearch
 from support.simulator import World, simulate
 from support.simulator.loop import Loop
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
@@ -308,3 +308,92 @@ async def test_a_stray_follower_leads_only_to_known_addresses_and_never_relays(
     await search._keep_if_leader(own, ("n1", 7001), 0)  # n2 may have been repaired by now
     await search._keep_if_leader(stray, ("n1", 7001), 0)
     assert not search._may_follow(("n1", 7001), ("t1", 7001))
+
+
+@pytest.mark.parametrize("members", [("n1",), ("n1", "n2")])
+@simulate(seeds=1)
+async def test_only_a_leader_with_other_members_can_have_a_successor(
+    world: World, members: tuple[str, ...]
+) -> None:
+    """The dispatcher leaves a silent leader sooner if another replica can take over."""
+    search = ScriptedSearch("n1")
+    await search.attempt(Hello(leads=True, members=hello_with(*members).members))
+    assert search.has_other_replicas == ("n2" in members)
+
+
+@pytest.mark.parametrize("is_direct", [True, False])
+@simulate(seeds=1)
+async def test_a_direct_link_to_a_leader_ends_the_need_for_relays(
+    world: World, is_direct: bool
+) -> None:
+    """n1 has been unreachable. The client then finds another leader, or gets a relay to n1."""
+    search = ScriptedSearch("n1", "n2")
+    search._unreachable_until["n1", 7001] = math.inf
+    hello = Hello(leads=is_direct, leader="" if is_direct else "n1:7001")
+    link = mock.Mock(hello=hello, request_relay=mock.AsyncMock(return_value=True))
+    assert await search._keep_if_leader(link, ("n2", 7001), 0) is link
+    assert bool(search._unreachable_until) != is_direct
+
+
+def start_relay(search: LeaderSearch) -> mock.Mock:
+    """Let the client use a relayed link to n1, which leads the store 7."""
+    hello = Hello(node="n1", leads=True, members={"n1": "n1:7001"}, store_id=7)
+    link = mock.Mock(hello=hello, lost=asyncio.Event())
+    search._is_relayed = True
+    search.on_link_in_use(link)
+    return link
+
+
+@pytest.mark.parametrize(
+    ("leads", "store_id", "leaves"), [(True, 7, True), (False, 7, False), (True, 8, False)]
+)
+@simulate(seeds=1)
+async def test_a_relay_is_left_only_for_the_leader_of_the_same_store(
+    world: World, leads: bool, store_id: int, leaves: bool
+) -> None:
+    """The address of n1 responds to a probe, perhaps as a follower or with another store."""
+    search = ScriptedSearch("n1", "n2")
+    probe = mock.Mock(hello=Hello(leads=leads, store_id=store_id))
+    with mock.patch.object(leader, "connect", return_value=probe) as probed:
+        link = start_relay(search)
+        await asyncio.sleep(2 * PROBE_S)
+        await search.close()
+    assert link.close.called == leaves
+    assert probe.abort.call_count == probed.call_count > 0
+
+
+@pytest.mark.parametrize("end", ["lost", "replaced", "closed"])
+@simulate(seeds=1)
+async def test_the_probes_end_with_the_relay(world: World, end: str) -> None:
+    """The relayed link ends before the first probe is due."""
+    search = ScriptedSearch("n1", "n2")
+    with mock.patch.object(leader, "connect", side_effect=DOWN) as probed:
+        link = start_relay(search)
+        if end == "lost":
+            link.lost.set()
+        elif end == "replaced":
+            search._is_relayed = False
+            search.on_link_in_use(mock.Mock())
+        else:
+            await search.close()
+        await asyncio.sleep(2 * PROBE_S)
+    assert not probed.called
+
+
+@simulate(seeds=1)
+async def test_probes_stay_rare_from_one_relay_to_the_next(world: World) -> None:
+    """Five minutes on a relay stretch the interval to its maximum. The next relay inherits that
+    interval, but one that begins three minutes later does not."""
+    search = ScriptedSearch("n1", "n2")
+
+    async def probes_during_relay(seconds: float) -> int:
+        with mock.patch.object(leader, "connect", side_effect=DOWN) as probed:
+            link = start_relay(search)
+            await asyncio.sleep(seconds)
+            link.lost.set()
+        return probed.call_count
+
+    assert await probes_during_relay(5 * PROBE_MAX_S) >= 5
+    assert await probes_during_relay(2 * PROBE_S) == 0
+    await asyncio.sleep(3 * PROBE_MAX_S)
+    assert await probes_during_relay(2 * PROBE_S) > 0

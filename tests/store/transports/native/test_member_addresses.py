@@ -82,6 +82,13 @@ def test_a_member_that_responds_at_a_given_address_gets_no_second_one() -> None:
     assert hosts(members) == ["gateway", "n2"]
 
 
+def test_the_addresses_of_the_others_omit_each_address_of_the_leader() -> None:
+    """n1 advertises its own name, but the client reaches it through the gateway."""
+    members = MemberAddresses()
+    members.learn(GIVEN, hello(1, "n1", "n2", node="n1"))
+    assert members.except_for("n1", [GIVEN, ("n1", 7001)]) == [("n2", 7001)]
+
+
 def test_a_replica_cannot_make_a_client_open_a_folder() -> None:
     members = MemberAddresses()
     members.learn(GIVEN, Hello(leads=True, members={"n1": "./folder", "n2": "n2:7001"}))
