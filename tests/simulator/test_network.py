@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import errno
+import itertools
 import socket
 from typing import Any
 
@@ -390,6 +391,24 @@ def test_the_end_of_a_connection_takes_as_long_as_the_link() -> None:
     assert run(scenario) == pytest.approx(5, abs=0.01)
 
 
+def test_a_narrow_link_delivers_a_long_send_in_segments() -> None:
+    """80 kB take 10 s at 64 kbit/s, and a segment of 1,460 bytes arrives every 0.18 s."""
+
+    async def scenario(world: World) -> list[float]:
+        reader, writer = await connected(world)
+        world.link("a", "scenario").delay(0, 0, bytes_per_s=8000)
+        times, size = [world.now], 0
+        writer.write((bytes(999) + b"\n") * 80)
+        while size < 80_000:
+            size += len(await reader.read(80_000))
+            times.append(world.now)
+        return [after - before for before, after in itertools.pairwise(times)]
+
+    gaps = run(scenario)
+    assert sum(gaps) == pytest.approx(10, abs=0.5)
+    assert max(gaps) < 0.4
+
+
 def test_ports_are_reused_but_not_while_a_socket_listens() -> None:
     queue = EventQueue(0)
     machine = Machine(queue, "a", 1)
@@ -421,3 +440,19 @@ def test_a_server_cannot_have_the_address_of_another_host() -> None:
 
     with pytest.raises(OSError, match=r"assign requested address|could not bind"):
         run(scenario)
+
+
+def test_names_are_unknown_while_the_name_servers_are_down() -> None:
+    """A lookup fails after 10 s, as with glibc's defaults. An IP address needs no lookup."""
+
+    async def scenario(world: World) -> None:
+        await connected(world)
+        world.set_name_servers(are_up=False)
+        began = world.now
+        with pytest.raises(socket.gaierror):
+            await asyncio.open_connection("a", PORT)
+        assert world.now - began == pytest.approx(10)
+        pair = await asyncio.open_connection(socket.gethostbyname("a"), PORT)
+        assert await say(pair, b"hello") == b"HELLO\n"
+
+    run(scenario)

@@ -15,7 +15,7 @@ from contextvars import Context
 from functools import partial
 from typing import Any, Protocol, TypeVar
 
-from support.simulator.network import Network
+from support.simulator.network import LOOKUP_TIMEOUT_S, Network
 from support.simulator.sockets import Socket
 
 T = TypeVar("T")
@@ -268,6 +268,9 @@ class Loop(asyncio.SelectorEventLoop):
         raise NotImplementedError(CANNOT_SPAWN)
 
     async def getaddrinfo(self, host: Any, port: Any, **_: Any) -> Any:
+        if not self._network.has_name_servers and host in self._network.hosts:
+            await asyncio.sleep(LOOKUP_TIMEOUT_S)
+            raise socket.gaierror(socket.EAI_AGAIN, "Temporary failure in name resolution")
         return self._network.addresses(host, port)
 
     def add_signal_handler(  # type: ignore[override]

@@ -14,6 +14,7 @@ from support.simulator.host_os import Machine
 from support.simulator.tcp import Stream, Wire
 
 DELAY_S = (0.0001, 0.001)
+LOOKUP_TIMEOUT_S = 10.0
 
 
 def names_of(some: Iterable[str]) -> list[str]:
@@ -92,6 +93,7 @@ class Network:
     def __init__(self, queue: EventQueue) -> None:
         self._queue = queue
         self.delay_s = DELAY_S
+        self.has_name_servers = True
         self.hosts: dict[str, Machine] = {}
         self._by_address: dict[str, Machine] = {}
         self._wires: dict[tuple[Machine, Machine], Wire] = {}

@@ -21,6 +21,10 @@ GIVE_UP_S = 924.6  # Linux, with tcp_retries2 = 15
 LOOPBACK_S = 0.000_02
 RETRANSMIT_S = 0.2
 RETRANSMIT_MAX_S = 120.0
+SEGMENT_BYTES = 1460
+SEGMENT_S = 0.02
+"""A link with a limited bandwidth delivers a long send piece by piece, as a real one does. To save
+events, a fast link combines as many segments as it carries in this time."""
 
 
 class Segment(enum.Enum):
@@ -131,6 +135,13 @@ class Stream:
         self.send(Segment.RST)
 
     def _transmit(self, data: bytes | Segment) -> None:
+        if type(data) is not bytes or len(data) <= self.wire.bytes_per_s * SEGMENT_S:
+            return self._transmit_segment(data)
+        size = max(SEGMENT_BYTES, int(self.wire.bytes_per_s * SEGMENT_S))
+        for start in range(0, len(data), size):
+            self._transmit_segment(data[start : start + size])
+
+    def _transmit_segment(self, data: bytes | Segment) -> None:
         # Each stream has its own random numbers: the order in which a program sends to several
         # peers at one moment may depend on memory addresses, and must not change the run.
         self._random = (self._random * 1_103_515_245 + 12_345) & 0x7FFF_FFFF

@@ -74,6 +74,10 @@ class World:
         """End all partitions and delays."""
         self._simulation.network.heal()
 
+    def set_name_servers(self, *, are_up: bool) -> None:
+        """Begin or end a DNS outage, during which an event loop's lookups fail after 10 s."""
+        self._simulation.network.has_name_servers = are_up
+
     def random_faults(
         self,
         hosts: Iterable[str],
