@@ -7,6 +7,7 @@ import errno
 import heapq
 import itertools
 import selectors
+import socket
 import sys
 import threading
 import weakref
