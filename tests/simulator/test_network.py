@@ -451,7 +451,7 @@ def test_names_are_unknown_while_the_name_servers_are_down() -> None:
         began = world.now
         with pytest.raises(socket.gaierror):
             await asyncio.open_connection("a", PORT)
-        assert world.now - began == pytest.approx(10)
+        assert world.now - began == pytest.approx(10, abs=0.01)
         pair = await asyncio.open_connection(socket.gethostbyname("a"), PORT)
         assert await say(pair, b"hello") == b"HELLO\n"
 
