@@ -16,13 +16,14 @@ from campaigns.objects.subjects import (
     NewBank,
     NewNumbers,
     Numbers,
+    Queue,
     Room,
     View,
     partner_of,
 )
 from quorate import AsyncClient, ObjectNotFound
 from quorate.properties.history.linearizability import check_history
-from quorate.properties.history.models import UNKNOWN, Model, RecordedOperation
+from quorate.properties.history.models import UNKNOWN, Model, RecordedOperation, UnorderedQueue
 from support.system.workload.setting import Violated
 
 READS = ("read", "read_local")
@@ -37,6 +38,7 @@ class Subject(enum.StrEnum):
     TENTATIVE_BANK = "bank with tentative calls"
     MACHINE = "state machine"
     ROOM = "room"
+    QUEUE = "queue"
 
     @property
     def is_bank(self) -> bool:
@@ -48,6 +50,9 @@ class Record(msgspec.Struct):
 
     The arguments of a deletion are the id and the numbers of the room that it has tested last. A
     creation or a deletion that has returned False counts as rejected.
+
+    A call of the queue is a put if it has an argument, and a take otherwise. Its result is empty,
+    or has the number that was taken, paired with 0.
     """
 
     subject: Subject
@@ -59,6 +64,7 @@ class Record(msgspec.Struct):
     result: View | None = None
     is_overdrawn: bool = False
     is_rejected: bool = False
+    is_cancelled: bool = False
 
 
 class ListEndingAs(Model):
@@ -171,6 +177,43 @@ async def _check_rooms(client: AsyncClient, records: Collection[Record]) -> Coun
     return counts
 
 
+async def _check_queue(client: AsyncClient, records: Collection[Record], now: int) -> Counter[str]:
+    """Check that the calls are linearizable without those that had no effect. Raises Violated."""
+    history = []
+    for record in sorted(records, key=lambda record: record.called):
+        taken = record.result[0][0] if record.result else None
+        operation = RecordedOperation(
+            process=record.number,
+            name="enqueue" if record.arguments else "dequeue",
+            argument=record.number if record.arguments else None,
+            result=UNKNOWN if record.result is None else taken,
+            called=record.called,
+            returned=record.returned,
+        )
+        if not record.is_rejected:
+            history.append(operation)
+    async with client.replicated(Subject.QUEUE, Queue) as queue:
+        remaining = await queue.read(lambda state: state.numbers)
+    for at, number in enumerate([*remaining, None], now):
+        history.append(
+            RecordedOperation(process=0, name="dequeue", result=number, called=at, returned=at + 1)
+        )
+    _require_linearizable(history, UnorderedQueue(), Subject.QUEUE)
+    return Counter(map(_outcome_of, records))
+
+
+def _require_linearizable(history: list[RecordedOperation], model: Model, subject: Subject) -> None:
+    if (verdict := check_history(history, model).verdict) != "holds":
+        raise Violated("linearizable", f"{verdict}, for the {subject}")
+
+
+def _outcome_of(record: Record) -> str:
+    """Return the name under which an operation is counted."""
+    if record.result is not None:
+        return record.name
+    return "rejected" if record.is_rejected else "cancelled" if record.is_cancelled else "unknown"
+
+
 async def check(
     client: AsyncClient, subject: Subject, records: Iterable[Record], now: int
 ) -> Counter[str]:
@@ -178,6 +221,8 @@ async def check(
     latest = {record.number: record for record in records if record.subject is subject}.values()
     if subject is Subject.ROOM:
         return await _check_rooms(client, latest)
+    if subject is Subject.QUEUE:
+        return await _check_queue(client, latest, now)
     final, model = await _final_state(client, subject)
     history = [
         RecordedOperation(
@@ -192,10 +237,6 @@ async def check(
         if not record.is_rejected
     ]
     history.sort(key=lambda operation: operation.called)
-    if (verdict := check_history(history, model).verdict) != "holds":
-        raise Violated("linearizable", f"{verdict}, for the {subject}")
-    counts = Counter(
-        "rejected" if record.is_rejected else record.name if record.result else "unknown"
-        for record in latest
-    )
+    _require_linearizable(history, model, subject)
+    counts = Counter(map(_outcome_of, latest))
     return counts + Counter(overdrawn=sum(record.is_overdrawn for record in latest))

@@ -19,6 +19,7 @@ from campaigns.objects.oracle import Record, Subject, check
 from campaigns.objects.workload import HISTORY_CHANGES, Program, small_scale
 from campaigns.seeded_faults import summary
 from quorate import AsyncClient, OutcomeUnknown
+from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import (
     FieldRead,
@@ -98,6 +99,24 @@ def _skipped_while_paced(catch_up: Any) -> Any:
     return patched_catch_up
 
 
+def _ignoring_ended_calls(confirm_reads: Any) -> Any:
+    async def patched_confirm(committer: Committer, batch: Any) -> bool:
+        is_confirmed = await confirm_reads(committer, batch)
+        if not batch.transaction.writes:
+            for call in [call for call in batch.outcomes if call.outcome.done()]:
+                del batch.outcomes[call]
+        return is_confirmed
+
+    return patched_confirm
+
+
+def _repeated_for_an_ended_call(commit: Any) -> Any:
+    async def patched_commit(committer: Committer, batch: Any) -> bool:
+        return await commit(committer, batch) and not batch.has_ended_call()
+
+    return patched_commit
+
+
 def _whatever_has_changed(delete: Any) -> Any:
     return lambda machine_log, origin, _revision: delete(machine_log, origin, 1 << 62)
 
@@ -173,6 +192,12 @@ CONTROLS = {
         ),
         "etcd's API",
         Subject.MACHINE,
+    ),
+    "ended calls": Control(
+        (Committer, "_confirm_reads", _ignoring_ended_calls), "one replica", Subject.QUEUE
+    ),
+    "committed batches": Control(
+        (Committer, "_commit", _repeated_for_an_ended_call), "one replica", Subject.QUEUE
     ),
     "deletions": Control(
         (log.MachineLog, "delete_if_unchanged", _whatever_has_changed), "one replica", Subject.ROOM

@@ -98,6 +98,24 @@ class Room:
         return len(self.numbers) % 2 == 1
 
 
+@dataclass
+class Queue:
+    """Numbers in their order of arrival. A put and a take undo each other.
+
+    A batch with both can therefore have no writes. Both releases use this class.
+    """
+
+    numbers: list[int] = field(default_factory=list)
+
+    @quorate.command
+    def put(self, number: int) -> None:
+        self.numbers.append(number)
+
+    @quorate.command
+    def take(self) -> int | None:
+        return self.numbers.pop(0) if self.numbers else None
+
+
 class Overdrawn(Exception):
     """A transfer was rejected. The argument is what the command has seen."""
 

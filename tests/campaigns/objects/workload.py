@@ -22,6 +22,7 @@ from campaigns.objects.subjects import (
     NewNumbers,
     Numbers,
     Overdrawn,
+    Queue,
     Room,
     View,
 )
@@ -43,6 +44,13 @@ LOG_BYTES = 3000
 REFRESH_INTERVAL_S = 2.0
 """So long that most operations begin on a copy that lags."""
 ETCD_LAG_S = 0.1
+QUEUE_TIMEOUT_SHARE = 1 / 8
+"""The queue's share of the client's timeout. In simulations, that is a few round trips."""
+QUEUE_CALLERS = 6
+"""How many calls of the queue begin during the think time of one caller of another subject."""
+PUT_SHARE = 0.4
+"""Less than half, so that the queue is often empty. A put and a take then undo each other."""
+CANCELLED_SHARE = 0.1
 
 
 def lagging_on_etcd(lag_s: float, only: MachineFollower | None = None) -> Any:
@@ -128,6 +136,9 @@ class Program:
             if self.subject is Subject.ROOM:
                 await _RoomVisitor(self, client).run()
                 return
+            if self.subject is Subject.QUEUE:
+                await _QueueUser(self, client, timeout_s).run()
+                return
             copy = self._open(client)
             await asyncio.gather(*(self._work(copy, timeout_s) for _ in range(CALLERS)))
             async with asyncio.timeout(HANG_S):
@@ -205,6 +216,56 @@ class Program:
         with contextlib.suppress(TimeoutError, Unavailable):
             return (await copy.wait_committed(call.number, wait=timeout_s)).result()
         return None
+
+
+class _QueueUser:
+    """The callers of a program that put numbers into a queue, and take them out.
+
+    A call begins without waiting for earlier calls, so the calls of a batch have different
+    deadlines. The timeout is short, and some calls are cancelled. Some calls of a batch therefore
+    end while the others go on.
+    """
+
+    def __init__(self, program: Program, client: AsyncClient, timeout_s: float) -> None:
+        self._program = program
+        self._timeout_s = QUEUE_TIMEOUT_SHARE * timeout_s
+        self._queue = client.replicated(
+            Subject.QUEUE, Queue, refresh_interval=REFRESH_INTERVAL_S, timeout=self._timeout_s
+        )
+
+    async def run(self) -> None:
+        async with asyncio.TaskGroup() as calls:
+            while not self._program.should_stop():
+                is_cancelled = random.random() < CANCELLED_SHARE
+                cancel_s = random.uniform(0, self._timeout_s / 2) if is_cancelled else None
+                calls.create_task(self._perform(cancel_s))
+                await asyncio.sleep(random.expovariate(QUEUE_CALLERS / self._program.think_s))
+        async with asyncio.timeout(HANG_S):
+            while not await self._perform(None):
+                await asyncio.sleep(self._program.think_s)
+
+    async def _perform(self, cancel_s: float | None) -> bool:
+        """Put or take a number, and cancel that call after a time. Returns whether it returned."""
+        record = Record(Subject.QUEUE, random.getrandbits(50), "call", self._program.now())
+        if random.random() < PUT_SHARE:
+            record.arguments = (record.number,)
+        command: Any = Queue.put if record.arguments else Queue.take
+        self._program.record(record)
+        try:
+            async with asyncio.timeout(cancel_s):
+                taken = await self._queue.call(command, *record.arguments)
+            record.result = () if taken is None else ((taken, 0),)
+            record.returned = self._program.now()
+        except WritesLost:
+            raise
+        except Unavailable:
+            record.is_rejected = True
+        except OutcomeUnknown:
+            pass
+        except TimeoutError:
+            record.is_cancelled = True
+        self._program.record(record)
+        return record.result is not None
 
 
 class _RoomVisitor:
