@@ -22,6 +22,7 @@ from quorate.store.api.items import Change, KeyEvent
 from quorate.store.api.messages import BATCHES_FOLDER, VIEW_MARKER, batch_suffix
 from quorate.store.transports.watch import WatchBuffer
 from support.client.helpers import spy
+from support.recipes.object_faults import delayed
 from support.recipes.objects import Site, on_site
 
 KEYS = b"quorate/groups/g/"
@@ -93,6 +94,27 @@ async def test_a_joiner_gets_what_is_sent_while_it_reads_the_members(site: Site)
 
     site.intercept_once(Incarnation, "_read_members", late)
     assert await unread(await join(site, "bo")) == [["ada", "bo"], "early", ["ada", "bo", "cy"]]
+
+
+@on_site
+async def test_the_creator_of_the_view_marker_sees_a_join_before_that_creation(site: Site) -> None:
+    """Bo joins in the revision after ada's join, and ada creates the marker in the one after that.
+
+    Ada may skip the revision that follows her join only if it is that of her own marker.
+    """
+
+    async def let_bo_join_first(create: Any) -> Any:
+        site.intercept_once(Incarnation, "_create_view_marker", delayed(1))
+        joining.append(asyncio.create_task(join(site, "bo")))
+        await asyncio.sleep(0.1)
+        revision = await create()
+        assert revision is not None
+        return revision
+
+    joining: list[asyncio.Task[AsyncGroup]] = []
+    site.intercept_once(Incarnation, "_create_view_marker", let_bo_join_first)
+    assert await unread(await join(site, "ada")) == [["ada"], ["ada", "bo"]]
+    assert await unread(await joining[0]) == [["ada", "bo"]]
 
 
 @on_site

@@ -30,6 +30,7 @@ from quorate.store.api.results import RangeResult
 from quorate.store.state import keyspace
 from quorate.store.transports.watch import WatchBuffer
 from support.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
+from support.recipes.simulated_stores import simulated_store
 from support.simulator import World, simulate, start_service
 from support.system.profiling import CallCounter
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
@@ -223,6 +224,31 @@ async def test_a_waiter_whose_lease_expires_as_it_reaches_the_front_queues_again
             assert await waiting
         finally:
             patch.stop()
+
+
+@pytest.mark.parametrize("store", ["one replica", "pbft"])
+@simulate(seeds=1)
+async def test_a_waiter_keeps_waiting_when_the_waiter_ahead_times_out(
+    world: World, store: str
+) -> None:
+    """The queue is a holder, a waiter that leaves after 1 s, and a waiter without a limit.
+
+    On PBFT, as on etcd, the last waiter watches only the key directly ahead of its own.
+    """
+    with simulated_store(world, store) as running:
+        async with AsyncClient(running.where) as client:
+            holder, impatient, last = (client.lock("a", wait=wait) for wait in (None, 1, None))
+            await holder.acquire()
+            leaving = asyncio.create_task(impatient.acquire())
+            await asyncio.sleep(0.5)
+            acquiring = asyncio.create_task(last.acquire())
+            assert not await leaving
+            await asyncio.sleep(1)
+            assert not acquiring.done()
+            await holder.release()
+            await acquiring
+            assert last.held
+            await last.release()
 
 
 MINE, AHEAD = item(KEY, LEASE), item(b"queue/3", 3)
