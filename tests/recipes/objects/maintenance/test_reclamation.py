@@ -30,6 +30,7 @@ from quorate.store.api.results import Space
 from quorate.store.transports.postgres.snapshots import QUOTA_BYTES
 from support.client.helpers import spy
 from support.recipes.bank import Bank, Counter
+from support.recipes.documents import Script, prepare
 from support.recipes.object_faults import delayed, deposit, raising, store_snapshot
 from support.recipes.objects import Site, append_request, copy_of, on_site
 
@@ -270,6 +271,36 @@ async def test_a_sweeper_returns_for_abandoned_parts_until_their_object_is_delet
     assert await sweeps.run() == pytest.approx(reclamation.REVISIT_S, abs=3)
     await site.client.delete_object("bank")
     assert await sweeps.run(used_share=0.9) == math.inf
+
+
+@pytest.mark.parametrize("ends_segment", [False, True])
+@pytest.mark.parametrize("is_completed", [False, True])
+def test_the_parts_in_a_snapshot_are_garbage_only_if_no_entry_has_completed_them(
+    is_completed: bool, ends_segment: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A snapshot holds all but the last 100 bytes of a transaction of 100 kB.
+
+    The log is too short to count as garbage. So the object is loaded only for its abandoned parts.
+    """
+
+    async def work(site: Site) -> None:
+        bank = await site.open(Script)
+        transaction = prepare(Document(), lambda state: state.notes.append("x" * 100_000))
+        encoded = msgspec.msgpack.encode(transaction)
+        first = TransactionPart(transaction.version, 0, False, encoded[:-100])
+        await append_request(bank, Request(1, first, {}, 200, sent_at=time.time()))
+        await store_snapshot(bank, ends_segment=ends_segment)
+        if is_completed:
+            last = TransactionPart(transaction.version, 1, True, encoded[-100:])
+            await append_request(bank, Request(1, last))
+            assert await bank.read(lambda state: len(state.notes)) == 1
+        await bank.close()
+        await asyncio.sleep(2 * turns.ABANDONED_S)
+        sweeps = Sweeps(site)
+        await sweeps.run()
+        assert sweeps.loads == (0 if is_completed else 1)
+
+    on_site(work)(monkeypatch)
 
 
 @on_site
