@@ -1,6 +1,8 @@
 """The conditional deletion of an object, and what any deletion means for other processes."""
 
 import asyncio
+import itertools
+import math
 import time
 from dataclasses import dataclass, field, make_dataclass
 from typing import Any
@@ -9,6 +11,7 @@ import pytest
 
 import quorate
 from quorate import AsyncReplicated, ObjectDeleted
+from quorate.client.async_client import core_of
 from quorate.recipes.state_machines.follower import MachineFollower
 from quorate.recipes.state_machines.log import MachineLog
 from support.client.helpers import spy
@@ -288,6 +291,70 @@ async def test_a_read_reaches_the_next_object_although_its_copy_lags(site: Site)
 
 
 @on_site
+async def test_a_deletion_tests_the_next_object_although_its_copy_lags(site: Site) -> None:
+    """Grace's room exists throughout the call, and meets the condition, so False would be wrong."""
+    room = await guest(site)
+    async with without_watch(site, room):
+        await replace_room(site)
+        deletion = asyncio.create_task(room.delete(when=lambda state: state.host == "grace"))
+        await asyncio.sleep(1)
+    assert await deletion
+    assert not await site.client.object_exists("bank")
+
+
+@on_site
+async def test_a_copy_that_does_not_follow_its_name_cannot_test_the_next_object(site: Site) -> None:
+    """The first deletion begins on a lagging copy, and the second on a copy that has stopped."""
+    await guest(site)
+    creator = await site.open(Room)
+    async with without_watch(site, creator):
+        await replace_room(site)
+        lagging = asyncio.create_task(creator.delete(when=Room.is_empty))
+        await asyncio.sleep(1)
+    for deletion in lagging, creator.delete(when=Room.is_empty):
+        with pytest.raises(ObjectDeleted):
+            await deletion
+    assert await site.client.object_exists("bank")
+
+
+@on_site
+async def test_a_waiter_sees_a_call_that_arrives_together_with_the_deletion(site: Site) -> None:
+    """The copy applies nothing for 1 s, in which bob joins and the room is deleted.
+
+    A waiter whose condition is false for that last state learns of the deletion.
+    """
+    room, other = await guest(site), await guest(site)
+    for_bob = asyncio.create_task(room.wait_until(lambda state: state.players))
+    for_eve = asyncio.create_task(room.wait_until(lambda state: "eve" in state.players))
+    await asyncio.sleep(0.1)
+    follower = copy_of(room).follower
+
+    async def advance_late(*args: Any) -> None:
+        await asyncio.sleep(1)
+        follower._slice_ends_at = math.inf  # no other task runs between the two changes
+        del follower._advance_batch
+        await follower._advance_batch(*args)
+
+    follower._advance_batch = advance_late
+    await other.call(Room.join, "bob")
+    assert await other.delete(when=bool)
+    assert await for_bob == ["bob"]
+    for waiter in for_eve, room.wait_until(lambda state: state.players):
+        with pytest.raises(ObjectDeleted):
+            await waiter
+
+
+@on_site
+async def test_an_idempotency_key_ends_with_its_object(site: Site) -> None:
+    """The retry of a call on ada's room runs again in grace's room."""
+    room = await guest(site)
+    assert await room.call_idempotent("key", Room.join, "bob") == "ada"
+    await replace_room(site)
+    await room.read(host_of)
+    assert await room.call_idempotent("key", Room.join, "bob") == "grace"
+
+
+@on_site
 async def test_what_began_on_the_old_object_does_not_continue_on_the_next(site: Site) -> None:
     """One call is on its way for 2 s, and another is queued, while a read replaces the copy.
 
@@ -328,6 +395,31 @@ async def test_tentative_calls_are_not_committed_to_the_next_object(site: Site) 
 
 
 # A deletion disturbs nobody else.
+
+
+@on_site
+async def test_a_late_request_of_a_clean_up_spares_the_next_object(site: Site) -> None:
+    """Each write of the clean-up in turn reaches the store only after the name was created again.
+
+    Any check that the deleting client has made before that write is out of date by then.
+    """
+    deleter = site.new_client()
+    core = core_of(deleter)
+    write = type(core).write
+
+    async def write_late(sender: Any, *args: Any) -> Any:
+        if sender is core and next(writes) == late_write:
+            assert await site.client.create_object("bank", Room("grace"))
+        return await write(sender, *args)
+
+    site.patch(type(core), "write", write_late)
+    for late_write in 1, 2:  # write 0 deletes the head, 1 the only segment, and 2 all other keys
+        writes = itertools.count()
+        await site.client.delete_object("bank")
+        await (await guest(site)).call(Room.ping)
+        await deleter.delete_object("bank")
+        assert next(writes) > late_write
+        assert (await site.state())["host"] == "grace"
 
 
 @on_site

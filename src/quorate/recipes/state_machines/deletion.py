@@ -24,7 +24,7 @@ async def delete_if(copy: LocalCopy, holds: Callable[[], Awaitable[bool]]) -> bo
     """Delete the log of a copy if a condition holds. Returns whether this call has deleted it.
 
     Args:
-        copy: The copy.
+        copy: The copy, which must have caught up with the store since the caller began.
         holds: Tests the condition on the state that the copy has when the function is called.
 
     Raises:
@@ -35,7 +35,6 @@ async def delete_if(copy: LocalCopy, holds: Callable[[], Awaitable[bool]]) -> bo
     log, follower = copy.log, copy.follower
     deadline = follower.waiters.clock() + log.timeout
     while True:
-        await follower.catch_up()
         await copy.until_readable()
         if follower.manifest is None:
             raise ObjectNotFound(f"{log} does not exist")
@@ -62,6 +61,7 @@ async def delete_if(copy: LocalCopy, holds: Callable[[], Awaitable[bool]]) -> bo
                 f"{log} was not deleted, because other calls kept changing it for {log.timeout:g} "
                 "seconds; retry when it is less busy"
             )
+        await follower.catch_up()
     follower.note_deletion()
     await log.try_to_finish_deletion()
     return True
