@@ -179,9 +179,9 @@ def test_no_page_installs_the_package_by_name_before_it_is_published() -> None:
 
 
 def check_guide_to_testing(python: Path, directory: Path) -> None:
-    """The tests in the guide pass with only the package and pytest installed."""
+    """The tests in the guide pass with only the package, pytest and freezegun installed."""
     locked = "--constraint", ROOT / "requirements.lock"
-    run(*UV, "pip", "install", "--python", python, *locked, "pytest")
+    run(*UV, "pip", "install", "--python", python, *locked, "pytest", "freezegun")
     directory.mkdir()
     guide = (ROOT / "docs/guides/test-your-application.md").read_text()
     for _, file, text in BLOCK.findall(guide):

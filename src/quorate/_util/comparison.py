@@ -22,6 +22,8 @@ from uuid import UUID
 
 from msgspec import Struct, structs
 
+from quorate._util.frozen_time import real_class
+
 _SAME_IF_EQUAL = frozenset({str, int, bool, bytes, UUID})
 _RECORD_MARKERS = "__dataclass_fields__", "__attrs_attrs__", "__pydantic_fields_set__"
 _BOOKKEEPING = frozenset({"__orig_class__", "__pydantic_fields_set__", "_attrs_cached_hash"})
@@ -58,7 +60,7 @@ def first_difference(one: Any, other: Any, allows_float: bool = False) -> Differ
     entries: Any = getattr(one.__class__, "_unordered_entries", None)
     if entries and entries == getattr(other.__class__, "_unordered_entries", None):
         return _in_unordered(entries(one), entries(other), allows_float)
-    if kind is not type(other):
+    if kind is not type(other) and real_class(kind) is not real_class(type(other)):
         is_allowed = allows_float and kind is int and type(other) is float and one == other
         return None if is_allowed else Difference(one, other)
     return _in_instances(one, other, allows_float)

@@ -6,6 +6,7 @@ from typing import Annotated, Any
 
 import msgspec
 
+from quorate._util.frozen_time import decode_frozen
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 
@@ -24,7 +25,7 @@ Timestamp = Annotated[float, msgspec.Meta(ge=0, le=TIMESTAMP_MAX)]
 def decode_json(raw: bytes, record_type: Any) -> Any:
     """Decode a record that another program has written. Raises BadMessage if it is invalid."""
     try:
-        return msgspec.json.decode(raw, type=prepared(record_type))
+        return msgspec.json.decode(raw, type=prepared(record_type), dec_hook=decode_frozen)
     except DECODE_ERRORS as error:
         name = getattr(record_type, "__name__", "record")
         raise BadMessage(f"{raw[:50]!r} is not a valid {name}: {error}") from error

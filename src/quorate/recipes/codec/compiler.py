@@ -12,6 +12,7 @@ from decimal import Decimal
 from types import NoneType
 from typing import Any, get_args
 
+from quorate._util.frozen_time import real_class
 from quorate._util.introspection import annotations_of
 from quorate.errors import InvalidType
 from quorate.recipes.codec import containers, leaves
@@ -205,7 +206,7 @@ def _leaf(cls: type) -> Converter | None:
             # Before pydantic 2.10, classes such as HttpUrl were only aliases of Url.
             return leaves.CheckedText(cls, "Url")
         cls = _PYDANTIC_MARKERS.get(cls.__name__, cls)
-    return leaves.BUILT_IN.get(cls) or leaves.DECLARED.get(cls)
+    return leaves.BUILT_IN.get(real_class(cls)) or leaves.DECLARED.get(cls)
 
 
 def _required_keys(cls: Any) -> frozenset[str]:

@@ -20,6 +20,7 @@ from zoneinfo import ZoneInfo
 
 import msgspec
 
+from quorate._util.frozen_time import real_class
 from quorate._util.type_preparation import prepared
 from quorate.recipes.codec.converter import Context, Converter, Mismatch, Unrepresentable
 
@@ -92,7 +93,7 @@ class Text(Converter):
         self._is_canonical = is_canonical
 
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
-        if type(value) not in self.classes:
+        if type(value) not in self.classes and real_class(type(value)) not in self.classes:
             raise self.wrong_value(value)
         return self._write(value)
 
@@ -230,12 +231,16 @@ def _parse_time(cls: type[datetime | time], text: str) -> datetime | time:
     return value.replace(tzinfo=timezone(offset, name))
 
 
-def _as_msgspec_writes(cls: type, *, is_canonical: bool) -> Text:
+def _as_msgspec_writes(
+    cls: type, write: Callable[[Any], str] = msgspec.to_builtins, *, is_canonical: bool
+) -> Text:
     def parse(text: str) -> Any:
         return msgspec.convert(text, prepared(cls))
 
-    return Text(cls, msgspec.to_builtins, parse, is_canonical=is_canonical)
+    return Text(cls, write, parse, is_canonical=is_canonical)
 
+
+_DATE, _DATETIME = real_class(date), real_class(datetime)
 
 BUILT_IN: dict[Any, Converter] = {
     NoneType: Scalar(NoneType),
@@ -245,10 +250,10 @@ BUILT_IN: dict[Any, Converter] = {
     float: Float(),
     bytes: _as_msgspec_writes(bytes, is_canonical=True),
     UUID: _as_msgspec_writes(UUID, is_canonical=True),
-    date: _as_msgspec_writes(date, is_canonical=True),
+    _DATE: _as_msgspec_writes(_DATE, _DATE.isoformat, is_canonical=True),
     timedelta: _as_msgspec_writes(timedelta, is_canonical=True),
     Decimal: _as_msgspec_writes(Decimal, is_canonical=False),
-    datetime: Text(datetime, _write_time, functools.partial(_parse_time, datetime)),
+    _DATETIME: Text(_DATETIME, _write_time, functools.partial(_parse_time, _DATETIME)),
     time: Text(time, _write_time, functools.partial(_parse_time, time)),
 }
 """The converters of the leaves that `Any` admits."""

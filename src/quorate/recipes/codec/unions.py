@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from quorate._util.frozen_time import real_class
 from quorate.errors import InvalidType
 from quorate.recipes.codec.containers import Mapping
 from quorate.recipes.codec.converter import (
@@ -93,7 +94,7 @@ class Union(Converter):
     def dump(self, value: Any, context: Context | None, depth: int) -> Any:
         if type(value) in self.plain:
             return value
-        member = self._by_class.get(type(value))
+        member = self._by_class.get(type(value)) or self._by_class.get(real_class(type(value)))
         if member is None:
             raise self.wrong_value(value)
         if self._tagged_records and isinstance(member, Fields):

@@ -18,6 +18,7 @@ from typing import TypeVar
 import msgspec
 
 from quorate._util.decoding import decode_json, decode_valid
+from quorate._util.frozen_time import encode_frozen
 from quorate.recipes.jobs.state import Definition, JobState
 from quorate.recipes.jobs.status import RunOutcome, RunRecord
 from quorate.recipes.keys.core import ClientCore
@@ -129,7 +130,9 @@ class JobRepository:
             # The ring has the same size on every store, so that a store can be moved.
             if state.recorded >= kept:
                 writes[self.record(state.recorded - kept)] = None
-            writes[self.record(state.recorded)] = msgspec.json.encode(record)
+            writes[self.record(state.recorded)] = msgspec.json.encode(
+                record, enc_hook=encode_frozen
+            )
             state.recorded += 1
         state.new_records = []
         value = msgspec.json.encode(state)

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from quorate._util.decoding import decode_json
+from quorate._util.frozen_time import encode_frozen
 from quorate.errors import InvalidType
 
 
@@ -65,7 +66,9 @@ class Content(NamedTuple):
                     f"headers must map str to str, got {type(value).__name__} for {name!r}"
                 )
         encoded_headers = msgspec.json.encode(dict(headers)).decode() if headers else None
-        return cls(key, msgspec.json.encode(payload).decode(), encoded_headers)
+        return cls(
+            key, msgspec.json.encode(payload, enc_hook=encode_frozen).decode(), encoded_headers
+        )
 
 
 class StoredMessage(NamedTuple):

@@ -21,6 +21,7 @@ import msgspec
 
 from quorate._util.comparison import first_difference
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.frozen_time import decode_frozen, encode_frozen, real_class
 from quorate._util.type_preparation import prepared
 from quorate.errors import InvalidType, InvalidValue
 
@@ -142,7 +143,7 @@ def _stored_form(value: Any) -> bytes:
     if isinstance(value, (str, *BYTES_TYPES)):
         return as_bytes(value, "value")  # type: ignore[arg-type]
     try:
-        return msgspec.json.encode(value)
+        return msgspec.json.encode(value, enc_hook=encode_frozen)
     except TypeError as error:
         raise InvalidType(
             f"value is not JSON serializable: {error}; use built-in types or dataclasses"
@@ -245,11 +246,11 @@ def _bytes_type_in(cls: Any) -> Any:
     return cls if cls in BYTES_TYPES else None
 
 
-def _construct(cls: Callable[[Any], T], plain: Any) -> T:
+def _construct(cls: Any, plain: Any) -> Any:
     """Build a value of a type that msgspec does not support, such as collections.Counter."""
     if isinstance(plain, str) and isinstance(cls, type) and issubclass(cls, Collection):
         raise TypeError("expected a JSON array or object, got a string")
-    return cls(plain)
+    return cls(plain) if real_class(cls) is cls else decode_frozen(cls, plain)
 
 
 def qualified_name(namespace: str, name: str) -> str:

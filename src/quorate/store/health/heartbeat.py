@@ -18,6 +18,7 @@ import msgspec
 
 from quorate._platform.process_info import start_time
 from quorate._util.decoding import decode_json
+from quorate._util.frozen_time import encode_frozen
 from quorate.errors import BadMessage
 from quorate.store.health.problems import Health, HealthProblem, HealthReason
 
@@ -81,7 +82,7 @@ class HeartbeatFile:
         self._path.parent.mkdir(parents=True, exist_ok=True)
         heartbeat = Heartbeat(self._pid, self._started, time.monotonic(), health, has_stopped)
         temporary = self._path.with_suffix(".tmp")
-        temporary.write_bytes(msgspec.json.encode(heartbeat))
+        temporary.write_bytes(msgspec.json.encode(heartbeat, enc_hook=encode_frozen))
         temporary.replace(self._path)
         if self._is_first_write:
             self._is_first_write = False
