@@ -65,6 +65,8 @@ BUSY_S = 3.0
 THINK_S = 0.35
 LASTS_S = (0.1, 0.7, 2.0)
 TIMEOUTS_S = (1.0, 3.0)
+QUEUE_TIMEOUT_SHARE = 1 / 8
+"""So small that a call of the queue has time for only a few round trips."""
 LATENCY_S = 0.03
 THREAD_S = 0.05
 LOST_RESPONSE_SHARE = 0.5
@@ -253,6 +255,7 @@ async def scenario(world: World, store: str = "", subject: Subject | None = None
                 record=records.append,
                 think_s=THINK_S,
                 should_stop=lambda: world.now > end_s,
+                queue_timeout_share=QUEUE_TIMEOUT_SHARE,
             )
             runs.append(host.run(program.run, url, world.draw.choice(TIMEOUTS_S)))
         with patched((kv._ResponseWriter, "fill_txn", partial(_losing_responses, world, end_s))):

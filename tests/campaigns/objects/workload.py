@@ -44,8 +44,6 @@ LOG_BYTES = 3000
 REFRESH_INTERVAL_S = 2.0
 """So long that most operations begin on a copy that lags."""
 ETCD_LAG_S = 0.1
-QUEUE_TIMEOUT_SHARE = 1 / 8
-"""The queue's share of the client's timeout. In simulations, that is a few round trips."""
 QUEUE_CALLERS = 6
 """How many calls of the queue begin during the think time of one caller of another subject."""
 PUT_SHARE = 0.4
@@ -120,6 +118,8 @@ class Program:
         record: Keeps a record, even if the program is killed next.
         think_s: The mean delay between two operations of a caller.
         should_stop: Whether the faults are over.
+        queue_timeout_share: The share of the client's timeout that a call of the queue has. On real
+            processes, a small share would let no call return if the machine is slow.
     """
 
     subject: Subject
@@ -129,6 +129,7 @@ class Program:
     record: Callable[[Record], None]
     think_s: float
     should_stop: Callable[[], bool]
+    queue_timeout_share: float = 1.0
 
     async def run(self, where: Any, timeout_s: float) -> None:
         """Work until `should_stop`, and then until the copy has made one more call."""
@@ -222,13 +223,12 @@ class _QueueUser:
     """The callers of a program that put numbers into a queue, and take them out.
 
     A call begins without waiting for earlier calls, so the calls of a batch have different
-    deadlines. The timeout is short, and some calls are cancelled. Some calls of a batch therefore
-    end while the others go on.
+    deadlines. Some calls are also cancelled. So some calls of a batch end while the others go on.
     """
 
     def __init__(self, program: Program, client: AsyncClient, timeout_s: float) -> None:
         self._program = program
-        self._timeout_s = QUEUE_TIMEOUT_SHARE * timeout_s
+        self._timeout_s = program.queue_timeout_share * timeout_s
         self._queue = client.replicated(
             Subject.QUEUE, Queue, refresh_interval=REFRESH_INTERVAL_S, timeout=self._timeout_s
         )
