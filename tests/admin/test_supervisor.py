@@ -19,6 +19,7 @@ from quorate.admin.local_cluster_configs import prepare
 from quorate.admin.supervisor import BOOTSTRAPPED_FILE, Supervisor
 from quorate.errors import UsageError
 from quorate.store.api.messages import ReplicaRole, Report
+from support.waiting import wait_until
 
 IDLE = "import sys; sys.stdin.read()"
 
@@ -160,6 +161,28 @@ sys.stdin.read()
         supervisor = supervisor_of(tmp_path, "")
         supervisor.spawn()  # raises if the replica is still running
         supervisor.stop()
+
+
+def test_a_restart_waits_for_the_replicas_of_an_owner_that_was_killed(tmp_path: Path) -> None:
+    """The old replica still listens when the new owner starts, and exits only once that owner
+    waits. The new owner must then start its own replica, and not count the old one as running."""
+    replica = (
+        "import socket, sys, tomllib; config = tomllib.load(open(sys.argv[3], 'rb'));"
+        "port = int(config['replicas']['n1']['client'].rpartition(':')[2]);"
+        "listener = socket.create_server(('127.0.0.1', port)); print('listening', flush=True);"
+        "sys.stdin.read()"
+    )
+    killed = supervisor_of(tmp_path, replica)
+    killed.spawn()
+    old = killed.processes.pop("n1")
+    wait_until((tmp_path / "n1.log").read_text)
+    killed.stop()  # releases the directory, as the death of the owner would
+
+    supervisor = supervisor_of(tmp_path, "")
+    with mock.patch("time.sleep", side_effect=lambda _: old.communicate()):
+        supervisor.spawn()
+    assert (old.returncode, list(supervisor.processes)) == (0, ["n1"])
+    supervisor.stop()
 
 
 def test_the_leader_of_another_cluster_at_the_same_ports_does_not_count(tmp_path: Path) -> None:

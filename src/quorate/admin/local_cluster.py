@@ -25,6 +25,7 @@ class LocalCluster:
 
     Use it in a `with` block, or call `start` and `stop`. The replicas exit with this process,
     however it ends. Their data is kept, so a later cluster in the same directory resumes with it.
+    If the earlier owner was killed a moment ago, `start` first waits for its replicas to exit.
 
     Args:
         directory: The directory for the configuration, data and logs. It is created if necessary.
