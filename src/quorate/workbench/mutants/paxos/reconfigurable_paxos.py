@@ -36,6 +36,7 @@ from quorate.protocols.paxos.reconfigurable_paxos.clients import (
     ConfirmingReader,
     ReadPath,
 )
+from quorate.protocols.paxos.reconfigurable_paxos.replica import PROPOSED
 from quorate.workbench.mutants import mutant
 from quorate.workbench.mutants.paxos import reconfigurable_paxos_worlds as rules
 
@@ -58,6 +59,24 @@ class CountsOldHeartbeats(BoundedReplica):
 
     def on_heartbeat_ack(self, ctx: Context, src: NodeId, m: HeartbeatAck) -> None:
         Replica.on_heartbeat_ack(self, ctx, src, HeartbeatAck(m.ballot, self.probe))
+
+
+@mutant(breaks="no stale read", world=rules.ack_from_before_restart)
+class CountsAckOfAnyBallot(BoundedReplica):
+    """The response to a heartbeat of an earlier ballot confirms a read."""
+
+    def on_heartbeat_ack(self, ctx: Context, src: NodeId, m: HeartbeatAck) -> None:
+        Replica.on_heartbeat_ack(self, ctx, src, HeartbeatAck(self.promised, m.probe))
+
+
+@mutant(breaks="no stale read", world=rules.reelected_with_read)
+class KeepsProbeOfEarlierBallot(BoundedReplica):
+    """A leader that steps down keeps its unconfirmed reads, and serves them once it leads again."""
+
+    def follow(self, ctx: Context, leader: NodeId) -> None:
+        probe = self.probe_acks, self.probed_reads
+        Replica.follow(self, ctx, leader)
+        self.probe_acks, self.probed_reads = probe
 
 
 @mutant(breaks="no stale read", world=worlds.deposed_leader)
@@ -339,6 +358,26 @@ class RemovesTwoVoters(BoundedReplica):
         if self.state is ReplicaState.LEADER:
             alone = tuple(member for member in self.members.all if member.name == self.me)
             self.propose(ctx, value_of(Members(self.members.version + 1, alone)))
+
+
+@mutant(breaks="agreement on members", world=rules.two_removals)
+class OverlapsChanges(BoundedReplica):
+    """A leader begins a change of members before the change that it has proposed is decided."""
+
+    def change_members(self, ctx: Context, members: Members) -> None:
+        if self.target_slot == PROPOSED:
+            self.target_slot = self.decided
+        Replica.change_members(self, ctx, members)
+
+
+@mutant(breaks="no stale read", world=rules.grown_from_one)
+class KeepsOldQuorums(BoundedReplica):
+    """A replica adopts new members, but still counts quorums among the old ones."""
+
+    def adopt(self, ctx: Context, members: Members | None) -> None:
+        quorums = self.quorums
+        Replica.adopt(self, ctx, members)
+        self.quorums = quorums
 
 
 @mutant(breaks="no stale read", world=worlds.outdated_members)

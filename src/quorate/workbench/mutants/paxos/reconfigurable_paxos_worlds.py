@@ -10,17 +10,19 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from quorate.kernel import Map, Network, NodeId, World, always
-from quorate.protocols.paxos.multi_paxos import Accept, CatchUp
+from quorate.kernel import Ballot, Flexible, Majority, Map, Network, NodeId, World, always
+from quorate.protocols.paxos.multi_paxos import Accept, CatchUp, HeartbeatAck
 from quorate.protocols.paxos.reconfigurable_paxos import (
     Greet,
     Member,
     MembersChanged,
     OriginalSeen,
+    RemoveMember,
     value_of,
 )
 from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
-from quorate.protocols.paxos.reconfigurable_paxos.clients import ReadPath
+from quorate.protocols.paxos.reconfigurable_paxos.clients import Reader, ReadPath
+from quorate.protocols.paxos.reconfigurable_paxos.properties import members_change
 from quorate.protocols.paxos.reconfigurable_paxos.world_builder import (
     FIRST,
     NAMES,
@@ -37,7 +39,6 @@ from quorate.protocols.paxos.reconfigurable_paxos.world_builder import (
 )
 
 NO_CLIENT = client(ReadPath.READ_INDEX, "", [])
-READS_AT_N2 = client(ReadPath.READ_INDEX, "", ["n2"], reads_first=True, acknowledged=1)
 WRITTEN = log_of(FIRST, b"a")
 
 
@@ -67,6 +68,62 @@ def gap_beyond_change() -> World:
     return finite_world(start, replicas, NO_CLIENT, changes=2, network=Network.FIFO)
 
 
+def two_removals() -> World:
+    """n1 is asked to remove n2, and to remove n3."""
+    replicas = [
+        running("n1"),
+        running("n2", in_transit=(("n1", RemoveMember("n3")),)),
+        running("n3", in_transit=(("n1", RemoveMember("n2")),)),
+    ]
+    return finite_world(
+        "n1 leads", replicas, NO_CLIENT, [members_change], changes=2, network=Network.FIFO
+    )
+
+
+# Reads at a leader that has been deposed.
+
+
+def _reads_at(name: NodeId, acknowledged: int = 1) -> Reader:
+    return client(ReadPath.READ_INDEX, "", [name], reads_first=True, acknowledged=acknowledged)
+
+
+def ack_from_before_restart() -> World:
+    """n1 has restarted, so it numbers its probes from 1 again. An old response of n3 is delayed."""
+    third = Ballot(3, "n2")
+    log = log_of(third, b"a")
+    replicas = [
+        running("n1", promised=Ballot(2, "n1")),
+        running("n2", promised=third, votes=log, decided=1),
+        running("n3", promised=third, votes=log, in_transit=(("n1", HeartbeatAck(FIRST, 1)),)),
+    ]
+    start = "n1 has been elected again and deposed again, and n2 has decided a write"
+    return finite_world(start, replicas, _reads_at("n1"), network=Network.FIFO)
+
+
+def reelected_with_read() -> World:
+    """As `outdated_members`, but n3 led before n1, and gets a read while it still believes that."""
+    without_n3 = THREE_VOTERS.without("n3")
+    changes = value_of(without_n3), value_of(without_n3.without("n2"))
+    second = Ballot(2, "n1")
+    replicas = [
+        running("n1", promised=second, votes=log_of(second, *changes, b"a"), decided=3),
+        running("n2", promised=second, votes=log_of(second, *changes), decided=1),
+        running("n3", promised=Ballot(1, "n3"), is_rival=True),
+    ]
+    start = "n1 has deposed and removed n3, has removed n2, and has then decided a write alone"
+    return finite_world(start, replicas, _reads_at("n3", 3), changes=2, network=Network.FIFO)
+
+
+def grown_from_one() -> World:
+    """n1 was configured alone, and the others joined later. They have deposed n1."""
+    alone = Majority(("n1",))
+    log = log_of(SECOND, b"a")
+    others = [running(name, promised=SECOND, votes=log, decided=1) for name in ("n2", "n3")]
+    replicas = [running("n1", quorums=Flexible(alone, alone)), *others]
+    start = "n2 and n3 have chosen a write without the knowledge of n1"
+    return finite_world(start, replicas, _reads_at("n1"), network=Network.FIFO)
+
+
 # Copies of disks.
 
 
@@ -79,7 +136,7 @@ def _greeted_copy(name: NodeId, **fields: Any) -> BoundedReplica:
 def copies_of_different_ages() -> World:
     """All replicas start on copies, and only that of n1 has the last write. n2 may be elected."""
     replicas = [_greeted_copy("n1", votes=WRITTEN, decided=1), *map(_greeted_copy, ("n2", "n3"))]
-    return finite_world("all disks are copies", replicas, READS_AT_N2, network=Network.FIFO)
+    return finite_world("all disks are copies", replicas, _reads_at("n2"), network=Network.FIFO)
 
 
 def copies_beside_original(was_blank: bool = False) -> World:
@@ -95,7 +152,7 @@ def copies_beside_original(was_blank: bool = False) -> World:
             copy.confirmed = frozenset({"n1"})
             copy.in_transit = ((other, OriginalSeen("n1")),)
     replicas = [running("n1", votes=WRITTEN, decided=1), *copies]
-    return finite_world("only n1 has its original", replicas, READS_AT_N2, network=Network.FIFO)
+    return finite_world("only n1 has its original", replicas, _reads_at("n2"), network=Network.FIFO)
 
 
 def copy_of_sole_voter(learners: bool = False) -> World:
