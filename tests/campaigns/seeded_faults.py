@@ -7,6 +7,9 @@ traffic       no replica sends many times more messages than usual
 
 To find failing seeds:
 `PYTHONPATH=tests python -m campaigns.seeded_faults FROM TO [AT_ONCE [KIND,…]]`.
+
+In the mode `lasting`, only a majority and the client are healed, and the other faults last forever:
+`PYTHONPATH=tests python -m campaigns.seeded_faults lasting FROM TO [paxos|pbft]`.
 """
 
 from __future__ import annotations
@@ -27,6 +30,7 @@ from quorate.store.config.files import Members
 from quorate.store.transports.etcd.url import EtcdUrl
 from support.simulator import FaultKind, SeedRun, World, run_seed
 from support.simulator.service import RESTART_S, run_replica
+from support.system.lasting_faults import lasting_faults
 from support.system.members import ADDRESSES
 from support.system.simulated import (
     ENDPOINTS,
@@ -185,6 +189,26 @@ def campaign(
     return summary(map(run, range(first, end)))
 
 
+def lasting_campaign(first: int, end: int, protocol: str = "paxos") -> dict[str, Any]:
+    """Run these seeds with lasting faults. Every third Paxos cluster has five replicas."""
+    shares, slow = [], []
+
+    def run(seed: int) -> SeedRun[Any]:
+        async def judged(world: World) -> None:
+            replicas = 4 if protocol == "pbft" else 3 if seed % 3 else 5
+            outcome = await lasting_faults(world, replicas)
+            if outcome.share is not None:
+                shares.append(outcome.share)
+            if outcome.is_slow:
+                slow.append(f"seed {seed}: {outcome.share:.3f}; {'; '.join(outcome.plan)}")
+
+        return run_seed(judged, seed)
+
+    results = summary(map(run, range(first, end)))
+    del results["operations"]
+    return results | {"rated": len(shares), "slow": slow}
+
+
 def summary(runs: Iterable[SeedRun[int]]) -> dict[str, Any]:
     """The results of some runs, added up. Failures are also printed to standard error."""
     seeds = 0
@@ -214,4 +238,8 @@ def summary(runs: Iterable[SeedRun[int]]) -> dict[str, Any]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(campaign(*map(int, sys.argv[1:4]), *sys.argv[4:]), indent=1))
+    if sys.argv[1] == "lasting":
+        results = lasting_campaign(int(sys.argv[2]), int(sys.argv[3]), *sys.argv[4:])
+    else:
+        results = campaign(*map(int, sys.argv[1:4]), *sys.argv[4:])
+    print(json.dumps(results, indent=1))

@@ -9,6 +9,7 @@ import msgspec
 from quorate._util.progress import percent
 from quorate._util.sizes import format_size
 from quorate._util.type_preparation import prepared
+from quorate.admin.doctor.slowness import diagnose_slowness
 from quorate.errors import QuorateError
 from quorate.store.api.errors import RequestFailed, StoreRetired
 from quorate.store.api.messages import (
@@ -84,6 +85,7 @@ async def cluster_status(target: StoreTarget) -> StatusTable:
         warnings=[
             *sorted({replica.rejection for replica in replicas if replica.rejection}),
             *transfers,
+            *(finding.problem for finding in diagnose_slowness(reports)),
             *(f"{it}; {foreign_replicas.REMEDY}" for it in foreign_replicas.problems_in(reports)),
             *[report.problem for report in reports if report.problem and leader is None][:1],
             *sorted({report.warning for report in reports if report.warning}),

@@ -4,13 +4,21 @@ from __future__ import annotations
 
 import asyncio
 import time
+from collections import deque
 from collections.abc import Callable
+from statistics import median_low
 
 from quorate.kernel import Emit, NodeId, Send
 from quorate.runtime.wal import Work
 
 SLOW_S = 0.002
 """Syncs that take longer than this on average run in a thread, which costs about 0.1 ms each."""
+SAMPLES = 7
+"""The usual duration of a sync is the median of this many, which ignores a hiccup."""
+MEMORY_S = 60.0
+"""For how long after the latest sync that duration says anything about the disk."""
+HUNG_S = 1.0
+"""After this long, a sync that is still running counts instead of the earlier ones."""
 
 Outgoing = tuple[NodeId, Send | Emit]
 """A message or an output, with the role that it comes from."""
@@ -42,6 +50,9 @@ class GroupCommit:
         self._held: list[Outgoing] = []  # waits for the next sync
         self._average_s = 0.0  # the duration of recent syncs
         self._began: float | None = None  # of the running sync
+        self._in_thread_s = 0.0  # how long the latest sync took in its thread, if it had one
+        self._work_s = deque([0.0], SAMPLES)  # of recent syncs, without waits for the event loop
+        self._ended_at = 0.0
         self._pausing = False
         self._closed = False
 
@@ -49,6 +60,15 @@ class GroupCommit:
     def running_s(self) -> float:
         """For how long the present sync has been running; 0 if none is."""
         return 0.0 if self._began is None else time.perf_counter() - self._began
+
+    @property
+    def usual_s(self) -> float:
+        """How long the disk currently takes for a sync; 0 if it has not synced recently."""
+        is_recent = time.perf_counter() < self._ended_at + MEMORY_S
+        running_s = self.running_s
+        return max(
+            median_low(self._work_s) if is_recent else 0.0, running_s if running_s > HUNG_S else 0.0
+        )
 
     def hold(self, role: NodeId, effect: Send | Emit) -> bool:
         """Queue an effect if it must wait for a sync. Returns whether it was queued."""
@@ -76,7 +96,7 @@ class GroupCommit:
         try:
             work = self._prepare()
             if self._average_s > SLOW_S:
-                done = asyncio.get_running_loop().run_in_executor(None, work)
+                done = asyncio.get_running_loop().run_in_executor(None, self._time, work)
                 done.add_done_callback(lambda _: self._ended(began, done.exception()))
                 return
             work()
@@ -85,8 +105,17 @@ class GroupCommit:
         else:
             self._ended(began, None)
 
+    def _time(self, work: Work) -> None:
+        # A busy event loop notices the end of a sync late, and that is not the disk's fault.
+        began = time.perf_counter()
+        work()
+        self._in_thread_s = time.perf_counter() - began
+
     def _ended(self, began: float, error: BaseException | None) -> None:
-        took_s = time.perf_counter() - began
+        self._ended_at = time.perf_counter()
+        took_s = self._ended_at - began
+        self._work_s.append(self._in_thread_s or took_s)
+        self._in_thread_s = 0.0
         self._began = None
         self._average_s += (took_s - self._average_s) / 8
         self._on_timed(took_s)

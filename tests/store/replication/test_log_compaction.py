@@ -46,7 +46,7 @@ def compactor_of(store: StateMachine, snapshots: SnapshotStore, node: Any) -> Co
 async def apply(compactor: Compactor, value_bytes: int) -> None:
     """Apply a slot, and wait for the snapshot that this may begin."""
     compactor.applied(value_bytes)
-    while compactor._saving:
+    while compactor.is_saving:
         await asyncio.sleep(0.001)
 
 

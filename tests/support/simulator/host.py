@@ -97,6 +97,10 @@ class Host:
         """Resume a paused process."""
         self._process.resume()
 
+    def starve(self, iteration_s: float) -> None:
+        """Let each iteration of the event loop take this much more CPU time. 0 ends the fault."""
+        self._process.iteration_s = iteration_s
+
     def isolate(self) -> None:
         """Partition this host from all others, including those created later."""
         self._network.isolate(self.name)

@@ -50,6 +50,7 @@ class Link:
         for wire in (self._forth, self._back):
             wire.open = True
             wire.loss = 0.0
+            wire.drops_full_segments = False
             wire.range_s = self._delay_s
             wire.bytes_per_s = math.inf
         for stream in self._streams():
@@ -70,6 +71,14 @@ class Link:
             wire.range_s = (low_s, high_s)
             wire.loss = drop
             wire.bytes_per_s = bytes_per_s
+
+    def drop_full_segments(self) -> None:
+        """Lose each segment of the full size until `heal`, as a link with a wrong MTU does.
+
+        A connection that has lost such a segment carries nothing more in that direction.
+        """
+        for wire in (self._forth, self._back):
+            wire.drops_full_segments = True
 
     def drop_connections(self) -> None:
         """Drop every connection without notifying either end, as a restarted firewall does."""

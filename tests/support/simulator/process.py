@@ -47,6 +47,9 @@ class Process:
         self.ended_loops: list[Loop] = []
         self.pid = 1_000
         self.paused = False
+        self.iteration_s = 0.0  # the CPU time that each iteration takes beyond ITERATION_S
+        self._cpu_s = 0.0  # the virtual time that the event loop has spent in earlier iterations
+        self._iteration_began = 0.0
         self.used = False  # whether a program has ever run here
         self.in_thread = False
         self.restart_s: float | None = None  # the delay before a process that exited is restarted
@@ -173,6 +176,11 @@ class Process:
         self._wake_at = NEVER
         loop._thread_id = None
 
+    def thread_time(self) -> float:
+        """Like time.thread_time. The event loop counts as busy throughout each iteration."""
+        now = self.machine.now
+        return now if self.in_thread else self._cpu_s + now - self._iteration_began
+
     def wake(self) -> None:
         """Run the process's event loop at once."""
         self._wake_by(max(self.queue.now, self.machine.now))
@@ -193,7 +201,7 @@ class Process:
         while (loop := self.loop) is not None and not self.paused:
             if machine.now > when:
                 return self._wake_by(machine.now)
-            machine.now = when
+            machine.now = self._iteration_began = when
             queue.current = self
             due = NEVER
             queue.trail = hash((queue.trail, when))
@@ -205,7 +213,8 @@ class Process:
             finally:
                 queue.current = None
 
-            machine.now += ITERATION_S
+            machine.now += ITERATION_S + self.iteration_s
+            self._cpu_s += machine.now - when
             if due == NEVER or self.loop is not loop:
                 return
             when = max(self.clocks.virtual_time(due), machine.now) if due else machine.now

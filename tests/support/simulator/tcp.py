@@ -73,6 +73,7 @@ class Wire:
         self.range_s = (LOOPBACK_S, LOOPBACK_S) if src is dst else delay_s
         self.loss = 0.0
         self.bytes_per_s = float("inf")
+        self.drops_full_segments = False  # as with a wrong MTU, whose ICMP messages are filtered
         self.streams: dict[Stream, None] = {}
 
     def delay_s(self, fraction: float) -> float:
@@ -120,6 +121,8 @@ class Stream:
         if type(data) is bytes:
             self.unacknowledged += len(data)
             self.wire.queue.add_to_digest(data)
+            # Each retransmission is lost too, and TCP delivers nothing that follows the segment.
+            self.lost |= self.wire.drops_full_segments and len(data) >= SEGMENT_BYTES
         if self.carries and not self._waiting:
             self._transmit(data)
         else:

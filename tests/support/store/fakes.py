@@ -23,7 +23,7 @@ class FakeNode:
     def __init__(self, actor: Any = None) -> None:
         self.actor = actor
         self.submitted: list[Message] = []
-        self.transport = mock.Mock(peers=set(), linked=set())
+        self.transport = mock.Mock(peers=set(), linked=set(), sent_bytes=0)
         self.storage = "a disk"
         self.disk_is_full = False
         self.room_bytes = 1 << 20
@@ -34,6 +34,7 @@ class FakeNode:
         self.recheck_free_space = mock.Mock()
         self.extend_timer = mock.Mock()
         self.running_sync_s = 0.0
+        self.usual_sync_s = 0.0
         self.fail = mock.Mock()
 
     def submit(self, src: NodeId, message: Message) -> None:

@@ -174,7 +174,7 @@ async def _cause(world: World, trouble: Trouble, endpoints: Sequence[str], leade
     follower = random.choice(sorted(leader.members.keys() - {leader.node}))
     match trouble:
         case Trouble.STARVED:
-            await asyncio.gather(*map(_starve, hosts))
+            await asyncio.gather(*map(starve, hosts))
         case Trouble.LEADER_STALLS | Trouble.RARE_STALLS:
             is_rare = trouble is Trouble.RARE_STALLS
             while True:
@@ -197,7 +197,8 @@ async def _cause(world: World, trouble: Trouble, endpoints: Sequence[str], leade
                 await asyncio.sleep(2)
 
 
-async def _starve(host: Host) -> None:
+async def starve(host: Host) -> None:
+    """Let a host stall for up to 0.4 s, about once a second, forever."""
     while True:
         await asyncio.sleep(random.expovariate(1))
         await _stall(host, random.uniform(0, 0.4))

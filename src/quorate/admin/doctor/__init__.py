@@ -3,6 +3,6 @@
 Read `findings` first.
 
 `collect` queries the replicas. `cluster` and `pbft` derive `findings` from their reports, without
-any I/O. `postgres` queries and checks a database. `jobs`, `objects` and `outboxes` check the jobs,
-the replicated objects and the outboxes.
+any I/O, and so does `slowness`. `postgres` queries and checks a database. `jobs`, `objects` and
+`outboxes` check the jobs, the replicated objects and the outboxes.
 """

@@ -8,6 +8,7 @@ from statistics import median_low
 
 from quorate.admin.connection_update import listed_members
 from quorate.admin.doctor.findings import Finding, FindingCode
+from quorate.admin.doctor.slowness import diagnose_slowness
 from quorate.server.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
 from quorate.store.api.errors import IncompatibleVersion, TlsError
 from quorate.store.api.messages import MemberRole, ReplicaRole, Report
@@ -134,6 +135,7 @@ def _diagnose_replica(report: Report) -> Iterator[Finding]:
 def diagnose_each_replica(reports: Sequence[Report]) -> Iterator[Finding]:
     """Yield the problems of all reports. One that they share, such as a full store, comes once."""
     yield from dict.fromkeys(found for report in reports for found in _diagnose_replica(report))
+    yield from diagnose_slowness(reports)
 
 
 def not_bootstrapped(running: Sequence[str]) -> Finding:

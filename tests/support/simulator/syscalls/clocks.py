@@ -44,6 +44,8 @@ def clock_patches(simulation: Simulation) -> Iterator[Patch]:
         )
         yield time, "clock_gettime_ns", in_ns
 
+    yield time, "thread_time", dispatch(simulation, time.thread_time, Process.thread_time)
+
     for name in ("localtime", "gmtime", "ctime"):  # their default is the current time
         at = partial(_at, getattr(time, name))
         yield time, name, dispatch(simulation, getattr(time, name), at)

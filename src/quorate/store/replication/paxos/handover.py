@@ -1,41 +1,57 @@
-"""Passes the leadership to another replica before the leader stops."""
+"""Chooses the leader's successor, and passes the leadership to it."""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
 import logging
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Iterable
 
 from quorate._util.tasks import first_of
 from quorate.kernel import NodeId
 from quorate.protocols.paxos.reconfigurable_paxos import Replica, TransferLeadership
 from quorate.runtime import Node
+from quorate.store.api.messages import EventKind
+from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.paxos.member_probe import HealthCheck
+from quorate.store.replication.paxos.peer_survey import PeerSurvey
 
 log = logging.getLogger(__name__)
 
 HANDOVER_S = 2.0
 """The longest time by which a handover delays the stop. Service managers wait 10 s or more."""
 POLL_S = 0.005
+RESPONSE_S = 0.02
+"""How much later than usual the best successor may respond to a leader that stops."""
 
 
 class Handover:
-    """Asks one voter after another to take over, until one of them leads.
+    """Asks another voter to take over, whatever the reason is.
 
     The leader serves its clients until a successor asks for its promise, so an attempt that fails
     costs the clients nothing.
 
     Args:
         node: This replica's node.
-        health_check: Finds the voters that respond.
+        survey: Has the figures of the voters.
+        health_check: Finds out whether a voter responds right now.
+        events: Records each request, with its reason.
         attempt_s: Returns how long a voter may take to start its election.
     """
 
     def __init__(
-        self, node: Node, health_check: HealthCheck, attempt_s: Callable[[], float]
+        self,
+        node: Node,
+        survey: PeerSurvey,
+        health_check: HealthCheck,
+        events: OperatorEvents,
+        attempt_s: Callable[[], float],
     ) -> None:
         self._node = node
+        self._survey = survey
+        self._events = events
+        self._attempts = Counter[NodeId]()  # since this replica was elected
         self._health_check = health_check
         self._attempt_s = attempt_s
 
@@ -43,7 +59,36 @@ class Handover:
     def _replica(self) -> Replica:
         return self._node.actor  # type: ignore[return-value]
 
-    async def run(self) -> None:
+    def on_leading(self) -> None:
+        """Forget the attempts of earlier terms."""
+        self._attempts.clear()
+
+    def successor(self, candidates: Iterable[NodeId]) -> NodeId:
+        """Return the candidate that should take over, or "" if there is none.
+
+        That is the fastest of those that respond and can lead. One that was asked in vain waits for
+        the others, because it may lack too much of the log, for example after its own restart.
+        """
+        # Two voters that need each other's votes have the same round. The one with the faster disk
+        # is the better leader, because heartbeats and reads also wait for the leader's fsyncs.
+        voters = self._survey.voters()
+        costs_s = {
+            name: round_s + voters[name].sync_s for name, round_s in self._survey.rounds_s().items()
+        }
+
+        def rank(name: NodeId) -> tuple[bool, int, float, NodeId]:
+            return name not in costs_s, self._attempts[name], costs_s.get(name, 0.0), name
+
+        return min(candidates, key=rank, default="")
+
+    def offer(self, successor: NodeId, reason: str) -> None:
+        """Ask a voter to take over, and record why."""
+        self._attempts[successor] += 1
+        me = self._replica.me
+        self._events.record(EventKind.ELECTION, f"{me} hands over to {successor}, because {reason}")
+        self._node.submit(me, TransferLeadership(successor))
+
+    async def before_stop(self) -> None:
         """Hand over if this replica leads. Returns within HANDOVER_S, whatever the others do."""
         if self._replica.leader != self._replica.me or self._is_over():
             return
@@ -60,29 +105,35 @@ class Handover:
         its vote. A cluster whose replicas are all stopped together does not wait for a handover.
         """
         replica = self._replica
-        connected = self._node.transport.linked.intersection(replica.others)
-        return replica.leader not in (replica.me, "") or not replica.quorums.phase1.won(connected)
+        has_successor = replica.leader not in (replica.me, "")
+        return has_successor or not replica.quorums.phase1.won(self._connected())
+
+    def _connected(self) -> frozenset[NodeId]:
+        return self._node.transport.linked.intersection(self._replica.others)
 
     async def _wait_until_over(self) -> None:
         while not self._is_over():
             await asyncio.sleep(POLL_S)
 
     async def _keep_offering(self) -> None:
-        # A voter that is connected may be paused, so only one that responds is asked. Even that one
-        # may lack too much of the log to be elected, for example just after its own restart.
-        untried: set[NodeId] = set()
-        while True:
-            untried = untried or set(self._replica.others)
-            if successor := await self._first_to_respond(untried):
-                untried.remove(successor)
-                self._node.submit(self._replica.me, TransferLeadership(successor))
+        # A voter may have been paused since its last response, so it must respond again first.
+        wait_s = RESPONSE_S
+        while best := self.successor(self._connected()):
+            if successor := self.successor(await self._responders(best, wait_s)):
+                self.offer(successor, f"{self._replica.me} is stopping")
                 await asyncio.sleep(self._attempt_s())
             else:
-                untried.clear()
+                wait_s *= 2
 
-    async def _first_to_respond(self, voters: set[NodeId]) -> NodeId | None:
+    async def _responders(self, best: NodeId, wait_s: float) -> set[NodeId]:
+        """Return the voters that respond until `best` does, or until it is `wait_s` late."""
+        responders: set[NodeId] = set()
+
+        def is_enough(found: set[NodeId]) -> bool:
+            responders.update(found)
+            return best in found
+
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(HANDOVER_S / 2):
-                healthy = await self._health_check.run(lambda found: bool(found & voters))
-                return min(voters & healthy.keys(), default=None)
-        return None
+            async with asyncio.timeout(wait_s + self._survey.round_trips_s().get(best, 0.0)):
+                await self._health_check.run(is_enough)
+        return responders & self._connected()
