@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from quorate.kernel import Ballot, Context, Majority, NodeId
 from quorate.protocols.paxos import multi_paxos
 from quorate.protocols.paxos.multi_paxos import (
+    Accepted,
     Heartbeat,
     HeartbeatAck,
     Promise,
@@ -221,6 +222,32 @@ class TakesFirstVote(BoundedReplica):
         Replica.on_promise(self, ctx, src, Promise(m.ballot, unknown))
 
 
+@mutant(breaks="log agreement", world=rules.older_vote_reported_last)
+class TakesLastVote(BoundedReplica):
+    """A new leader proposes the last vote that is reported for a slot, instead of the highest."""
+
+    def on_promise(self, ctx: Context, src: NodeId, m: Promise) -> None:
+        self.reported = self.reported.drop([slot for slot, _ in m.votes])
+        Replica.on_promise(self, ctx, src, m)
+
+
+@mutant(breaks="log agreement", world=rules.accepted_from_earlier_ballot)
+class CountsVoteOfAnyBallot(BoundedReplica):
+    """A leader counts a vote for one of its earlier ballots, which was for another value."""
+
+    def on_accepted(self, ctx: Context, src: NodeId, m: Accepted) -> None:
+        Replica.on_accepted(self, ctx, src, Accepted(self.promised, m.slot))
+
+
+@mutant(breaks="log agreement", world=rules.leader_learns_from_successor)
+class LeadsWithLearnedBallot(BoundedReplica):
+    """A leader that learns a value from its successor keeps leading, with that ballot."""
+
+    def decide(self, ctx: Context, slot: int, vote: Vote) -> None:
+        self.promised = max(self.promised, vote.ballot)
+        Replica.decide(self, ctx, slot, vote)
+
+
 # Disks.
 
 
@@ -378,6 +405,16 @@ class KeepsOldQuorums(BoundedReplica):
         quorums = self.quorums
         Replica.adopt(self, ctx, members)
         self.quorums = quorums
+
+
+@mutant(breaks="no stale read", world=rules.grown_in_log)
+class ForgetsChangesInLog(BoundedReplica):
+    """After a start, a replica uses the members of its snapshot, and not those of its log."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        decided, self.decided = self.decided, self.snapshot.slot
+        BoundedReplica.on_start(self, ctx, recovered)
+        self.decided = decided
 
 
 @mutant(breaks="no stale read", world=worlds.outdated_members)

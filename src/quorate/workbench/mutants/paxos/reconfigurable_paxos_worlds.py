@@ -11,7 +11,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from quorate.kernel import Ballot, Flexible, Majority, Map, Network, NodeId, World, always
-from quorate.protocols.paxos.multi_paxos import Accept, CatchUp, HeartbeatAck
+from quorate.protocols.paxos.multi_paxos import Accept, Accepted, CatchUp, HeartbeatAck, Learn
 from quorate.protocols.paxos.reconfigurable_paxos import (
     Greet,
     Member,
@@ -39,6 +39,7 @@ from quorate.protocols.paxos.reconfigurable_paxos.world_builder import (
 )
 
 NO_CLIENT = client(ReadPath.READ_INDEX, "", [])
+WRITES_AT_N1 = client(ReadPath.READ_INDEX, "n1", [])
 WRITTEN = log_of(FIRST, b"a")
 
 
@@ -53,6 +54,44 @@ def delayed_accept() -> World:
     ]
     start = "n1 and n2 have chosen a write, of which n3 has not heard"
     return finite_world(start, replicas, NO_CLIENT, network=Network.FIFO)
+
+
+def older_vote_reported_last() -> World:
+    """n3 has voted for a chosen write, and may be elected by n1, which has an older vote."""
+    log = log_of(SECOND, b"b")
+    replicas = [
+        running("n1", votes=WRITTEN),
+        running("n2", promised=SECOND, votes=log, decided=1),
+        running("n3", promised=SECOND, votes=log, is_rival=True),
+    ]
+    start = "n2 and n3 have chosen a write, and n1 has voted for another"
+    return finite_world(start, replicas, NO_CLIENT, network=Network.FIFO)
+
+
+def accepted_from_earlier_ballot() -> World:
+    """The deposed n1 gets a write, and n3's vote for an earlier ballot of n1 is delayed."""
+    third = Ballot(3, "n2")
+    log = log_of(third, b"a")
+    replicas = [
+        running("n1", promised=Ballot(2, "n1")),
+        running("n2", promised=third, votes=log, decided=1),
+        running("n3", promised=third, votes=log, in_transit=(("n1", Accepted(FIRST, 1)),)),
+    ]
+    start = "n1 has been elected again and deposed again, and n2 has decided a write"
+    return finite_world(start, replicas, WRITES_AT_N1, network=Network.FIFO)
+
+
+def leader_learns_from_successor() -> World:
+    """The deposed n1 learns the first of two writes of n2, and gets a write."""
+    log = log_of(SECOND, b"a", b"b")
+    first_write = ("n1", Learn(SECOND, ((1, b"a"),), 1))
+    replicas = [
+        running("n1"),
+        running("n2", promised=SECOND, votes=log, decided=2, in_transit=(first_write,)),
+        running("n3", promised=SECOND, votes=log),
+    ]
+    start = "n2 and n3 have chosen two writes without the knowledge of n1"
+    return finite_world(start, replicas, WRITES_AT_N1, network=Network.FIFO)
 
 
 def gap_beyond_change() -> World:
@@ -124,6 +163,18 @@ def grown_from_one() -> World:
     return finite_world(start, replicas, _reads_at("n1"), network=Network.FIFO)
 
 
+def grown_in_log() -> World:
+    """As `grown_from_one`, but n1 finds the other voters only in the decided slots of its log."""
+    alone = first_members(["n1"])
+    two = alone.with_member(Member("n2", disk_of("n2")))
+    changes = value_of(two), value_of(two.with_member(Member("n3", disk_of("n3"))))
+    log = log_of(SECOND, *changes, b"a")
+    others = [running(name, alone, promised=SECOND, votes=log, decided=3) for name in ("n2", "n3")]
+    replicas = [running("n1", alone, votes=log_of(FIRST, *changes), decided=2), *others]
+    start = "n1 has added n2 and n3, which have then chosen a write without its knowledge"
+    return finite_world(start, replicas, _reads_at("n1", 3), changes=2, network=Network.FIFO)
+
+
 # Copies of disks.
 
 
@@ -168,8 +219,7 @@ def copy_of_sole_voter(learners: bool = False) -> World:
         running("n2", members, votes=log_of(FIRST, promotion, b"a"), decided=2),
         running("n3", members),
     ]
-    writer = client(ReadPath.READ_INDEX, "n1", [])
-    return finite_world("n1 starts on an early copy of its disk", replicas, writer, changes=1)
+    return finite_world("n1 starts on an early copy of its disk", replicas, WRITES_AT_N1, changes=1)
 
 
 # Bootstrap.
