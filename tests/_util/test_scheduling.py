@@ -13,6 +13,7 @@ import pytest
 
 from quorate._util import scheduling
 from quorate._util.scheduling import CHUNK_BYTES, SLICE_S, Meter, Scheduler
+from quorate._util.tls import HANDSHAKE_RECORD
 from support.server.busy_clock import BusyClock
 from support.simulator import World, simulate
 
@@ -105,10 +106,11 @@ async def test_unauthenticated_connections_get_a_fixed_share_by_host(port: Port)
     many = [Client(port, "a").send(4_000) for _ in range(50)]
     one = Client(port, "b").send(4_000)
     began_s = port.clock.monotonic()
-    await asyncio.sleep(10)
+    await asyncio.sleep(20)  # so that the burst and its overdraft add only a twentieth
     share = port.clock.busy_s / (port.clock.monotonic() - began_s)
     assert share == pytest.approx(scheduling.UNAUTHENTICATED_SHARE, rel=0.1)
-    assert one.served == pytest.approx(served(many), rel=0.1)
+    # A turn that is taken out of order counts in full, although it gets only the rest of a slice.
+    assert 0.8 * one.served < served(many) < 1.1 * one.served
     assert Client(port, account="alice").send(1).served == 1
 
 
@@ -134,6 +136,73 @@ async def test_a_login_that_has_begun_goes_before_new_connections(port: Port) ->
     while begun.served < 2:
         await asyncio.sleep(0.001)
     assert served(new) < 100
+
+
+def exhaust_budget(port: Port) -> None:
+    """Use up the burst and 20 ms more, so that new connections wait for 0.2 s."""
+    Client(port).meter.charge(scheduling.UNAUTHENTICATED_BURST_S + 0.02)
+
+
+@on_port
+async def test_a_login_that_has_begun_does_not_wait_for_the_budget(port: Port) -> None:
+    """Its success would refill the budget. The new connection must wait for the full 0.2 s."""
+    begun = Client(port, "a").send(1)
+    exhaust_budget(port)
+    new = Client(port, "b").send(1)
+    begun.send(1)
+    await asyncio.sleep(0.005)
+    assert (begun.served, new.served) == (2, 0)
+
+
+@on_port
+async def test_the_newest_connections_go_first(port: Port) -> None:
+    """Fifty hosts open two connections each. After 0.2 s, the budget allows 100 steps a second."""
+    exhaust_budget(port)
+    clients = [Client(port, str(number // 2)).send(1) for number in range(100)]
+    await asyncio.sleep(0.3)
+    numbers = [number for number, client in enumerate(clients) if client.served]
+    assert 5 < len(numbers) < 20
+    assert numbers == list(range(101 - 2 * len(numbers), 100, 2))
+
+
+@on_port
+async def test_a_host_that_keeps_reconnecting_does_not_starve_older_connections(port: Port) -> None:
+    """Mallory's next connection is always the newest, but she gets one turn in each round."""
+    exhaust_budget(port)
+    others = [Client(port, str(number)).send(1) for number in range(10)]
+    for _ in range(2):
+        mallory = Client(port, "mallory").send(1)
+        while not mallory.served:
+            await asyncio.sleep(0.001)
+        mallory.meter.connection_lost(None)
+    assert served(others) == 10
+
+
+@on_port
+async def test_only_a_waiting_handshake_notices_that_its_client_has_left(port: Port) -> None:
+    """A socket that is not read reports no end. Requests must be handled even after the end."""
+    exhaust_budget(port)
+    handshake, request, flood = Client(port), Client(port).send(1), Client(port)
+    handshake.meter.data_received(bytes([HANDSHAKE_RECORD]))
+    flood.meter.data_received(bytes([HANDSHAKE_RECORD]) * scheduling.UNAUTHENTICATED_CHUNK_BYTES)
+    is_read = [not client.socket.pause_reading.called for client in (handshake, request, flood)]
+    assert is_read == [True, False, False]
+    handshake.meter.connection_lost(None)
+    await asyncio.sleep(1)
+    assert (handshake.served, request.served) == (0, 1)
+
+
+@on_port
+async def test_hosts_whose_connections_have_closed_are_forgotten(port: Port) -> None:
+    """A flood from ever new addresses must not fill the memory, nor drop a waiting connection."""
+    exhaust_budget(port)
+    waiting = Client(port).send(1)
+    with mock.patch.object(scheduling, "HOSTS_MAX", 10):
+        for number in range(30):
+            Client(port, str(number)).send(1).meter.connection_lost(None)
+    assert len(port.scheduler.unauthenticated._ready) <= 10
+    await asyncio.sleep(1)
+    assert waiting.served == 1
 
 
 @on_port

@@ -13,11 +13,13 @@ client down. The `Scheduler` hands out the turns:
 - Turns go round-robin by account, so opening more connections gains nothing. The account of an
   authenticated connection is its credential, and that of any other is its IP address.
 - An account that sends expensive requests waits in proportion to their cost.
-- Unauthenticated connections together get a fixed share of the processor time.
+- Unauthenticated connections together get a fixed share of the processor time. A successful login
+  does not count towards that share, and `_LoginQueue` serves those first that can still succeed.
 """
 
 from __future__ import annotations
 
+import abc
 import asyncio
 import math
 import time
@@ -27,6 +29,7 @@ from typing import Any, cast
 from weakref import WeakValueDictionary
 
 from quorate._util.net import limit_read_size
+from quorate._util.tls import HANDSHAKE_RECORD
 
 SLICE_S = 0.005
 """The time for all authenticated connections in one iteration, and again for all others. A step
@@ -50,6 +53,8 @@ UNAUTHENTICATED_BACKLOG_BYTES = 16 << 20
 """The input that may wait for unauthenticated connections, in addition to one chunk for each."""
 LOGIN_TURNS = 4
 """The number of turns in which an ordinary client completes its handshakes and logs in."""
+HOSTS_MAX = 4096
+"""The number of queued hosts at which those without a waiting connection are forgotten."""
 
 
 class _Stopwatch:
@@ -85,66 +90,159 @@ class _Account:
     def __init__(self, budget: _TimeBudget) -> None:
         self.budget = budget
         self.waiting: deque[Meter] = deque()
+        self.is_queued = False
+        self.turns_ahead = 0  # taken out of order, and not yet made up for
 
 
-class _RunQueue:
-    """The accounts that wait for a turn. Without a common `budget`, each has its own."""
+class _RunQueue(abc.ABC):
+    """Hands out turns, one slice per iteration of the event loop. A subclass chooses the order."""
 
-    def __init__(self, budget: _TimeBudget | None) -> None:
+    def __init__(self) -> None:
         self.used_s = 0.0  # of the current slice
         self.last_turn_ended_at = -math.inf
         self.is_scheduled = False
-        self._budget = budget
         self._accounts: WeakValueDictionary[Hashable, _Account] = WeakValueDictionary()
         self._ready: deque[_Account] = deque()
+        self._timer: asyncio.TimerHandle | None = None
 
+    @abc.abstractmethod
     def account(self, name: Hashable) -> _Account:
-        budget = self._budget or _TimeBudget(EXPENSIVE_SHARE, EXPENSIVE_BURST_S)
-        return self._accounts.setdefault(name, _Account(budget))
+        """Return the account with this name."""
 
-    def add(self, account: _Account, meter: Meter, *, is_urgent: bool) -> None:
-        add: Any = deque.appendleft if is_urgent else deque.append
-        if not account.waiting:
-            add(self._ready, account)
-        add(account.waiting, meter)
-        self._schedule()
+    @abc.abstractmethod
+    def add(self, account: _Account, meter: Meter) -> None:
+        """Let a connection wait for a turn."""
+
+    @abc.abstractmethod
+    def _delay_s(self) -> float:
+        """Return the time until the next turn, which is infinite if no connection waits."""
+
+    @abc.abstractmethod
+    def _serve_next(self) -> None:
+        """Give the next turn to a connection."""
 
     def _schedule(self) -> None:
-        if self._ready and not self.is_scheduled:
+        if self._timer is not None and self._delay_s() <= 0:
+            self._timer.cancel()
+            self._timer, self.is_scheduled = None, False
+        if not self.is_scheduled and (delay_s := self._delay_s()) < math.inf:
             self.is_scheduled = True
             loop = asyncio.get_running_loop()
-            if (delay_s := self._delay_s()) > 0:
+            if delay_s > 0:
                 # A successful login may return time to the budget, so look again soon.
-                loop.call_later(min(delay_s, 4 * SLICE_S), self._serve)
+                self._timer = loop.call_later(min(delay_s, 4 * SLICE_S), self._serve)
             else:
                 loop.call_soon(self._serve)
 
-    def _delay_s(self) -> float:
-        return 0.0 if self._budget is None else self._budget.available_at - time.monotonic()
-
     def _serve(self) -> None:
+        self._timer = None
         self.used_s = 0.0
         try:
             for _ in range(TURNS_MAX):
-                if not self._ready or self.used_s >= SLICE_S or self._delay_s() > 0:
+                if self.used_s >= SLICE_S or self._delay_s() > 0:
                     break
-                self._serve_account(self._ready.popleft())
+                self._serve_next()
         finally:
             self.is_scheduled = False
             self._schedule()
 
-    def _serve_account(self, account: _Account) -> None:
-        if (delay_s := account.budget.available_at - time.monotonic()) > 0:
+
+class _ClientQueue(_RunQueue):
+    """The authenticated connections, in round-robin order. Each account has its own budget."""
+
+    def account(self, name: Hashable) -> _Account:
+        budget = _TimeBudget(EXPENSIVE_SHARE, EXPENSIVE_BURST_S)
+        return self._accounts.setdefault(name, _Account(budget))
+
+    def add(self, account: _Account, meter: Meter) -> None:
+        account.waiting.append(meter)
+        if not account.is_queued:
+            account.is_queued = True
+            self._resume(account)
+
+    def _delay_s(self) -> float:
+        return 0.0 if self._ready else math.inf
+
+    def _serve_next(self) -> None:
+        account = self._ready.popleft()
+        if not account.waiting:  # its connections have closed
+            account.is_queued = False
+        elif (delay_s := account.budget.available_at - time.monotonic()) > 0:
             asyncio.get_running_loop().call_later(max(delay_s, 0.001), self._resume, account)
-            return
-        meter = account.waiting.popleft()
-        if account.waiting:
-            self._ready.append(account)
-        meter.run_turn()
+        else:
+            meter = account.waiting.popleft()
+            account.is_queued = bool(account.waiting)
+            if account.is_queued:
+                self._ready.append(account)
+            meter.run_turn()
 
     def _resume(self, account: _Account) -> None:
         self._ready.append(account)
         self._schedule()
+
+
+class _LoginQueue(_RunQueue):
+    """The unauthenticated connections, which share one budget.
+
+    After a failover, thousands of clients connect at once. A handshake that ends in a login returns
+    its cost to the budget, but any other is paid for. If the replica began handshakes that cannot
+    finish, it would be limited to its share of a core, the queue would grow, and even fewer would
+    finish. So logins that have begun go first, and then the newest connections. The oldest are
+    about to time out or to be evicted.
+    """
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._budget = _TimeBudget(UNAUTHENTICATED_SHARE, UNAUTHENTICATED_BURST_S)
+        self._begun: deque[tuple[_Account, Meter]] = deque()
+
+    def account(self, name: Hashable) -> _Account:
+        return self._accounts.setdefault(name, _Account(self._budget))
+
+    def add(self, account: _Account, meter: Meter) -> None:
+        if 0 < meter.login_turns < LOGIN_TURNS:
+            self._begun.append((account, meter))
+        elif meter.login_turns:
+            account.waiting.append(meter)
+        else:
+            account.waiting.appendleft(meter)
+        if account.waiting and not account.is_queued:
+            if len(self._ready) >= HOSTS_MAX:
+                self._forget_idle_hosts()
+            account.is_queued = True
+            self._ready.appendleft(account)
+        self._schedule()
+
+    def _forget_idle_hosts(self) -> None:
+        for account in self._ready:
+            account.is_queued = bool(account.waiting)
+        self._ready = deque(account for account in self._ready if account.is_queued)
+
+    def _delay_s(self) -> float:
+        delay_s = self._budget.available_at - time.monotonic()
+        if self._begun:
+            # Logins that have begun may overdraw the budget by one burst, because they will repay
+            # it. A flood gains nothing from that: no handshake begins until the debt is paid.
+            return delay_s - UNAUTHENTICATED_BURST_S / UNAUTHENTICATED_SHARE
+        return delay_s if self._ready else math.inf
+
+    def _serve_next(self) -> None:
+        if self._begun:
+            account, meter = self._begun.popleft()
+            meter.run_turn()
+            account.turns_ahead += not meter.is_authenticated
+            return
+        account = self._ready.popleft()
+        account.is_queued = bool(account.waiting)
+        if not account.is_queued:
+            return
+        # The host goes to the end even if this is its only connection. Otherwise a host that opens
+        # one connection after another would always be the newest, and would starve all others.
+        self._ready.append(account)
+        if account.turns_ahead:
+            account.turns_ahead -= 1
+        else:
+            account.waiting.popleft().run_turn()
 
 
 class Scheduler:
@@ -155,9 +253,8 @@ class Scheduler:
     """
 
     def __init__(self) -> None:
-        budget = _TimeBudget(UNAUTHENTICATED_SHARE, UNAUTHENTICATED_BURST_S)
-        self.unauthenticated = _RunQueue(budget)
-        self.authenticated = _RunQueue(None)
+        self.unauthenticated: _RunQueue = _LoginQueue()
+        self.authenticated: _RunQueue = _ClientQueue()
         self.backlog_bytes = 0
 
 
@@ -169,10 +266,12 @@ class Meter(asyncio.Protocol, asyncio.Transport):
 
     Attributes:
         is_authenticated: Whether `log_in` has been called.
+        login_turns: The number of turns that the connection has had without logging in.
     """
 
     def __init__(self, scheduler: Scheduler) -> None:
         self.is_authenticated = False
+        self.login_turns = 0
         self._scheduler = scheduler
         self._queue = scheduler.unauthenticated
         self._account = self._queue.account("")
@@ -182,7 +281,6 @@ class Meter(asyncio.Protocol, asyncio.Transport):
         self._counted_bytes = 0  # this connection's part of the scheduler's `backlog_bytes`
         self._deferred: deque[Callable[[], object]] = deque()
         self._turn_ends_at = math.inf
-        self._turns = 0
         self._login_cost_s = 0.0
         self._is_exempt = False
         self._is_waiting = False
@@ -276,7 +374,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
                 cost_s = stopwatch.read_s()
                 self._account.budget.charge(cost_s)
                 self._login_cost_s += cost_s
-                self._turns += 1
+                self.login_turns += 1
         if self._has_work():
             self._wait()
         elif self._counted_bytes or self._backlog or not self._is_reading:
@@ -302,10 +400,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
     def _wait(self) -> None:
         if not self._is_waiting:
             self._is_waiting = True
-            # Logins that have begun are completed before new ones begin. Otherwise, in a storm of
-            # connections, every client would get through its first step and then time out.
-            is_logging_in = not self.is_authenticated and 0 < self._turns < LOGIN_TURNS
-            self._queue.add(self._account, self, is_urgent=is_logging_in)
+            self._queue.add(self._account, self)
         self._update_reading()
 
     def _update_reading(self) -> None:
@@ -317,12 +412,24 @@ class Meter(asyncio.Protocol, asyncio.Transport):
             return
         if has_grown and self._scheduler.backlog_bytes > UNAUTHENTICATED_BACKLOG_BYTES:
             self.abort()
-        elif self._is_reading != (may_read := not (self._is_waiting or self._is_paused)):
+        elif self._is_reading != (may_read := self._may_read()):
             self._is_reading = may_read
             if may_read:
                 self._below.resume_reading()
             else:
                 self._below.pause_reading()
+
+    def _may_read(self) -> bool:
+        if self._is_paused or not self._is_waiting:
+            return not self._is_paused
+        # A connection that waits for its TLS handshake keeps reading, because only a read shows
+        # that the client has left. Other input must survive the end of its connection: a client
+        # that closes has just sent the revocations of its leases.
+        return (
+            not (self.is_authenticated or self.login_turns)
+            and 0 < len(self._backlog) < UNAUTHENTICATED_CHUNK_BYTES
+            and self._backlog[0] == HANDSHAKE_RECORD
+        )
 
     # Events of the socket.
 
@@ -366,7 +473,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
         self._below = None
         self._backlog = b""
         self._update_reading()
-        if self._is_waiting and self in self._account.waiting and len(self._account.waiting) > 1:
+        if self._is_waiting and self in self._account.waiting:
             # Otherwise a flood of connections would pile up closed ones faster than they get turns.
             self._account.waiting.remove(self)
             self._is_waiting = False
