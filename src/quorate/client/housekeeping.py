@@ -13,7 +13,7 @@ from weakref import WeakKeyDictionary, ref
 
 from quorate.errors import QuorateError
 from quorate.recipes.keys.core import ClientCore
-from quorate.store.api.errors import Unavailable
+from quorate.store.api.errors import Overloaded, Unavailable
 
 DELAY_S = 1.0
 """The time between a report of low space and the sweep."""
@@ -72,7 +72,7 @@ class _SweepSchedule:
         try:
             delay_s = await sweeper_of(core).sweep_if_due(core, lambda: self._is_closing)
         except QuorateError as error:  # the program's own writes report the same problem
-            delay_s = RETRY_S if isinstance(error, Unavailable) else math.inf
+            delay_s = RETRY_S if isinstance(error, Unavailable | Overloaded) else math.inf
         finally:
             self._task = None
         if not core.closed:

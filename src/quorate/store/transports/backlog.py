@@ -1,0 +1,186 @@
+"""Keeps the backlog of an overloaded store in its clients.
+
+A request that waits at the store is expensive. It delays the renewals of leases, the store works on
+it even after its caller has timed out, and that caller cannot be told whether it had an effect. If
+callers retry, the store ends up working only on such requests, long after the surge has passed. A
+call that waits in the client costs the store nothing, and can end with a certain outcome.
+
+So there are two rules. A `Window` limits what is in flight while responses are late, and a
+`Latency` tells which of the waiting calls no longer have a chance. Neither does any I/O, and all
+times are arguments. ADR 108 has the reasons.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import OrderedDict
+from typing import NamedTuple
+
+from quorate._util.backoff import Backoff
+from quorate.store.api.errors import Overloaded
+
+QUEUEING_MIN_S = 0.01
+QUEUEING_MAX_S = 0.25
+QUEUEING_TIMEOUT_SHARE = 1 / 8
+"""A response is late if it takes longer than the fastest recent one by this share of its call's
+timeout, within the two bounds."""
+MEMORY_S = 5.0
+"""The fastest response is remembered for between one and two such periods. After that, a link that
+has become slow is no longer taken for an overload."""
+NEEDED_LATENCIES = 3
+"""A call in a backlog is sent only if it has the time for this many round trips, which vary."""
+FRAMES_MAX = 4
+"""The number of frames that may be in flight while the store has a queue."""
+RESEND_BACKOFF = Backoff(0.05, 0.5)
+"""The delays before a request is resent that the store has rejected because it was too busy."""
+
+
+def no_chance_error() -> Overloaded:
+    """Return the error for a call that was removed from a backlog."""
+    return Overloaded(
+        "the store is overloaded, and the call could not have finished before its timeout; "
+        "the request was not sent"
+    )
+
+
+class Latency:
+    """How long the store has recently taken to respond.
+
+    Attributes:
+        fastest_s: The shortest recent latency, which stands for a store without a queue. It is 0
+            before the first response.
+    """
+
+    def __init__(self) -> None:
+        self.fastest_s = 0.0
+        self._period_fastest_s = math.inf
+        self._period_ends_at = -math.inf
+        self._round_s = self._previous_round_s = 0.0
+        self._round_ended_at = -math.inf
+
+    def note_response(self, sent_at: float, now: float) -> None:
+        """Record that the store has responded to a request. `note_end` must be called too."""
+        latency_s = now - sent_at
+        if now >= self._period_ends_at:
+            self.fastest_s, self._period_fastest_s = self._period_fastest_s, math.inf
+            self._period_ends_at = now + MEMORY_S
+        self._period_fastest_s = min(self._period_fastest_s, latency_s)
+        self.fastest_s = min(self.fastest_s, latency_s)
+
+    def note_end(self, sent_at: float, now: float) -> None:
+        """Record that a request has ended, perhaps by a timeout."""
+        # Timeouts must count. Otherwise, once the store has become so slow that no response arrives
+        # in time, calls would be sent for ever with as little time as used to be enough.
+        if sent_at >= self._round_ended_at:
+            self._previous_round_s, self._round_s = self._round_s, now - sent_at
+            self._round_ended_at = now
+
+    def has_no_chance(
+        self, deadline: float, timeout_s: float, newest_deadline: float, now: float
+    ) -> bool:
+        """Check whether the oldest call of a backlog should make way for those behind it.
+
+        In a backlog that does not drain, the oldest call is always about to time out. If calls were
+        sent in order regardless, each would expire on its way, and none would succeed.
+
+        Args:
+            deadline: When the call times out.
+            timeout_s: The time that the call had at first.
+            newest_deadline: When the newest call of the backlog times out.
+            now: The current time.
+        """
+        # A latency counts only if two round trips in a row have shown it. After a single stall, the
+        # store is as fast as before. And a call that has not waited for half of its timeout is
+        # always sent, however slow the link is.
+        lasting_s = min(self._round_s, self._previous_round_s)
+        needed_s = min(NEEDED_LATENCIES * lasting_s, timeout_s / 2)
+        return deadline < now + needed_s <= newest_deadline
+
+
+class _Request(NamedTuple):
+    sent_at: float
+    calls: int
+    timeout_s: float
+
+
+class Window:
+    """Limits the calls in flight, much as TCP limits its segments.
+
+    A late response halves the limit, and a very late one cuts it in proportion, at most once for
+    each round trip. Timely responses raise it again. Lateness is relative to the fastest response,
+    so a distant store is not throttled.
+
+    Args:
+        calls_min: The number of calls that may always be in flight.
+        calls_max: The limit while no response is late.
+
+    Attributes:
+        latency: The latency of the requests.
+    """
+
+    def __init__(self, calls_min: int, calls_max: int) -> None:
+        self.latency = Latency()
+        self._calls_min = calls_min
+        self._calls_max = calls_max
+        self._limit = float(calls_max)
+        self._shrunk_at = -math.inf
+        self._requests: OrderedDict[int, _Request] = OrderedDict()  # the oldest first
+        self._calls = 0
+
+    def __contains__(self, id: int) -> bool:
+        return id in self._requests
+
+    @property
+    def room(self) -> int:
+        """The number of further calls that may be sent."""
+        return max(int(self._limit) - self._calls, 0)
+
+    def room_in_frame(self, now: float) -> int:
+        """Return the number of calls for a new frame, in a protocol that batches calls.
+
+        A frame costs the store much more than a call in it. So while frames queue up at the store,
+        only a few are sent, and a store that falls behind gets fewer and larger ones.
+        """
+        if len(self._requests) >= FRAMES_MAX:
+            oldest = next(iter(self._requests.values()))
+            if now - oldest.sent_at > 2 * self.latency.fastest_s:
+                return 0
+        return self.room
+
+    def on_sent(self, id: int, calls: int, timeout_s: float, now: float) -> None:
+        """Record a request. `timeout_s` is the shortest timeout of its calls."""
+        if not self._requests and now > self._shrunk_at + MEMORY_S:
+            self._limit = self._calls_max  # an old overload must not slow down the next burst
+        self._requests[id] = _Request(now, calls, timeout_s)
+        self._calls += calls
+
+    def on_response(self, id: int, now: float) -> None:
+        """Record the response to a request, and adapt the limit. Unknown ids are ignored."""
+        if (request := self._requests.get(id)) is not None:
+            self.latency.note_response(request.sent_at, now)
+            # A limit that is not used says nothing about the store, and must not grow.
+            if 2 * self._calls >= self._limit and self._lateness(request, now) <= 1:
+                self._limit = min(self._limit + request.calls / 2, self._calls_max)
+            self.on_end(id, now)
+
+    def on_end(self, id: int, now: float) -> None:
+        """Record that a request has ended, for example by a timeout. Unknown ids are ignored."""
+        if (request := self._requests.pop(id, None)) is None:
+            return
+        self.latency.note_end(request.sent_at, now)
+        if request.sent_at >= self._shrunk_at and (lateness := self._lateness(request, now)) > 1:
+            self._shrunk_at = now
+            # A client with fewer calls is not the cause. Its link may have lost a packet.
+            if self._calls > self._calls_min:
+                self._limit = max(min(self._limit, self._calls) / max(lateness, 2), self._calls_min)
+        self._calls -= request.calls
+
+    def _lateness(self, request: _Request, now: float) -> float:
+        """Return the age of a request, as a multiple of the longest latency that is timely."""
+        queueing_s = min(QUEUEING_TIMEOUT_SHARE * request.timeout_s, QUEUEING_MAX_S)
+        return (now - request.sent_at) / (self.latency.fastest_s + max(queueing_s, QUEUEING_MIN_S))
+
+    def clear(self) -> None:
+        """Forget all requests, because their connection was lost."""
+        self._requests.clear()
+        self._calls = 0

@@ -1,0 +1,113 @@
+"""The rules by which a client limits its requests, and rejects calls from its backlog."""
+
+from __future__ import annotations
+
+import pytest
+
+from quorate.store.transports.backlog import FRAMES_MAX, MEMORY_S, Latency, Window
+
+TIMEOUT_S = 8.0
+"""With this timeout, a response is late if it takes 0.25 s longer than the fastest."""
+
+
+class Sender:
+    """Fills a window of 4 to 64 calls, and waits for all responses."""
+
+    def __init__(self) -> None:
+        self.window = Window(4, 64)
+        self.now = 0.0
+
+    def round_trip(self, latency_s: float, calls: int = 64, timeout_s: float = TIMEOUT_S) -> int:
+        """Send up to `calls` calls in one request. Returns the room afterwards."""
+        self.window.on_sent(1, min(calls, self.window.room), timeout_s, self.now)
+        self.now += latency_s
+        self.window.on_response(1, self.now)
+        return self.window.room
+
+
+def test_late_responses_halve_the_window_and_timely_ones_raise_it_by_half() -> None:
+    """After a response in 0.01 s, one in 0.25 s is still timely, and one in 0.3 s is late."""
+    sender = Sender()
+    latencies_s = [0.01, 0.25, *[0.3] * 5, *[0.01] * 8]
+    rooms = [sender.round_trip(latency_s) for latency_s in latencies_s]
+    assert rooms == [64, 64, 32, 16, 8, 4, 4, 6, 9, 13, 20, 30, 45, 64, 64]
+
+
+def test_a_short_timeout_allows_less_queueing() -> None:
+    """An eighth of a timeout of 1 s is less than 0.2 s."""
+    sender = Sender()
+    sender.round_trip(0.01)
+    assert sender.round_trip(0.2, timeout_s=1) == 32
+
+
+def test_the_requests_of_one_round_trip_shrink_the_window_once() -> None:
+    """All 40 requests time out together, after four times the 0.25 s that would be timely."""
+    window = Window(4, 64)
+    for id in range(40):
+        window.on_sent(id, 1, TIMEOUT_S, 0)
+    for id in range(40):
+        window.on_end(id, 1)
+    assert window.room == 10
+
+
+def test_a_distant_store_is_not_throttled() -> None:
+    """Each response takes 2 s, and none takes longer than the others."""
+    sender = Sender()
+    assert {sender.round_trip(2) for _ in range(10)} == {64}
+
+
+def test_a_link_that_has_become_slow_is_throttled_only_for_a_while() -> None:
+    """The fast response is forgotten after at most 10 s, and the window then grows for 7 s."""
+    sender = Sender()
+    sender.round_trip(0.01)
+    rooms = [sender.round_trip(1) for _ in range(20)]
+    assert (min(rooms), rooms[-1]) == (4, 64)
+
+
+def test_a_client_with_few_calls_keeps_its_window() -> None:
+    """A lost packet delays its four calls, which must not slow down its next burst."""
+    sender = Sender()
+    sender.round_trip(0.01)
+    assert sender.round_trip(1, calls=4) == 64
+
+
+def test_an_unused_window_does_not_grow_until_the_overload_is_long_past() -> None:
+    """Single calls say nothing about the room for 32. After MEMORY_S, the client starts afresh."""
+    sender = Sender()
+    sender.round_trip(0.01), sender.round_trip(0.3)
+    assert {sender.round_trip(0.01, calls=1) for _ in range(20)} == {32}
+    sender.now += MEMORY_S
+    assert sender.round_trip(0.01, calls=1) == 64
+
+
+def test_frames_are_limited_only_while_they_queue_at_the_store() -> None:
+    """The round trip is 1 s. Frames queue once the oldest has taken twice as long."""
+    sender = Sender()
+    sender.round_trip(1)
+    window = sender.window
+    for id in range(FRAMES_MAX):
+        assert window.room_in_frame(3.1) == 64 - id
+        window.on_sent(id, 1, TIMEOUT_S, 1)
+    assert (window.room_in_frame(2.9), window.room_in_frame(3.1)) == (64 - FRAMES_MAX, 0)
+
+
+@pytest.mark.parametrize(
+    ("latencies_s", "left_s", "newest_left_s", "is_rejected"),
+    [
+        pytest.param([0.5, 0.5], 1.4, 8, True, id="less than three round trips are left"),
+        pytest.param([0.5, 0.5], 1.6, 8, False, id="three round trips are left"),
+        pytest.param([0.5, 0.5], 1.4, 1.4, False, id="no later call has a better chance"),
+        pytest.param([0.01, 3], 1.4, 8, False, id="the store has stalled once"),
+        pytest.param([3, 3, 0.01], 1.4, 8, False, id="the store is fast again"),
+        pytest.param([3, 3], 4.1, 8, False, id="the call has waited for less than half"),
+    ],
+)
+def test_which_calls_have_no_chance(
+    latencies_s: list[float], left_s: float, newest_left_s: float, is_rejected: bool
+) -> None:
+    """Each round trip has two requests, which count as one observation."""
+    latency, now = Latency(), 0.0
+    for latency_s in latencies_s:
+        latency.note_end(now, now + latency_s), latency.note_end(now, now + latency_s)
+        now += latency_s
+    assert latency.has_no_chance(now + left_s, TIMEOUT_S, now + newest_left_s, now) == is_rejected
