@@ -9,6 +9,7 @@ from unittest import mock
 
 from campaigns.postgres.seeded import URL, database
 from quorate.server.etcd import kv_commands
+from quorate.store.state.leases import Leases
 from quorate.store.transports.postgres.snapshots import KEPT_LOG_MS
 from support.simulator import World, start_service
 from support.system.simulated_pbft import NAMES, SimulatedCluster
@@ -34,6 +35,16 @@ class SimulatedStore(NamedTuple):
 
 
 @contextlib.contextmanager
+def standing_in_for_etcd() -> Iterator[None]:
+    """Let replicas behave like etcd, which reserves no keys and no leases."""
+    with (
+        mock.patch.multiple(kv_commands, _RESERVED_START=b"~a", _RESERVED_END=b"~b"),
+        mock.patch.object(Leases, "is_reserved", return_value=False),
+    ):
+        yield
+
+
+@contextlib.contextmanager
 def simulated_store(world: World, name: str, **pbft_options: Any) -> Iterator[SimulatedStore]:
     """Start one of PACING_STORES, or ETCD_API."""
     if name == "postgres":
@@ -46,8 +57,7 @@ def simulated_store(world: World, name: str, **pbft_options: Any) -> Iterator[Si
     else:
         hosts = NAMES[: 3 if name == "paxos" else 1]
         endpoints = start_service(world, hosts, etcd=name == ETCD_API)
-        # A replica stands in for etcd here, which reserves no keys.
-        with mock.patch.multiple(kv_commands, _RESERVED_START=b"~a", _RESERVED_END=b"~b"):
+        with standing_in_for_etcd() if name == ETCD_API else contextlib.nullcontext():
             yield SimulatedStore(
                 "etcd://n1:7301" if name == ETCD_API else endpoints, endpoints, hosts
             )
