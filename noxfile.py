@@ -64,6 +64,7 @@ MUTATED = {
     "bootstrap": "the creation or the labels of a store",
     "client": "the blocking client or a client's housekeeping",
     "reads": "a client's reads",
+    "search": "how a client suspects its leader and finds another",
     "rest": "the rest of the service",
 }
 """The parts of tests/campaigns/mutation/scope.py."""

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import functools
 import os
 import random
 import re
@@ -20,6 +21,7 @@ import sys
 import tempfile
 import time
 from collections.abc import AsyncIterator, Iterator
+from dataclasses import dataclass, field
 from json import loads
 from pathlib import Path
 from typing import Annotated, Any
@@ -27,6 +29,7 @@ from unittest import mock
 
 from benchmarks.machine import describe_machine
 from benchmarks.speed.failing_cluster import FAULTS, ROOT, FailingCluster
+from quorate import AsyncReplicated, command
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
 from quorate.client.async_client import AsyncClient
@@ -41,6 +44,8 @@ FAULT_S = 0.3
 """A fault lasts until each client has finished a write that it began this long after the fault."""
 ROLLING = "rolling restart"
 ROLLING_RESTARTS = 3
+UNDER_OBJECT = "paused, under an object"
+"""The clients call one object without a break, and the leader is paused twice as many times."""
 STARVED_NICENESS = 10
 """A replica then gets a tenth of the CPU time that a busy process gets."""
 ERRORS = "failed_calls", "miscounted_writes", "lost_locks"
@@ -71,7 +76,7 @@ class _Writer:
         while not self.is_stopping:
             began = time.monotonic()
             try:
-                await self._client.put(self._key, b"x" * 64)
+                await self._write()
             except ServiceError:
                 self.failures += 1
             else:
@@ -82,15 +87,44 @@ class _Writer:
                 self.begun = began
             await asyncio.sleep(self._pause_s)
 
+    async def _write(self) -> None:
+        await self._client.put(self._key, b"x" * 64)
+
     async def miscounted_writes(self) -> int:
         """Return by how many writes the key's version differs from the acknowledged writes."""
         item = await self._client.get(self._key)
         return abs(self.writes - (0 if item is None else item.version))
 
 
+@dataclass
+class Counts:
+    """The number of calls of each client."""
+
+    calls: dict[str, int] = field(default_factory=dict)
+
+    @command
+    def add(self, name: str) -> None:
+        """Count a call."""
+        self.calls[name] = self.calls.get(name, 0) + 1
+
+
+class _Caller(_Writer):
+    """A writer that calls a replicated object."""
+
+    @functools.cached_property
+    def _counts(self) -> AsyncReplicated[Counts]:
+        return self._client.replicated("counts", Counts)
+
+    async def _write(self) -> None:
+        await self._counts.call(Counts.add, self._key)
+
+    async def miscounted_writes(self) -> int:
+        return abs(self.writes - await self._counts.read(lambda counts: counts.calls[self._key]))
+
+
 @contextlib.asynccontextmanager
 async def _loaded(
-    cluster: FailingCluster, row: Row, pause_s: float
+    cluster: FailingCluster, row: Row, pause_s: float, kind: type[_Writer] = _Writer
 ) -> AsyncIterator[list[_Writer]]:
     """Keep writers busy and a lock held during the block, and then add the ERRORS to `row`."""
     async with contextlib.AsyncExitStack() as stack:
@@ -100,7 +134,7 @@ async def _loaded(
         ]
         for client in clients:
             await client.get("connected")
-        writers = [_Writer(client, number, pause_s) for number, client in enumerate(clients)]
+        writers = [kind(client, number, pause_s) for number, client in enumerate(clients)]
         row["lost_locks"] = 0
         try:
             async with clients[0].lock("held throughout") as lock, asyncio.TaskGroup() as tasks:
@@ -144,7 +178,9 @@ async def _measure(cluster: FailingCluster, fault: str, times: int) -> Row:
     """Measure the longest gap of any client, for each time that the fault strikes."""
     row: Row = {"leader": fault, "times": times}
     gaps = list[float]()
-    async with _loaded(cluster, row, 0 if fault == ROLLING else PAUSE_S) as writers:
+    pause_s = PAUSE_S if fault in FAULTS else 0
+    kind = _Caller if fault == UNDER_OBJECT else _Writer
+    async with _loaded(cluster, row, pause_s, kind) as writers:
         for _ in range(times):
             await cluster.settled()
             await asyncio.sleep(random.uniform(0.3, 0.5))
@@ -153,7 +189,7 @@ async def _measure(cluster: FailingCluster, fault: str, times: int) -> Row:
             if fault == ROLLING:
                 await _restart_all(cluster)
             else:
-                await _fail_leader(cluster, writers, fault)
+                await _fail_leader(cluster, writers, "paused" if fault == UNDER_OBJECT else fault)
             gaps.append(max(writer.gap_s for writer in writers))
             await asyncio.to_thread(cluster.heal)
     return row | {"p50_s": statistics.median(gaps), "max_s": max(gaps)}
@@ -179,9 +215,10 @@ def failover_command(
 ) -> int:
     """Measure how long clients wait for a write when the leader fails, or all replicas restart."""
     rows = []
-    for fault in (*FAULTS, ROLLING):  # one at a time, or a restart would slow down another cluster
+    counts = {UNDER_OBJECT: 2 * times, ROLLING: min(times, ROLLING_RESTARTS)}
+    # One at a time, or a restart would slow down another cluster.
+    for fault, count in (dict.fromkeys(FAULTS, times) | counts).items():
         with _cluster() as cluster:
-            count = min(times, ROLLING_RESTARTS) if fault == ROLLING else times
             rows.append(run(_measure(cluster, fault, count)))
     return _report({"rows": rows}, json=json)
 

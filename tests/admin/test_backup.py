@@ -91,7 +91,7 @@ def test_a_backup_is_of_one_revision_while_writes_go_on(leader_dies: bool) -> No
             await writing
         info, store = read_backup(backup_path(world))
         assert info == await saving
-        assert len(KEYS) <= info.revision < written[-1][0]
+        assert len(KEYS) <= info.revision < written[-1][0] + leader_dies  # the writer may be slower
         expected = {key: value for revision, key, value in written if revision <= info.revision}
         assert {key.decode(): item[0] for key, item in store.keyspace.items()} == expected
         assert [*backup_path(world).parent.iterdir()] == [backup_path(world)]

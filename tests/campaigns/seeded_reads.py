@@ -21,6 +21,8 @@ import itertools
 import json
 import random
 import sys
+from typing import Any
+from unittest import mock
 
 from msgspec.structs import replace
 
@@ -33,7 +35,9 @@ from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.config.files import Limits, Members, Replica
 from quorate.store.replication.paxos.replicator import PaxosReplicator
 from quorate.store.transports.kinds import find_target
+from quorate.store.transports.native import followers
 from quorate.store.transports.native.admin import send_request
+from quorate.store.transports.native.connection import ReplicaConnection, connect
 from quorate.store.transports.native.followers import BUSY_QUERIES
 from support.simulator import World, run_seed
 from support.simulator.service import MEMORY_BYTES
@@ -131,8 +135,19 @@ async def start_twin(world: World, site: PaxosSite) -> None:
 
 async def scenario(world: World, bait: Bait | None = None) -> int:
     """Depose the leader beside a bait, which the seed draws if it is None. Returns the reads."""
+    bait = bait or world.draw.choice(list(Bait))
+    # Another store may have the cluster's name. The twin has its own, so that no reader takes it
+    # for the leader, and the readers therefore must not check the names of their followers.
+    with mock.patch.object(followers, "connect", _connect_to_any_cluster):
+        return await _depose(world, bait)
+
+
+async def _connect_to_any_cluster(*arguments: Any, **options: Any) -> ReplicaConnection:
+    return await connect(*arguments, **options | {"pin": None})
+
+
+async def _depose(world: World, bait: Bait) -> int:
     draw = world.draw
-    bait = bait or draw.choice(list(Bait))
     world.counts[bait] += 1
     count = {Bait.NONE: draw.choice((3, 5)), Bait.MINORITY: 5, Bait.REMOVED: 4}.get(bait, 3)
     site = PaxosSite(world, count)

@@ -14,7 +14,7 @@ import pytest
 from quorate.client.async_client import AsyncClient
 from quorate.server import replica as server
 from quorate.store.api.errors import OutcomeUnknown, Unavailable, outcome_of
-from quorate.store.transports.native import leader as search
+from quorate.store.transports.native import leader_search as search
 from quorate.store.transports.native.admin import status
 from quorate.store.transports.native.connection import ReplicaConnection, connect
 from support.simulator import World, run_seed, simulate, start_service
@@ -22,6 +22,8 @@ from support.system.simulated import ENDPOINTS, NAMES, beside_replicas, start_re
 
 
 def test_a_client_searches_less_often_the_longer_there_is_no_leader() -> None:
+    """Each pass tries the three replicas at once. The delay between two passes grows from 0.05 s
+    to 0.5 s, and varies by half of that."""
     attempts = []
 
     async def ask() -> None:
@@ -29,7 +31,7 @@ def test_a_client_searches_less_often_the_longer_there_is_no_leader() -> None:
             with pytest.raises(Unavailable):
                 await client.get("key")
 
-    async def refused(*_: Any) -> ReplicaConnection:
+    async def refused(*_: Any, **__: Any) -> ReplicaConnection:
         attempts.append(asyncio.get_running_loop().time())
         raise ConnectionRefusedError
 
@@ -38,9 +40,10 @@ def test_a_client_searches_less_often_the_longer_there_is_no_leader() -> None:
 
     with mock.patch.object(search, "connect", refused):
         assert run_seed(scenario, 0).error is None
-    pauses = [after - before for before, after in pairwise(attempts)]
+    assert attempts[2] - attempts[0] < 0.01
+    pauses = [after - before for before, after in pairwise(attempts[::3])]
     assert pauses[0] < 0.1
-    assert 0.4 < max(pauses) < 0.6
+    assert 0.25 < min(pauses[-30:]) < 0.4 < 0.6 < max(pauses) < 0.76
 
 
 def test_a_call_ends_with_its_timeout_although_others_may_wait_longer() -> None:
@@ -92,10 +95,12 @@ def test_a_client_that_cannot_reach_the_leader_goes_through_another_replica(
         other = next(name for name in NAMES if name != leader)
         assert (await status(f"{other}:7001")).leader == leader
 
-    async def refuse(leader: str, received: Any, where: Any, *how: Any) -> ReplicaConnection:
+    async def refuse(
+        leader: str, received: Any, where: Any, *how: Any, **more: Any
+    ) -> ReplicaConnection:
         if where[0] == leader:
             raise ConnectionRefusedError
-        return await connect(received, where, *how)
+        return await connect(received, where, *how, **more)
 
     async def scenario(world: World) -> None:
         start_replicas(world)

@@ -136,6 +136,8 @@ def test_a_write_in_doubt_that_is_in_the_backup_is_not_resolved_as_not_applied()
         await eventually(is_in_doubt.is_set)
         await cluster.back_up()
         cluster.restore(*NAMES)
+        for name in NAMES:  # or the response would still arrive over the old connection
+            world.link(name, "program").drop_connections()
         world.heal()
         await running
 

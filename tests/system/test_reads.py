@@ -281,7 +281,7 @@ async def test_a_failed_follower_delays_one_read_briefly(world: World, fault: st
 
 @simulate(seeds=1)
 async def test_a_client_replaces_connections_that_a_firewall_has_dropped(world: World) -> None:
-    """Neither end learns of the loss. Until the client gives up the connections after SILENCE_S,
+    """Neither end learns of the loss. Until the client gives up the connections after 3 s,
     the leader confirms the reads."""
     cluster = Cluster(world)
     async with cluster.client() as client:
@@ -289,7 +289,7 @@ async def test_a_client_replaces_connections_that_a_firewall_has_dropped(world: 
         for name in cluster.followers:
             world.link(CLIENT, name).drop_connections()
         assert (await cluster.round_trips(read, 10))[2:] == [2] * 8
-        for _ in range(int(followers.SILENCE_S / followers.SURVEY_S) + 3):
+        for _ in range(7):
             await asyncio.sleep(followers.SURVEY_S)
             await read()
         assert (await cluster.round_trips(read, 10))[-1] == 1

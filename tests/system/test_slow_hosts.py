@@ -47,7 +47,7 @@ def test_replicas_find_each_other_although_names_resolve_slowly() -> None:
 
     async def slow(loop: Loop, host: Any, port: Any, **kind: Any) -> Any:
         await asyncio.sleep(5)
-        if port == 7101 and host not in failed and kind.get("flags") != socket.AI_PASSIVE:
+        if host not in failed and kind.get("flags") != socket.AI_PASSIVE:
             failed.add(host)
             raise RuntimeError("can't start new thread")
         return await look_up(loop, host, port, **kind)
@@ -91,6 +91,7 @@ def test_large_values_over_a_narrow_link_do_not_depose_the_leader() -> None:
     async def work(world: World) -> list[str]:
         async with AsyncClient(ENDPOINTS, timeout=20.0) as client:
             await client.put("small", "x")
+            await asyncio.sleep(1)  # all replicas have joined by then
             for one, other in (("n1", "n2"), ("n1", "n3"), ("n2", "n3")):
                 world.link(one, other).delay(0.02, 0.03, bytes_per_s=1e6)
             before = {(await status(each)).ballot for each in ENDPOINTS}

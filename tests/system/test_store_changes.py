@@ -92,6 +92,8 @@ async def test_a_write_in_doubt_is_not_sent_to_another_store(world: World) -> No
     running = world.host("program").run(program)
     await asyncio.sleep(3)
     site.mount(site.names, Volume.OTHER_STORE)
+    for name in site.names:  # or the response would still arrive over the old connection
+        world.link(name, "program").drop_connections()
     world.heal()
     await running
 

@@ -1,4 +1,4 @@
-"""TCP connections by host name, which cope with slow name servers and blocked event loops."""
+"""TCP connections by host name, which cope with silent addresses and blocked event loops."""
 
 from __future__ import annotations
 
@@ -7,16 +7,16 @@ import contextlib
 import os
 import socket
 from collections.abc import AsyncIterator
-from functools import partial
-from typing import NamedTuple
-from weakref import WeakKeyDictionary
 
-from quorate._util.threads import THREADS
+from quorate._util import name_cache
+from quorate._util.attempts import STAGGER_S, Attempts
 
 Address = tuple[str, int]
 
-LOOKUP_AGE_MAX_S = 60.0
-"""An unused DNS response is discarded at this age, because addresses change."""
+DIAL_S = 3.5
+"""The timeout for opening a TCP connection, and so the longest round trip that is supported. TCP
+resends its first packet after 1, 3, 7 and 15 s, so a longer timeout would delay the recovery from a
+partition."""
 LATE_S = 0.01
 """A timer that fires this much too late shows that the event loop was blocked."""
 EXTENSIONS_MAX = 10
@@ -27,15 +27,6 @@ KEEPALIVE_IDLE_S = 15
 KEEPALIVE_INTERVAL_S = 5
 KEEPALIVE_PROBES = 3
 READ_BYTES = 64 << 10
-
-
-class _Lookup(NamedTuple):
-    task: asyncio.Task[list[str]]
-    started_at: float
-
-
-_lookups = WeakKeyDictionary[asyncio.AbstractEventLoop, dict[Address, _Lookup]]()
-"""For each event loop, the DNS lookups that are running, or whose result has not been used yet."""
 
 
 @contextlib.asynccontextmanager
@@ -66,11 +57,9 @@ async def lenient_timeout(timeout_s: float) -> AsyncIterator[None]:
 
 
 async def connect_tcp(
-    protocol: asyncio.BaseProtocol, address: Address, timeout_s: float
+    protocol: asyncio.BaseProtocol, address: Address, timeout_s: float = DIAL_S
 ) -> asyncio.Transport:
     """Connect to the first IP address of a host that accepts the connection.
-
-    Each IP address gets an equal share of the timeout, so an unresponsive one cannot use it all.
 
     Raises:
         OSError: If no address accepts the connection. This includes TimeoutError.
@@ -78,19 +67,48 @@ async def connect_tcp(
         RuntimeError: If no thread can be started for the DNS lookup.
     """
     loop = asyncio.get_running_loop()
-    last_error = OSError()
+    host, port = address
     async with lenient_timeout(timeout_s):
-        ips = await _addresses(address)
-        for ip in ips:
-            try:
-                async with lenient_timeout(timeout_s / len(ips)):
-                    transport, _ = await loop.create_connection(lambda: protocol, ip, address[1])
-            except OSError as error:
-                last_error = error
-            else:
-                limit_read_size(transport)
-                return transport
-    raise last_error
+        ips = await name_cache.resolve(host)
+        if len(ips) == 1:
+            transport, _ = await loop.create_connection(lambda: protocol, ips[0], port)
+        else:
+            connected = await _connect_any(ips, port)
+            transport, _ = await loop.create_connection(lambda: protocol, sock=connected)
+    limit_read_size(transport)
+    return transport
+
+
+async def _connect_any(ips: list[str], port: int) -> socket.socket:
+    """Return a socket to the first address that accepts it. Raises the error of the last one."""
+    errors: list[OSError] = []
+
+    async def attempt(ip: str) -> socket.socket | None:
+        family = socket.AF_INET6 if ":" in ip else socket.AF_INET
+        try:
+            with contextlib.ExitStack() as cleanup:
+                # asyncio sets TCP_NODELAY only if the socket names its protocol.
+                sock = socket.socket(family, socket.SOCK_STREAM, socket.IPPROTO_TCP)
+                cleanup.callback(sock.close)
+                sock.setblocking(False)
+                await asyncio.get_running_loop().sock_connect(sock, (ip, port))
+                cleanup.pop_all()
+        except OSError as error:
+            errors.append(error)
+            return None
+        return sock
+
+    attempts = Attempts[socket.socket](lambda unused: unused.close())
+    untried = list(dict.fromkeys(ips))
+    try:
+        while untried or attempts:
+            if untried:
+                attempts.start(untried[0], attempt(untried.pop(0)))
+            if (sock := await attempts.wait(STAGGER_S if untried else None)) is not None:
+                return sock
+    finally:
+        attempts.cancel()
+    raise errors[-1]
 
 
 def limit_read_size(transport: asyncio.BaseTransport) -> None:
@@ -116,47 +134,6 @@ def set_keepalive(transport: asyncio.BaseTransport) -> None:
         connection.setsockopt(socket.IPPROTO_TCP, TCP_KEEPIDLE, KEEPALIVE_IDLE_S)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, KEEPALIVE_PROBES)
-
-
-async def _addresses(address: Address) -> list[str]:
-    """Return the IP addresses of a host.
-
-    A lookup takes seconds while a name server is down. So it keeps running if the caller times out,
-    and the next connection attempt uses its result.
-    """
-    host, _ = address
-    if ":" in host or host.replace(".", "").isdigit():
-        return [host]  # this needs no thread, which a forked child would lose
-    loop = asyncio.get_running_loop()
-    lookups = _lookups.setdefault(loop, {})
-    lookup = lookups.get(address)
-    if lookup is None or _is_stale(lookup, loop.time()):
-        task = loop.create_task(_look_up(address))
-        # If nobody awaits it, asyncio must not log its error.
-        task.add_done_callback(lambda done: done.cancelled() or done.exception())
-        lookup = lookups[address] = _Lookup(task, loop.time())
-    try:
-        return await asyncio.shield(lookup.task)
-    finally:
-        if lookup.task.done():
-            lookups.pop(address, None)
-
-
-def _is_stale(lookup: _Lookup, now: float) -> bool:
-    is_old = now > lookup.started_at + LOOKUP_AGE_MAX_S
-    return lookup.task.cancelled() or (lookup.task.done() and is_old)
-
-
-async def _look_up(address: Address) -> list[str]:
-    loop = asyncio.get_running_loop()
-    # The standard loop would queue the call in its default executor, which the program may fill.
-    if type(loop).getaddrinfo is asyncio.BaseEventLoop.getaddrinfo:
-        ask = partial(socket.getaddrinfo, *address, type=socket.SOCK_STREAM)
-        found = await loop.run_in_executor(THREADS, ask)
-    else:
-        found = await loop.getaddrinfo(*address, type=socket.SOCK_STREAM)
-    # A link-local IPv6 address needs its scope, as in fe80::1%2.
-    return ["%".join(str(part) for part in (to[0], *to[3:]) if part) for *_, to in found]
 
 
 def process_name() -> str:

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Coroutine
-from typing import Any
+from contextvars import Context
+from typing import Any, TypeVar
 
 from quorate.errors import UsageError
+
+T = TypeVar("T")
 
 
 class TaskSet:
@@ -36,13 +39,21 @@ class TaskSet:
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
 
-def allow_collection(task: asyncio.Task[None]) -> asyncio.Task[None]:
+def allow_collection(task: asyncio.Task[T]) -> asyncio.Task[T]:
     """Let a pending task be garbage-collected without a warning, and return the task.
 
     This is for the tasks of a client, which a program may drop without closing it.
     """
     task._log_destroy_pending = False  # type: ignore[attr-defined]
     return task
+
+
+def spawn_detached(work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
+    """Start a background task of a client, which must not keep that client alive.
+
+    The task has an empty context, because the caller's context variables may refer to the client.
+    """
+    return allow_collection(Context().run(asyncio.create_task, work))
 
 
 async def first_of(*waits: Coroutine[Any, Any, object]) -> None:

@@ -76,7 +76,17 @@ def describe(error: ssl.SSLError) -> str:
     return f"the peer rejected the connection ({words})" if is_alert else words
 
 
-class TlsLayer(asyncio.Protocol, asyncio.Transport):
+class ProgressProtocol(asyncio.Protocol):
+    """A protocol that needs to know of arriving bytes before TLS can decrypt them.
+
+    TLS delivers only whole records. At 64 kbit/s, one record takes two seconds to arrive.
+    """
+
+    def partial_record_received(self) -> None:
+        """Handle the arrival of bytes that have completed no record with data."""
+
+
+class TlsLayer(ProgressProtocol, asyncio.Transport):
     """The protocol of a transport below, and the transport of a protocol above.
 
     The protocol is connected at once, so its limits and timeouts include the handshake. Data that
@@ -137,6 +147,10 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
             self._incoming.write(data)
             self._process()
 
+    def partial_record_received(self) -> None:
+        if isinstance(self._protocol, ProgressProtocol):
+            self._protocol.partial_record_received()
+
     def connection_lost(self, error: Exception | None) -> None:
         try:
             self._protocol.connection_lost(error)
@@ -177,6 +191,8 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
         self._flush()  # after a failure, this is the alert that tells the other side why
         if data := b"".join(records):
             self._protocol.data_received(data)
+        elif failure is None:
+            self.partial_record_received()
         if has_ended:
             self.close()
         if failure is not None:

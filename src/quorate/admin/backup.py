@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import time
 from pathlib import Path
 from typing import Any
@@ -13,29 +14,38 @@ from quorate.store.api.errors import Code, Unavailable
 from quorate.store.replication.backup_streams import snapshot_parts
 from quorate.store.state.backup_file import BackupInfo, write_backup
 from quorate.store.state.state_machine import StateMachine
+from quorate.store.transports.failure_detector import TIMEOUT_MAX_S
 from quorate.store.transports.native.connection import Link
-from quorate.store.transports.native.leader import RETRY_S, Connector
-
-SILENCE_S = 10.0
-"""How long to wait for one response before the backup restarts at another replica."""
+from quorate.store.transports.native.connection_manager import RETRY_S
+from quorate.store.transports.native.connector import Connector
+from quorate.store.transports.start_wait import StartWait
 
 
 async def back_up_from_leader(
     search: Connector, file: Path, timeout_s: float, on_progress: OnProgress
 ) -> BackupInfo:
     """Download a snapshot from the leader into `file`. See `StoreAdmin.backup`."""
-    deadline = time.monotonic() + timeout_s
-    while time.monotonic() < deadline:
-        inbox = _Inbox()
-        if (link := await search.connect(inbox.receive)) is not None:
-            try:
-                return await _download(link, inbox, file, on_progress)
-            except _Interrupted:
-                search.avoid()
-            finally:
-                link.abort()
-        await asyncio.sleep(RETRY_S)
-    raise Unavailable(f"{search.problem or 'no leader responded'} (the backup timed out)")
+    clock = asyncio.get_running_loop().time
+    deadline = clock() + timeout_s
+    inbox, start = _Inbox(), search.server_start
+    try:
+        while (end := max(deadline, start.deadline(clock(), StartWait.SERVER))) > clock():
+            link = None
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout_at(end):
+                    link = await search.connect(inbox.receive)
+            if link is not None:
+                search.on_link_in_use(link)
+                try:
+                    return await _download(link, inbox, file, on_progress)
+                except _Interrupted:
+                    search.suspect()
+                finally:
+                    link.abort()
+            await asyncio.sleep(RETRY_S)
+        raise Unavailable(f"{search.problem or 'no leader responded'} (the backup timed out)")
+    finally:
+        await search.close()
 
 
 def save_store(store: StateMachine, cluster: str, file: Path) -> BackupInfo:
@@ -57,19 +67,28 @@ class _Inbox:
 
     def __init__(self) -> None:
         self._response: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
+        self._link: Link | None = None
 
-    def receive(self, _: Link, message: Any) -> None:
-        if not self._response.done():
+    def receive(self, link: Link, message: Any) -> None:
+        if link is self._link and not self._response.done():
             self._response.set_result(message)
 
     async def ask(self, link: Link, request: messages.Request) -> Any:
-        self._response = asyncio.get_running_loop().create_future()
+        loop = asyncio.get_running_loop()
+        self._link, self._response = link, loop.create_future()
         link.write(request)
+        asked_at = loop.time()
         lost = asyncio.ensure_future(link.lost.wait())
         try:
-            await asyncio.wait(
-                (self._response, lost), timeout=SILENCE_S, return_when=asyncio.FIRST_COMPLETED
-            )
+            # A backup restarts from the beginning, so its leader gets the longest timeout. A part
+            # may take any time to arrive, as long as bytes are moving.
+            while not (self._response.done() or lost.done()):
+                left_s = max(asked_at, link.heard_at) + TIMEOUT_MAX_S - loop.time()
+                if left_s <= 0:
+                    break
+                await asyncio.wait(
+                    (self._response, lost), timeout=left_s, return_when=asyncio.FIRST_COMPLETED
+                )
         finally:
             lost.cancel()
         if not self._response.done():

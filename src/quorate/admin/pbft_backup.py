@@ -22,7 +22,7 @@ from quorate.store.replication.pbft.fetcher import Abandoned, Fetcher
 from quorate.store.replication.pbft.merkle import InnerNode
 from quorate.store.state.backup_file import BackupInfo, write_backup
 from quorate.store.state.state_machine import encode
-from quorate.store.transports.native.leader import RETRY_S
+from quorate.store.transports.native.connection_manager import RETRY_S
 from quorate.store.transports.pbft.quorum_connection import PbftConnector, QuorumConnection
 
 log = logging.getLogger(__name__)

@@ -16,8 +16,9 @@ from typing import NamedTuple, cast
 
 import msgspec
 
+from quorate._util import name_cache
 from quorate._util.backoff import Backoff
-from quorate._util.net import Address, connect_tcp, set_keepalive
+from quorate._util.net import DIAL_S, Address, connect_tcp, set_keepalive
 from quorate._util.scheduling import Meter, Scheduler
 from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage, UsageError
@@ -56,7 +57,8 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
         redial_s: The shortest and the longest backoff between two attempts, in seconds.
         dial_back_s: The range of a random delay, in seconds. Of two peers, the one with the lower
             name dials first. The other dials if there is still no connection after this delay.
-        silence_ms: Milliseconds that a peer may leave data unacknowledged.
+        silence_ms: Milliseconds that a peer may leave data unacknowledged. The time that the
+            handshake has taken is added twice, so that a distant peer gets longer.
         clients: The maximum number of connected nodes that are not peers.
         client_frame_bytes: The size of the largest frame from a client.
         unknown_frame_bytes: The size of the largest frame from a client whose key the host does not
@@ -68,8 +70,8 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
     frame_bytes: int = 64 << 20
     queue_bytes: int = 4 << 20
     handshakes: int = 64
-    handshake_s: float = 5.0
-    dial_s: float = 2.0
+    handshake_s: float = 10.0
+    dial_s: float = DIAL_S
     redial_s: tuple[float, float] = (0.02, 0.5)
     dial_back_s: tuple[float, float] = (5.0, 10.0)
     silence_ms: int = 3_000
@@ -155,7 +157,8 @@ class ConnectionPool:
         failures = 0
         while True:
             if self._address is not None and self._me > peer:
-                await asyncio.sleep(random.uniform(*self.limits.dial_back_s))
+                delay = asyncio.sleep(random.uniform(*self.limits.dial_back_s))
+                await asyncio.gather(delay, name_cache.remember(address[0]))
                 if peer in self.established:
                     continue
             connection = PeerConnection(self, dial=peer)
@@ -293,7 +296,8 @@ class PeerConnection(asyncio.Protocol):
             limits.handshake_s, self._reject, Rejection.HANDSHAKE_TIMEOUT
         )
         self._pool.add(self)
-        _tune(transport, limits.silence_ms)
+        self._made_at = asyncio.get_running_loop().time()
+        set_keepalive(transport)
         self._socket.write(self.link.take_reply())
 
     def data_received(self, data: bytes) -> None:
@@ -366,6 +370,8 @@ class PeerConnection(asyncio.Protocol):
         if self.link.open:
             self._established = True
             self._handshake_timeout.cancel()
+            handshake_ms = 1000 * (asyncio.get_running_loop().time() - self._made_at)
+            _tune(self._socket, self._pool.limits.silence_ms + int(2 * handshake_ms))
             self._pool.establish(self)
 
     def _reject(self, reason: str) -> None:
@@ -375,8 +381,7 @@ class PeerConnection(asyncio.Protocol):
 
 def _tune(transport: asyncio.BaseTransport, silence_ms: int) -> None:
     """Let the system close the connection if the other side is gone, and buffer little."""
-    set_keepalive(transport)
-    if hasattr(socket, "TCP_USER_TIMEOUT"):  # Linux
+    if hasattr(socket, "TCP_USER_TIMEOUT") and not transport.is_closing():  # Linux
         connection = transport.get_extra_info("socket")
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, silence_ms)
         connection.setsockopt(socket.IPPROTO_TCP, TCP_NOTSENT_LOWAT, UNSENT_BYTES)

@@ -17,7 +17,7 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.msgpack_scan import CONTAINER_S, TooManyElements, containers_at_most, scan
 from quorate._util.net import set_keepalive
 from quorate._util.scheduling import Meter
-from quorate._util.tls import channel_binding
+from quorate._util.tls import ProgressProtocol, channel_binding
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
 from quorate.server.auth import ANONYMOUS, Principal
@@ -30,6 +30,7 @@ from quorate.server.connection_limits import (
 from quorate.server.frame_heads import HEAD_BYTES, placeholder, tag_of
 from quorate.server.handler import Handler
 from quorate.server.relay import relay
+from quorate.server.uploads import Uploads
 from quorate.store.api import messages
 from quorate.store.api.errors import IncompatibleVersion, InvalidArgument, ServiceError
 from quorate.store.api.pbft.signed_config import is_valid_login
@@ -51,7 +52,7 @@ UNSCANNED_BYTES_MAX = 512 << 10
 _decoder = msgspec.msgpack.Decoder(prepared(messages.FromClient))
 
 
-class NativeConnection(asyncio.Protocol):
+class NativeConnection(ProgressProtocol):
     """A connection to a client. It is the Requester for that client's requests.
 
     A folder's server passes `make_way`, which is called if a newer release wants to replace it.
@@ -77,6 +78,7 @@ class NativeConnection(asyncio.Protocol):
         self._make_way = make_way
         self._greeting = messages.Hello()
         self._frames = messages.FrameReader()
+        self._uploads = Uploads()
         self._held = HeldChanges()
         self._bodies: list[bytes] = []  # of frames that wait for a turn
         self._before_login = bytearray()  # input that has not been handled yet
@@ -170,10 +172,24 @@ class NativeConnection(asyncio.Protocol):
                 if self._before_login:
                     data = bytes(self._before_login) + data
                     self._before_login.clear()
-                self._handle_frames(self._bodies + self._frames.feed(data))
+                self._receive(data)
         except (BadMessage, *DECODE_ERRORS) as error:
             self._connections.warn("a client sent an invalid request and was disconnected")
             self._reject(InvalidArgument(f"invalid frame: {error}"))
+
+    def _receive(self, data: bytes) -> None:
+        was_arriving = self._frames.buffered_bytes
+        bodies = self._frames.feed(data)
+        if was_arriving and bodies and (error := self._uploads.on_complete(len(bodies[0]))):
+            self.send(messages.ErrorResponse.of(placeholder(bodies.pop(0)[:HEAD_BYTES]), error))
+        self._handle_frames(self._bodies + bodies)
+        if data and self._frames.buffered_bytes:
+            self.partial_record_received()
+
+    def partial_record_received(self) -> None:
+        """Tell the client now and then that its frame is arriving."""
+        if self._is_authenticated and self._uploads.on_progress(bool(self._frames.buffered_bytes)):
+            self.send(messages.Receiving())
 
     def _resume(self) -> None:
         if self._transport is not None and not self._transport.is_closing():
@@ -288,6 +304,8 @@ class NativeConnection(asyncio.Protocol):
                 self._make_way()  # the successor waits until this connection is closed
             else:
                 self.close()
+        elif hello.repeat:
+            self.announce_members()
         elif hello.relay:
             if not self._relayed_to and (leader := self._handler.leader_address()):
                 self._relayed_to = leader

@@ -14,8 +14,6 @@ from quorate._util.net import connect_tcp
 from quorate.store.api import messages
 from quorate.store.config.addresses import Address
 
-CONNECT_TIMEOUT_S = 0.5
-
 
 class _Forwarder(asyncio.Protocol):
     """One side of a relay. Writes what it receives to the other side, with backpressure."""
@@ -81,7 +79,7 @@ async def relay(
     ended = asyncio.Event()
     upstream = _Upstream(client, lambda _: ended.set(), on_data)
     try:
-        await connect_tcp(upstream, leader, CONNECT_TIMEOUT_S)
+        await connect_tcp(upstream, leader)
     except (OSError, UnicodeError, RuntimeError):
         client.close()
         return

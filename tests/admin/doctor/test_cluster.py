@@ -230,11 +230,11 @@ def test_a_replica_of_another_version_is_named_and_not_reported_as_stopped(
 def test_a_replica_that_takes_too_long_is_reported_as_silent(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    async def connect(*_: object) -> None:
+    async def connect(*_: object, **__: object) -> None:
         raise TimeoutError
 
     monkeypatch.setattr("quorate.store.transports.native.admin.connect", connect)
-    with pytest.raises(Unavailable, match=r"a:1.*timeout"):
+    with pytest.raises(Unavailable, match=r"a:1.*timed out"):
         asyncio.run(status("a:1"))
 
 

@@ -179,6 +179,29 @@ PARTS = {
             "system/test_reads.py",
         ),
     ),
+    # How a client suspects its leader, and finds another one.
+    "search": Part(
+        (
+            "_util/attempts.py",
+            "_util/name_cache.py",
+            "server/uploads.py",
+            "store/transports/failure_detector.py",
+            "store/transports/native/connection_manager.py",
+            "store/transports/native/leader_search.py",
+            "store/transports/native/relay_probe.py",
+            "store/transports/native/replica_records.py",
+        ),
+        (
+            "store/transports/test_failure_detector.py",
+            "store/transports/native/test_connection.py",
+            "store/transports/native/test_dispatcher.py",
+            "store/transports/native/test_leader_search.py",
+            "store/transports/native/test_member_addresses.py",
+            "system/test_connections.py",
+            "system/test_failover.py",
+            "system/test_slow_links.py",
+        ),
+    ),
     # The client's side of sessions, authentication, and the fences.
     "rest": Part(
         (

@@ -10,7 +10,6 @@ import asyncio
 import contextlib
 import itertools
 from typing import Any
-from unittest import mock
 
 from campaigns.postgres.seeded import database, fail_over
 from campaigns.recovery.fleet import run_victims
@@ -23,8 +22,6 @@ from campaigns.recovery.workload import (
     Recovery,
     Workload,
 )
-from quorate.server.etcd import kv_commands
-from quorate.store.state.leases import Leases
 from support.simulator import World, start_service
 from support.system import simulated, simulated_pbft
 
@@ -79,10 +76,8 @@ async def recovers(
 
     with contextlib.ExitStack() as stack:
         model = stack.enter_context(database(world)) if is_postgres else None
-        if store == "etcd":  # unlike our API, etcd reserves no keys and no leases for recipes
-            reserved = {"_RESERVED_START": b"~a", "_RESERVED_END": b"~b"}
-            stack.enter_context(mock.patch.multiple(kv_commands, **reserved))
-            stack.enter_context(mock.patch.object(Leases, "is_reserved", return_value=False))
+        if store == "etcd":
+            stack.enter_context(simulated.reserving_nothing())
         where = "postgresql://db/shop" if is_postgres else _start_replicas(world, store)
         for name in PROGRAMS:
             world.host(name).run(workload.run, name, where)

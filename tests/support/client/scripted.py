@@ -11,7 +11,7 @@ from quorate import AsyncClient
 from quorate.client.async_client import core_of
 from quorate.store.api.messages import Hello
 from quorate.store.transports.native.connection import Receiver
-from quorate.store.transports.native.leader import Connector
+from quorate.store.transports.native.connector import Connector
 
 
 class ScriptedReplica:

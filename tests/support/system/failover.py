@@ -19,6 +19,7 @@ from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import reports_in, status
 from quorate.store.transports.native.connection import Link
 from quorate.store.transports.native.dispatcher import Dispatcher
+from quorate.store.transports.native.leader_search import LeaderSearch
 from support.simulator import Host, World, start_service
 from support.waiting import wait_until
 
@@ -94,6 +95,14 @@ def recorded_links() -> Iterator[list[Link]]:
 
     with mock.patch.object(Dispatcher, "on_connected", record):
         yield links
+
+
+@contextlib.contextmanager
+def suspicions() -> Iterator[mock.Mock]:
+    """Count how often any client suspects its leader."""
+    suspect = LeaderSearch.suspect
+    with mock.patch.object(LeaderSearch, "suspect", autospec=True, side_effect=suspect) as spy:
+        yield spy
 
 
 async def longest_write(world: World, client: AsyncClient, for_s: float) -> float:

@@ -10,10 +10,12 @@ from functools import partial
 from typing import Any
 from unittest import mock
 
+from quorate.server.etcd import kv_commands
 from quorate.store.api import messages
 from quorate.store.api.errors import Unavailable
 from quorate.store.replication import log_compaction
 from quorate.store.state import history, keyspace
+from quorate.store.state.leases import Leases
 from quorate.store.transports.native import followers
 from quorate.store.transports.native.admin import status
 from support.simulator import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
@@ -46,6 +48,16 @@ def limits(world: World) -> Iterator[None]:
         mock.patch.object(followers, "BUSY_QUERIES", busy_queries),
         mock.patch.object(messages, "PAGE_MAX", 4),
         mock.patch.object(keyspace, "PAGE_MAX", 4),
+    ):
+        yield
+
+
+@contextlib.contextmanager
+def reserving_nothing() -> Iterator[None]:
+    """Let our API for etcd stand for etcd itself, which reserves no keys and leases for recipes."""
+    with (
+        mock.patch.multiple(kv_commands, _RESERVED_START=b"~a", _RESERVED_END=b"~b"),
+        mock.patch.object(Leases, "is_reserved", return_value=False),
     ):
         yield
 
@@ -147,6 +159,16 @@ async def _find_leader() -> str:
         await asyncio.sleep(0.1)
 
 
+async def watcher_away(world: World, until_s: float) -> None:
+    """Cut off a watcher from all replicas for half of the time, and reset its connections."""
+    await asyncio.sleep(1)
+    for name in NAMES:
+        world.link("watcher1", name).reset_connections()
+        world.link("watcher1", name).partition()
+    await asyncio.sleep((until_s - world.now) / 2)
+    world.heal()
+
+
 async def unreachable(world: World, until_s: float) -> None:
     """Cut off clients from one replica after another, which the other replicas still reach."""
     while world.now < until_s:
@@ -198,6 +220,7 @@ SPECIAL = {
     "cut off": cut_off,
     "deposed": deposed,
     "unreachable": unreachable,
+    "watcher away": watcher_away,
     "outages": outages,
     "emptied": emptied,
     "older": partial(emptied, older=True),

@@ -16,8 +16,8 @@ from quorate.store.api import messages
 from quorate.store.api.errors import Overloaded
 from quorate.store.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.store.etcd.errors import EtcdError
+from quorate.store.transports.native.connector import Connector
 from quorate.store.transports.native.dispatcher import Dispatcher
-from quorate.store.transports.native.leader import Connector
 
 TIMEOUT_S = 7.0
 """The request timeout, as in etcd. It is long enough to cover a leader election."""

@@ -10,7 +10,7 @@ from unittest import mock
 
 import pytest
 
-from quorate._util import net
+from quorate._util import name_cache
 from quorate.client.async_client import AsyncClient
 from quorate.store.api.errors import Unavailable
 from quorate.store.transports.native.admin import status
@@ -55,7 +55,7 @@ def test_a_failed_lookup_after_the_client_has_closed_is_not_reported() -> None:
         await asyncio.sleep(0.01)
 
     asyncio.run(give_up())
-    net._lookups.clear()
+    name_cache._hosts.clear()
     gc.collect()
     assert not told.called
 

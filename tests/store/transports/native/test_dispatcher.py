@@ -24,12 +24,10 @@ from quorate.store.api.results import RangeResult
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.native import session
 from quorate.store.transports.native.admin import status
-from quorate.store.transports.native.dispatcher import SILENCE_S
-from quorate.store.transports.native.leader import LeaderSearch
 from support.client.scripted import ScriptedClient, ScriptedReplica
 from support.simulator import World, simulate, start_service
 from support.store.results import applied, deleted
-from support.system.failover import recorded_links
+from support.system.failover import recorded_links, suspicions
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 
@@ -106,69 +104,65 @@ async def test_a_write_completes_although_the_leader_stalls_during_each_commit(
 
 
 @simulate(seeds=1)
-async def test_short_stalls_during_a_write_do_not_cost_the_connection(world: World) -> None:
+async def test_short_stalls_during_a_write_cause_no_suspicion(world: World) -> None:
+    """A commit takes 3 s, during which the leader stalls for 0.4 s about once a second."""
     endpoints = start_service(world, ["n1"])
     leader = world.host("n1")
     async with AsyncClient(endpoints, timeout=20) as client:
         await client.put("key", "fast")
         leader.disk.slow(3, 3)
         await client.put("key", "first")  # the first slow sync blocks the leader's event loop
-        with mock.patch.object(LeaderSearch, "avoid") as avoid:
+        with suspicions() as suspected:
             put = asyncio.ensure_future(client.put("key", "slow"))
             while not put.done():
                 await asyncio.sleep(0.61)  # so that stalls begin at varying times after a ping
                 leader.pause()
-                await asyncio.sleep(0.55 * SILENCE_S)
+                await asyncio.sleep(0.4)
                 leader.resume()
         await put
-        avoid.assert_not_called()
+        assert not suspected.called
 
 
 @simulate(seeds=1)
-async def test_each_silent_leader_is_left_equally_soon(world: World) -> None:
+async def test_each_lost_connection_is_replaced_equally_soon(world: World) -> None:
+    """A firewall forgets the connection three times. Each costs 0.5 s of silence, and 0.25 s in
+    which the old connection may still respond. The write in between undoes the backoff."""
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
         await client.put("key", "value")
         for _ in range(3):
             for name in NAMES:
                 world.link("scenario", name).drop_connections()
-            await client.put("key", "value", timeout=1.9 * SILENCE_S)
+            await client.put("key", "value", timeout=0.85)
 
 
-@pytest.mark.parametrize(
-    ("has_other_replicas", "limits_s"), [(True, [0.5, 0.75]), (False, [0.75, 0.75])]
-)
 @simulate(seeds=1)
-async def test_a_client_leaves_a_leader_early_only_once_and_only_in_a_cluster(
-    world: World, has_other_replicas: bool, limits_s: list[float]
-) -> None:
-    """A read gets no response. The client finds the same leader again, so it has left too early."""
+async def test_the_timeout_doubles_while_the_same_leader_is_found_again(world: World) -> None:
+    """A read never gets a response, but the leader accepts each new connection. The client pings
+    after 0.25 s, waits for its timeout, and gives the old link another 0.25 s."""
     clock = asyncio.get_running_loop().time
     async with ScriptedClient() as client:
-        core_of(client).target.connector().has_other_replicas = has_other_replicas
         read = asyncio.create_task(client.get("key"))
-        for limit_s in limits_s:
+        for timeout_s in 0.25, 0.5, 1, 2:
             leader = await client.next_replica()
-            leader.heard_at = clock()
+            leader.heard_at = 0.0
+            await leader.asked.get()
+            asked_at = clock()
             await leader.lost.wait()
-            assert clock() - leader.heard_at == pytest.approx(limit_s, abs=0.05)
+            assert clock() - asked_at == pytest.approx(0.5 + timeout_s, abs=0.3)
         read.cancel()
 
 
 @simulate(seeds=1)
 async def test_the_pings_of_a_client_that_only_watches_are_no_sign_of_a_stall(world: World) -> None:
-    """The idle client pings its leader once a second. A later read still leaves after 0.5 s."""
+    """The idle client pings its leader now and then. A later read still fails over in 0.7 s."""
     start_replicas(world)
     with recorded_links() as links:
         async with AsyncClient(ENDPOINTS) as client, client.watch("key") as changes:
             await anext(changes)
-            await asyncio.sleep(3)
-            link, paused_at = links[-1], world.now
-            world.host(link.hello.node).pause()
-            read = asyncio.create_task(client.get("key"))
-            await link.lost.wait()
-            assert world.now - paused_at == pytest.approx(0.5, abs=0.05)
-            await read
+            await asyncio.sleep(4)
+            world.host(links[-1].hello.node).pause()
+            assert await client.get("key", timeout=0.7) is None
 
 
 @simulate(seeds=1)

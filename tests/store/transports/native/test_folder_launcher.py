@@ -12,11 +12,11 @@ from unittest import mock
 import pytest
 
 from quorate import Unavailable, UsageError
-from quorate._util import net
+from quorate._util import name_cache
 from quorate.client.async_client import AsyncClient
+from quorate.store.api.messages import Hello
 from quorate.store.transports.kinds import find_target
-from quorate.store.transports.native import folder_launcher
-from quorate.store.transports.native.leader import LeaderSearch
+from quorate.store.transports.native import folder_launcher, folder_search
 
 
 @pytest.mark.parametrize("kind", [Path, str])
@@ -42,7 +42,7 @@ def test_a_program_whose_threads_are_all_busy_reaches_the_service(tmp_path: Path
         asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(1))
         working = asyncio.create_task(asyncio.to_thread(done.wait, 10))
         try:
-            assert await net._addresses(("localhost", 7001))
+            assert await name_cache.resolve("localhost")
             async with AsyncClient(tmp_path / "folder") as client:
                 assert await client.put("key", "value") == 1
             assert not working.done()
@@ -63,13 +63,16 @@ def test_a_timeout_during_a_slow_start_names_the_folder(
 def test_the_folder_is_also_named_while_its_server_is_not_ready(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def reach_a_server_that_does_not_lead(search: LeaderSearch, _receiver: object) -> None:
-        search.problem = None
+    """The server greets the client, but does not lead yet, and gives no reason."""
 
-    monkeypatch.setattr(LeaderSearch, "connect", reach_a_server_that_does_not_lead)
-    search = find_target(tmp_path / "slow-folder").connector()
-    assert asyncio.run(search.connect(mock.Mock())) is None
-    assert "slow-folder" in search.problem
+    async def ask() -> str | None:
+        search = find_target(tmp_path / "slow-folder").connector()
+        assert await search.connect(mock.Mock()) is None
+        return search.problem
+
+    link = mock.Mock(hello=Hello(), round_trip_s=0.001, hello_at=0.0)
+    monkeypatch.setattr(folder_search, "connect", mock.AsyncMock(return_value=link))
+    assert "slow-folder" in str(asyncio.run(ask()))
 
 
 def test_a_frozen_program_is_told_at_once_that_it_cannot_use_a_folder(

@@ -31,6 +31,8 @@ class FakeLink:
     def __init__(self, node: str, receiver: Any = None) -> None:
         self.hello = Hello(node=node, leads=True, members={it: f"{it}:1" for it in VOTERS})
         self.lost = asyncio.Event()
+        self.round_trip_s = 0.001
+        self.hello_at = self.heard_at = asyncio.get_running_loop().time()
         self.requests: list[GetBallot] = []
         self.write = self.requests.append
         self.abort = self.lost.set
@@ -47,13 +49,15 @@ class Client:
         self.leader: Any = FakeLink("n1")
         self.links: dict[str, FakeLink] = {}
         self.attempts: list[str] = []
+        self.pins: list[ClusterPin] = []
         self.down: set[str] = set()
         pin = ClusterPin(["n1:1"])
         pin.members.learn(("n1", 1), self.leader.hello)
         self.followers = Followers([(host, 1) for host in ("n1", *given)], pin)
         monkeypatch.setattr(module, "connect", self._connect)
 
-    async def _connect(self, receiver: Any, address: Address, *_: Any, **__: Any) -> FakeLink:
+    async def _connect(self, receiver: Any, address: Address, *_: Any, **options: Any) -> FakeLink:
+        self.pins.append(options["pin"])
         host = address[0]
         self.attempts.append(host)
         if host in self.down:
@@ -218,3 +222,14 @@ async def test_closing_leaves_no_connection_and_no_timer(
     await client.followers.close()
     assert [link.lost.is_set() for link in client.links.values()] == [True] * 2 * is_busy
     assert client.followers._idle_timer is None or client.followers._idle_timer.cancelled()
+
+
+@in_virtual_time
+async def test_a_follower_must_belong_to_the_own_cluster(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """Without TLS, the pin is what keeps the token from the new owner of a last known address."""
+    client = Client(monkeypatch)
+    await client.become_busy()
+    assert client.pins == [client.followers._pin] * 2
+    await client.followers.close()

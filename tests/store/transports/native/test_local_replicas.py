@@ -21,7 +21,7 @@ from quorate.store.api.attachment import Attach, LocalStatus, encode_line
 from quorate.store.config import embedded as embedded_config
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native import embedded, folder_launcher, local_replicas
-from quorate.store.transports.native.leader import LeaderSearch
+from quorate.store.transports.native.leader_search import LeaderSearch
 from quorate.store.transports.native.local_replicas import LocalReplicas
 from quorate.store.transports.target import StoreAccess
 from support.simulator import World, simulate
@@ -92,7 +92,7 @@ async def test_a_program_uses_the_cluster_only_once_its_own_replica_has_run(
     local.configure_mock(is_starting=True, has_failed=False, problem=None)
     cluster = find_target(CONNECTION)
     search, receiver = cluster.connector(), mock.Mock()
-    with mock.patch.object(LeaderSearch, "connect", return_value="link") as connect:
+    with mock.patch.object(LeaderSearch, "connect", return_value="link"):
         assert await search.connect(receiver) == "link"  # a command does not attach
 
         cluster.attach()
@@ -102,14 +102,13 @@ async def test_a_program_uses_the_cluster_only_once_its_own_replica_has_run(
         local.configure_mock(is_starting=False, has_failed=True, problem="the port is in use")
         assert (await attempt, search.problem) == (None, "the port is in use")
 
-        local.has_failed, search.problem = False, None
+        local.has_failed = False
         assert (await search.connect(receiver), search.problem) == ("link", None)
-        connect.return_value, search.problem = None, "no majority"
-        assert await search.connect(receiver) is None
-        assert search.problem == "no majority; the port is in use"
 
-        local.problem = search.problem = None
-        assert (await search.connect(receiver), search.problem) == (None, None)
+        search._replicas.known()[0].on_failed(OSError("no route"))
+        assert search.problem == "no route; the port is in use"
+        local.problem = None
+        assert search.problem == "no route"
 
 
 # Keeping a replica running.

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 import asyncio
-from unittest import mock
 
 import pytest
 
 from quorate import AsyncClient
 from quorate.store.api.messages import Hello, MemberAction
 from quorate.store.config.files import Members
-from quorate.store.transports.native import leader
-from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.member_addresses import MemberAddresses
 from support.simulator import World, simulate
 from support.simulator.service import run_replica
@@ -93,25 +90,6 @@ def test_a_replica_cannot_make_a_client_open_a_folder() -> None:
     members = MemberAddresses()
     members.learn(GIVEN, Hello(leads=True, members={"n1": "./folder", "n2": "n2:7001"}))
     assert hosts(members) == ["gateway", "n2"]
-
-
-@simulate(seeds=1)
-async def test_hidden_members_do_not_keep_a_client_from_the_given_address(world: World) -> None:
-    tried = []
-
-    async def connect(_receiver: object, address: tuple[str, int], *_: object) -> mock.Mock:
-        tried.append(address[0])
-        await asyncio.sleep(0.1)
-        if address != GIVEN:
-            raise TimeoutError
-        return mock.Mock(hello=hello(1, "n1", "n2", "n3", node="n1"))
-
-    search = leader.LeaderSearch([GIVEN], ClusterPin())
-    await asyncio.sleep(1)
-    with mock.patch.object(leader, "connect", connect):
-        for _ in range(5):
-            await search.connect(mock.Mock())
-    assert tried == ["gateway", "n2", "gateway", "n3", "gateway"]
 
 
 def test_a_hello_without_news_leaves_the_members_alone() -> None:

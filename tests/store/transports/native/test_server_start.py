@@ -20,7 +20,7 @@ from quorate.client.async_client import core_of
 from quorate.store.replication.replicator import Replicator
 from quorate.store.transports.native import dispatcher, folder_launcher
 from quorate.store.transports.native.embedded import _EmbeddedSearch
-from quorate.store.transports.native.leader import LeaderSearch
+from quorate.store.transports.native.leader_search import LeaderSearch
 from quorate.store.transports.native.server_start import AFTER_START_S, START_MAX_S, ServerStart
 from quorate.store.transports.native.target import NativeTarget
 from quorate.store.transports.start_wait import StartWait
@@ -234,10 +234,10 @@ async def test_the_wait_for_the_bootstrap_ends_with_the_replicas(world: World) -
 @simulate(seeds=1)
 async def test_a_client_that_has_seen_a_store_never_waits_for_a_bootstrap(world: World) -> None:
     search = _EmbeddedSearch([("n1", 7001)], mock.Mock(store_id=None), mock.Mock())
-    with mock.patch.object(LeaderSearch, "_keep_if_leader"):
+    with mock.patch.object(LeaderSearch, "_on_greeted"):
         for store_id in 0, 7, 0:
             link = mock.Mock(hello=mock.Mock(store_id=store_id))
-            await search._keep_if_leader(link, ("n1", 7001), 0)
+            search._on_greeted(search._replicas["n1", 7001], link)
     later = asyncio.get_running_loop().time() + 60
     assert search.server_start.deadline(later, StartWait.SERVER_AND_BOOTSTRAP) < later
 
@@ -250,11 +250,11 @@ async def test_only_a_program_whose_replica_runs_waits_for_a_bootstrap(
     local = None if is_command else mock.Mock(is_starting=False, has_failed=True)
     search = _EmbeddedSearch([("n1", 7001)], mock.Mock(store_id=None), mock.Mock(local=local))
     with (
-        mock.patch.object(LeaderSearch, "_keep_if_leader"),
+        mock.patch.object(LeaderSearch, "_on_greeted"),
         mock.patch.object(LeaderSearch, "connect"),
         mock.patch.object(logging.getLogger("quorate"), "handle") as logged,
     ):
-        await search._keep_if_leader(mock.Mock(hello=mock.Mock(store_id=0)), ("n1", 7001), 0)
+        search._on_greeted(search._replicas["n1", 7001], mock.Mock(hello=mock.Mock(store_id=0)))
         await search.connect(mock.Mock())
     assert not logged.called  # another replica may yet report a store
     later = asyncio.get_running_loop().time() + 60

@@ -718,14 +718,11 @@ async def test_writes_are_sent_in_order_and_within_the_window() -> None:
 
 
 @on_a_loop
-async def test_full_frames_are_split_and_each_is_followed_by_a_ping() -> None:
+async def test_full_frames_are_split() -> None:
     with mock.patch.object(session_module, "FRAME_BYTES", 2 * SIZE):
         writes = Writes(A, B, C)
         assert writes.frames == [[m.OpenSession(), A, B], [C]]
         assert writes.retry(among=[2, 3, 4, 5]) == [[A, B], [C]]
-        link = new_link()
-        writes.session.send(link, writes.session.retry_frames(0.0, 0, [2, 3, 4]))
-    assert [type(call.args[0]) for call in link.write.call_args_list] == [m.Write, m.Ping, m.Write]
 
 
 @on_a_loop

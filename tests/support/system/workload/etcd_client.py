@@ -106,8 +106,8 @@ class EtcdClient:
         if self._connection is None:
             try:
                 endpoint = random.choice(self._url.endpoints)
-                timeout_s = self._setting.timeout_s
-                self._connection = await GrpcConnection.open(self._url, endpoint, timeout_s)
+                async with asyncio.timeout(self._setting.timeout_s):
+                    self._connection = await GrpcConnection.open(self._url, endpoint)
             except OSError as error:
                 raise Unavailable(f"cannot connect: {error!r}") from error
 

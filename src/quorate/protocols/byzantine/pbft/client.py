@@ -74,7 +74,11 @@ class Client(Actor):
             ctx.broadcast(self.group.nodes, Read(m.timestamp, m.op))
             wait_ms = self.group.clock.delay_ms // 5 if self.group.clock else READ_MS
             return ctx.set_timer("retry", (wait_ms, wait_ms))
-        self.send_request(ctx, self.operation, (self.group.primary(self.view),))
+        # The backups forward a request to the primary. A client that cannot reach the primary would
+        # otherwise wait for its retry timer before each write.
+        primary = self.group.primary(self.view)
+        to = self.group.nodes if primary in m.unlinked else (primary,)
+        self.send_request(ctx, self.operation, to)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if self.operation is not None:

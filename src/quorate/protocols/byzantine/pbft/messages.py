@@ -169,13 +169,15 @@ class StateNeeded(Output, frozen=True):
 class Invoke(Message, frozen=True):
     """Host → client: an operation to request.
 
-    A `read_only` operation need not be ordered. For `needs_version`, see `reading`.
+    A `read_only` operation need not be ordered. For `needs_version`, see `reading`. `unlinked`
+    names the replicas to which the host has no connection.
     """
 
     timestamp: int
     op: bytes
     read_only: bool = False
     needs_version: bool = False
+    unlinked: tuple[NodeId, ...] = ()
 
 
 class ReadAccepted(Output, frozen=True):

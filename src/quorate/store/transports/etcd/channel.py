@@ -11,12 +11,15 @@ import asyncio
 import contextlib
 import math
 import random
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
 from functools import partial
-from itertools import cycle
 from typing import Any
 
+from quorate._util import name_cache
+from quorate._util.attempts import STAGGER_S, Attempts
 from quorate._util.backoff import Backoff
+from quorate._util.net import lenient_timeout
+from quorate._util.tasks import TaskSet
 from quorate.store.api.errors import (
     ACCESS_ERRORS,
     OutcomeUnknown,
@@ -27,6 +30,7 @@ from quorate.store.api.errors import (
     Unavailable,
     unresolvable,
 )
+from quorate.store.config.addresses import address
 from quorate.store.etcd import schema
 from quorate.store.etcd.errors import PREFIX, EtcdError
 from quorate.store.etcd.grpc import GrpcError
@@ -38,21 +42,13 @@ from quorate.store.transports.etcd.member_connection import (
     ResponseStream,
 )
 from quorate.store.transports.etcd.url import EtcdUrl
+from quorate.store.transports.failure_detector import PING_S, SAMPLE_S, TIMEOUT_MAX_S
 from quorate.store.transports.native.connection import CONNECT_ERRORS
-from quorate.store.transports.native.dispatcher import (
-    PING_S,
-    SILENCE_S,
-    WATCH_ONLY_FACTOR,
-    timeout_message,
-)
+from quorate.store.transports.native.dispatcher import timeout_message
 
-ATTEMPT_S = 1.0
-"""The timeout of the first attempt to connect, or to make an idempotent call. A timeout is needed
-because a member does not report that a request was lost with the leader. It doubles with each
-retry, in case the cluster is merely slow."""
-ATTEMPT_MAX_S = 30.0
-SLOWNESS_MEMORY_S = 30.0
-"""For how long a slow attempt lengthens the first attempts of later calls."""
+QUORUM_S = 0.5
+"""What the client adds to the timeout of its failure detector. A probe of etcd is a read that needs
+a quorum, and so takes longer and varies more than a ping."""
 BACKOFF_FIRST_S = 0.02
 BACKOFF_MAX_S = 0.25
 FRESH_S = 1.0
@@ -98,32 +94,6 @@ class Login:
                     self.token = ""
 
 
-class Slowness:
-    """Remembers how long a member has recently taken for idempotent calls.
-
-    On slow disks, a read may take 9 s. If each call began with ATTEMPT_S, it would first abandon
-    attempts of 1, 2, 4 and 8 s. A renewal makes two such calls, so its lease would expire although
-    etcd responds to every request.
-    """
-
-    def __init__(self) -> None:
-        self._time = asyncio.get_running_loop().time
-        self._allowed_s = ATTEMPT_S
-        self._until = -math.inf
-
-    @property
-    def attempt_s(self) -> float:
-        """The timeout for the first attempt of a call."""
-        return self._allowed_s if self._time() < self._until else ATTEMPT_S
-
-    def note_attempt(self, began_at: float) -> None:
-        """Record that an attempt has ended, with or without a response."""
-        needed_s = 2 * (self._time() - began_at)
-        if needed_s > ATTEMPT_S:
-            self._allowed_s = min(max(needed_s, self.attempt_s), ATTEMPT_MAX_S)
-            self._until = self._time() + SLOWNESS_MEMORY_S
-
-
 class Channel:
     """Maintains a connection to one member, and makes calls on it.
 
@@ -151,13 +121,15 @@ class Channel:
         self._unclassified = set(url.endpoints if detects_proxy else ())
         self._loop = asyncio.get_running_loop()
         self._login = Login(url)
-        self._endpoints = cycle(random.sample(url.endpoints, len(url.endpoints)))
+        self._endpoints = random.sample(url.endpoints, len(url.endpoints))  # in the order to try
+        self._attempts = Attempts[GrpcConnection](lambda unused: unused.abort("it is not needed"))
+        self._tls_errors: dict[str, TlsError] = {}
+        self._lookups = TaskSet()
         self._connections: list[GrpcConnection] = []  # only the last may accept calls
         self._search: asyncio.Task[ServiceError | None] | None = None
         self._monitor: asyncio.Task[None] | None = None
         self._is_busy = asyncio.Event()
-        self._attempt_s = ATTEMPT_S
-        self._slowness = Slowness()
+        self._written_at = -math.inf
         self._problem = ""
         self._stopped_because = ""
 
@@ -189,6 +161,8 @@ class Channel:
         """Close all connections."""
         for task in filter(None, (self._search, self._monitor)):
             task.cancel()
+        self._attempts.cancel()
+        self._lookups.cancel_soon()
         for connection in self._connections:
             connection.abort(why)
 
@@ -196,6 +170,8 @@ class Channel:
         """Stop, and wait until no task is left."""
         self.stop("the client was closed")
         await asyncio.gather(*filter(None, (self._search, self._monitor)), return_exceptions=True)
+        await self._attempts.close()
+        await self._lookups.cancel()
 
     def reconnect(self) -> None:
         """Use a new connection for further calls, and for all watches."""
@@ -230,7 +206,7 @@ class Channel:
             OutcomeUnknown: If a write was sent and no response arrived.
         """
         backoff = Backoff(BACKOFF_FIRST_S, BACKOFF_MAX_S)
-        attempt_s = ATTEMPT_S if is_repeatable else math.inf
+        attempt_s = 0.0 if is_repeatable else math.inf
         is_in_doubt = False
         # Once an attempt may have reached etcd's log, only an idempotent request is retried.
         # Suppose that a compare-and-set commits and the member crashes before responding. A retry
@@ -244,11 +220,13 @@ class Channel:
                 raise
             if before_sending is not None:
                 before_sending()
-            slowness, began_at = self._slowness, self._loop.time()
-            attempt_s = max(attempt_s, slowness.attempt_s)
+            # An idempotent call needs a timeout, because a member does not report that a request
+            # was lost with the leader. The timeout doubles with each retry.
+            began_at = self._loop.time()
+            attempt_s = max(attempt_s, PING_S + _timeout_s(connection, began_at))
             try:
-                async with until(min(deadline, began_at + attempt_s)):
-                    return await self._exchange(
+                async with _unless_downloading(connection, attempt_s, deadline):
+                    response = await self._exchange(
                         connection, method, request, is_repeatable, is_urgent
                     )
             except TimeoutError:
@@ -261,9 +239,13 @@ class Channel:
                 is_in_doubt |= not errors.had_no_effect(error)
                 self.report(connection, error)
                 await backoff.wait()
-            finally:
-                if is_repeatable:
-                    slowness.note_attempt(began_at)
+            else:
+                now = self._loop.time()
+                if is_repeatable:  # any other call may have waited for an election
+                    connection.detector.add_sample(now - began_at, now)
+                else:
+                    self._written_at = now
+                return response
         advice = "the outcome of a write cannot be resolved on etcd; read the keys instead"
         raise OutcomeUnknown(self.timeout_message, unresolvable(advice))
 
@@ -336,55 +318,78 @@ class Channel:
         raise Unavailable(self.timeout_message, retryable=not self._stopped_because)
 
     async def _wait_for_search(self, deadline: float) -> None:
-        if self._search is None or self._search.done():
-            self._search = self._loop.create_task(self._try_members())
-        search = self._search
+        search = self._begin_search()
         timeout_s = None if deadline == math.inf else deadline - self._loop.time()
         await asyncio.wait({search}, timeout=timeout_s)
         if search.done() and not search.cancelled() and (error := search.result()):
             raise type(error)(str(error))
 
+    def _begin_search(self) -> asyncio.Task[ServiceError | None]:
+        if self._search is None or self._search.done():
+            self._search = self._loop.create_task(self._try_members())
+        return self._search
+
     async def _try_members(self) -> ServiceError | None:
-        """Try each member once. Returns the error if a retry cannot help."""
-        tls_errors = []
-        was_slow = False
-        for _ in self._url.endpoints:
-            endpoint = next(self._endpoints)
-            if not self._problem:
-                self._note(endpoint, "no response")
-            try:
-                async with asyncio.timeout(self._attempt_s):
-                    self._adopt(await self._open(endpoint))
-                return None
-            except TimeoutError:
-                was_slow = True
-                self._note(endpoint, "timed out")
-            except GrpcError as error:
-                self._note(endpoint, error.message)
-            except ConnectionRefusedError:
-                self._note(endpoint, "connection refused")
-            except (*CONNECT_ERRORS, NotSent) as error:
-                self._note(endpoint, str(error))
-            except TlsError as error:
-                self._problem = str(error)
-                tls_errors.append(error)
-            except RequestFailed as error:
-                return error
-        if len(tls_errors) == len(self._url.endpoints):
-            return tls_errors[0]
-        if was_slow:
-            self._attempt_s = min(2 * self._attempt_s, ATTEMPT_MAX_S)
-        await asyncio.sleep(random.uniform(BACKOFF_FIRST_S, BACKOFF_MAX_S))
+        """Try each member once, and use the first that responds. Slow attempts go on afterwards.
+
+        Returns the error if a retry cannot help.
+        """
+        try:
+            if (connection := await self._make_pass()) is not None:
+                self._adopt(connection)
+        except RequestFailed as error:
+            self._attempts.cancel()
+            return error
+        return None
+
+    async def _make_pass(self) -> GrpcConnection | None:
+        for endpoint in [other for other in self._endpoints if other not in self._attempts]:
+            self._attempts.start(endpoint, self._try_member(endpoint))
+            if (connection := await self._attempts.wait(STAGGER_S)) is not None:
+                return connection
+        retry_at = self._loop.time() + random.uniform(BACKOFF_FIRST_S, BACKOFF_MAX_S)
+        if (connection := await self._attempts.wait(retry_at - self._loop.time())) is None:
+            await asyncio.sleep(retry_at - self._loop.time())
+        return connection
+
+    async def _try_member(self, endpoint: str) -> GrpcConnection | None:
+        """Return a connection that has served a read. Raises an error that a retry cannot help."""
+        if not self._problem:
+            self._note(endpoint, "no response")
+        self._tls_errors.pop(endpoint, None)
+        try:
+            return await self._open(endpoint)
+        except TimeoutError:
+            self._note(endpoint, "timed out")
+        except GrpcError as error:
+            self._note(endpoint, error.message)
+        except ConnectionRefusedError:
+            self._note(endpoint, "connection refused")
+        except (*CONNECT_ERRORS, NotSent) as error:
+            self._note(endpoint, str(error))
+        except TlsError as error:
+            self._problem = str(error)
+            self._tls_errors[endpoint] = error
+            if self._tls_errors.keys() >= {*self._endpoints}:
+                raise
         return None
 
     async def _open(self, endpoint: str) -> GrpcConnection:
-        connection = await GrpcConnection.open(self._url, endpoint, self._attempt_s)
+        connection = await GrpcConnection.open(self._url, endpoint)
+
+        async def exchange(method: Method, request: Any) -> Any:
+            began_at = self._loop.time()
+            async with lenient_timeout(TIMEOUT_MAX_S):
+                response = await self._exchange(connection, method, request)
+            connection.detector.add_sample(self._loop.time() - began_at, self._loop.time())
+            return response
+
         try:
             if self._login.has_password and not self._login.token:
                 # Log in first. Without a token, etcd would act as the certificate's user.
-                await self._login.renew(connection, "")
-            await self._classify(connection)
-            await (self._greet or _probe)(partial(self._exchange, connection))
+                await asyncio.wait_for(self._login.renew(connection, ""), TIMEOUT_MAX_S)
+            await self._classify(endpoint, exchange)
+            await (self._greet or _probe)(exchange)
         except BaseException:
             connection.abort("no response")
             raise
@@ -392,23 +397,29 @@ class Channel:
             raise NotSent("the server ended the connection before the first call")
         return connection
 
-    async def _classify(self, connection: GrpcConnection) -> None:
+    async def _classify(self, endpoint: str, exchange: Exchange) -> None:
         """Set `has_grpc_proxy` if the endpoint is such a proxy.
 
         etcd responds to a renewal on a half-closed stream, whereas its proxy cancels the call at
         once. No lease has the id 0, so this renewal has no effect.
         """
-        if connection.endpoint in self._unclassified and not self.has_grpc_proxy:
+        if endpoint in self._unclassified and not self.has_grpc_proxy:
             renewal = schema.LeaseKeepAliveRequest(ID=0)
             with contextlib.suppress(errors.RenewalCancelled, *ACCESS_ERRORS):
-                await self._exchange(connection, Method.LEASE_KEEP_ALIVE, renewal)
-            self._unclassified.discard(connection.endpoint)
+                await exchange(Method.LEASE_KEEP_ALIVE, renewal)
+            self._unclassified.discard(endpoint)
 
     def _adopt(self, connection: GrpcConnection) -> None:
+        self._attempts.cancel()
+        if (suspected := self.connection) is not None:
+            suspected.retire("timed out")
         self._connections = [existing for existing in self._connections if not existing.is_closed]
         self._connections.append(connection)
-        self._attempt_s = ATTEMPT_S
-        self._slowness = Slowness()  # the previous member may have been silent, and not slow
+        # The next search is likely to be caused by this member, which is therefore tried last.
+        self._endpoints.sort(key=lambda endpoint: endpoint == connection.endpoint)
+        for endpoint in self._endpoints:
+            self._lookups.spawn(name_cache.remember(address(endpoint)[0]))
+        self._tls_errors.clear()
         self._problem = ""
         if self._monitor is not None:
             self._monitor.cancel()
@@ -421,30 +432,83 @@ class Channel:
 
     async def _keep_checking(self, connection: GrpcConnection) -> None:
         """Probe the member whenever it is silent while calls or watches are waiting."""
+        probed_at = self._loop.time()
         while connection.accepts_calls:
             if connection.is_idle:
                 self._is_busy.clear()
                 await self._is_busy.wait()
             await asyncio.sleep(PING_S)
-            factor = 1.0 if connection.has_pending_calls else WATCH_ONLY_FACTOR
-            is_quiet = self._loop.time() >= connection.heard_at + PING_S * factor
+            # A call of a replicated object goes on until a watch has delivered its own write.
+            is_waiting = connection.has_pending_calls or self._written_at > probed_at
+            quiet_s = PING_S if is_waiting else SAMPLE_S
+            is_quiet = self._loop.time() >= connection.heard_at + quiet_s
             if is_quiet and not connection.is_idle:
+                probed_at = self._loop.time()
                 await self._check(connection)
 
     async def _check(self, connection: GrpcConnection) -> None:
-        """Probe a member, and stop using it if it does not respond or has lost its leader."""
-        heard_at = connection.heard_at
+        """Probe a member, and search for another one for as long as the member is silent."""
+        heard_at, began_at = connection.heard_at, self._loop.time()
+        probing = self._loop.create_task(self._probe(connection))
+        search = None
         try:
-            async with asyncio.timeout(SILENCE_S):
-                await _probe(partial(self._exchange, connection))
+            await asyncio.wait([probing], timeout=_timeout_s(connection, began_at))
+            while connection.heard_at == heard_at and not probing.done():
+                if not connection.accepts_calls:
+                    return
+                if search is None:
+                    self._note(connection.endpoint, "timed out")
+                search = self._begin_search()
+                await asyncio.wait([probing, search], return_when=asyncio.FIRST_COMPLETED)
+                if search.done() and not search.cancelled() and search.result():
+                    connection.retire("timed out")  # so that the calls search, and get the error
+        finally:
+            probing.cancel()
+        if search is not None and connection.accepts_calls:  # the suspicion was wrong
+            search.cancel()
+            self._attempts.cancel()
+            self._problem = ""
+
+    async def _probe(self, connection: GrpcConnection) -> None:
+        """Make a read, and stop using the member if it has lost its leader."""
+        began_at = self._loop.time()
+        try:
+            await _probe(partial(self._exchange, connection))
         except GrpcError as error:
             self.report(connection, error)
-        except (TimeoutError, RequestFailed):
-            if connection.heard_at == heard_at:
-                self._note(connection.endpoint, "timed out")
-                connection.retire("timed out")
-        except NotSent:
+        except (NotSent, RequestFailed):
             await asyncio.sleep(BACKOFF_FIRST_S)
+        else:
+            connection.detector.add_sample(self._loop.time() - began_at, self._loop.time())
+
+
+def _timeout_s(connection: GrpcConnection, now: float) -> float:
+    return QUORUM_S + connection.detector.timeout_s(now)
+
+
+@contextlib.asynccontextmanager
+async def _unless_downloading(
+    connection: GrpcConnection, timeout_s: float, deadline: float
+) -> AsyncIterator[None]:
+    """Raise TimeoutError at the deadline, or after `timeout_s` without a part of a response."""
+    loop = asyncio.get_running_loop()
+    timer: asyncio.TimerHandle | None = None
+    async with until(deadline) as limit:
+
+        def check() -> None:
+            nonlocal timer
+            if (due := connection.downloading_at + timeout_s) > loop.time():
+                timer = loop.call_at(due, check)
+            elif not limit.expired():
+                limit.reschedule(loop.time())
+
+        if loop.time() + timeout_s < deadline:
+            timer = loop.call_later(timeout_s, check)
+        try:
+            yield
+        finally:
+            if timer is not None:
+                timer.cancel()
 
 
 async def _probe(exchange: Exchange) -> None:

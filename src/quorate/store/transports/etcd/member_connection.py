@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 import ssl
 from collections import deque
 from typing import Any, Self, cast
@@ -15,7 +16,7 @@ import h2.events
 import h2.exceptions
 import h2.settings
 
-from quorate._util import tls
+from quorate._util import name_cache, tls
 from quorate._util.net import connect_tcp
 from quorate.store.api.errors import TlsError
 from quorate.store.config.addresses import address
@@ -24,12 +25,13 @@ from quorate.store.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd.errors import ConnectionEnded
 from quorate.store.transports.etcd.url import EtcdUrl
+from quorate.store.transports.failure_detector import FailureDetector
 from quorate.store.transports.native.tls_verification import load_certificates
 
 WINDOW_BYTES = 8 << 20
 """The HTTP/2 flow-control window: how much a member may send without an acknowledgement."""
 RETIRED_MAX_S = 15.0
-"""How long a retired connection stays open for the responses to its pending writes."""
+"""For how long a retired connection may be silent, while its pending writes await responses."""
 URGENT_STREAMS_MAX = 32
 """A quarter of the server's limit on streams, but at most this many, is kept for urgent calls."""
 
@@ -127,12 +129,14 @@ class ResponseStream:
         self._wakeup.set()
 
 
-class GrpcConnection(asyncio.Protocol):
+class GrpcConnection(tls.ProgressProtocol):
     """Carries any number of calls to one member.
 
     Attributes:
         endpoint: The member's address.
         heard_at: When the member last sent something, on the event loop's clock.
+        downloading_at: When a part of a response last arrived, but not its end.
+        detector: The time that the member takes for idempotent calls.
         accepts_calls: False once the connection is draining, retired or closed.
     """
 
@@ -140,7 +144,8 @@ class GrpcConnection(asyncio.Protocol):
         self.endpoint = endpoint
         self.accepts_calls = True
         self._loop = asyncio.get_running_loop()
-        self.heard_at = self._loop.time()
+        self.heard_at = self.downloading_at = self._loop.time()
+        self.detector = FailureDetector()
         self._scheme = "https" if uses_tls else "http"
         config = h2.config.H2Configuration(
             validate_outbound_headers=False, normalize_outbound_headers=False
@@ -152,14 +157,14 @@ class GrpcConnection(asyncio.Protocol):
         self._abort_timer: asyncio.TimerHandle | None = None
 
     @classmethod
-    async def open(cls, url: EtcdUrl, endpoint: str, timeout_s: float) -> GrpcConnection:
+    async def open(cls, url: EtcdUrl, endpoint: str) -> GrpcConnection:
         """Connect to a member. Raises one of CONNECT_ERRORS, or TlsError."""
         connection = cls(endpoint, url.uses_tls)
         host, port = address(endpoint)
         protocol: asyncio.Protocol = connection
         if url.uses_tls:
             protocol = tls.TlsLayer(connection, _context(url), host, on_error=connection._on_tls)
-        await connect_tcp(protocol, (host, port), timeout_s)
+        await connect_tcp(protocol, (host, port))
         return connection
 
     @property
@@ -258,12 +263,19 @@ class GrpcConnection(asyncio.Protocol):
         if self._abort_timer is not None or self.is_closed:
             return
         self.accepts_calls = False
-        self._abort_timer = self._loop.call_later(RETIRED_MAX_S, self.abort, why)
+        self._abort_if_silent(why, -math.inf)
         for stream in self._streams.values():
             if stream.is_repeatable:
                 stream.fail(ConnectionEnded(StatusCode.UNAVAILABLE, why))
         if self.is_idle:
             self.abort(why)
+
+    def _abort_if_silent(self, why: str, since: float) -> None:
+        if self.heard_at <= since:
+            return self.abort(why)
+        self._abort_timer = self._loop.call_later(
+            RETIRED_MAX_S, self._abort_if_silent, why, self.heard_at
+        )
 
     def abort(self, why: str) -> None:
         """Close the connection, and fail all calls."""
@@ -280,6 +292,7 @@ class GrpcConnection(asyncio.Protocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
+        self._ip = (transport.get_extra_info("peername") or ("",))[0]
         self._http.initiate_connection()
         self._http.update_settings({h2.settings.SettingCodes.INITIAL_WINDOW_SIZE: WINDOW_BYTES})
         self._http.increment_flow_control_window(WINDOW_BYTES)
@@ -293,11 +306,16 @@ class GrpcConnection(asyncio.Protocol):
             why += " (if etcd uses TLS, append ?ca=FILE or ?tls to the URL)"
         self.abort(why)
 
+    def partial_record_received(self) -> None:
+        self.heard_at = self.downloading_at = self._loop.time()
+
     def data_received(self, data: bytes) -> None:
         self.heard_at = self._loop.time()
         self._has_responded = True
         try:
-            for event in self._http.receive_data(data):
+            if not (events := self._http.receive_data(data)):
+                self.downloading_at = self.heard_at
+            for event in events:
                 self._on_event(event)
         except (h2.exceptions.ProtocolError, GrpcError):
             self.abort("the response is not gRPC")
@@ -309,9 +327,12 @@ class GrpcConnection(asyncio.Protocol):
         # unknown, so it is handled like any other lost connection.
         if self._has_responded:
             return
+        why = f"the TLS handshake with etcd at {self.endpoint} failed: {tls.describe(error)}"
+        host, _ = address(self.endpoint)
+        # While DNS is down, the client dials the last known address, which may have a new owner.
+        is_lasting = name_cache.is_confirmed(host, self._ip)
         for stream in self._streams.values():
-            why = tls.describe(error)
-            stream.fail(TlsError(f"the TLS handshake with etcd at {self.endpoint} failed: {why}"))
+            stream.fail(TlsError(why) if is_lasting else NotSent(why))
 
     def _on_event(self, event: h2.events.Event) -> None:
         if isinstance(event, h2.events.ConnectionTerminated):

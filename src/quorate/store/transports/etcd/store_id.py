@@ -125,7 +125,9 @@ class StoreIdentity:
     async def change(self, exchange: Exchange, function: Callable[[int], int]) -> None:
         """Apply an idempotent function to the stored id, by compare-and-set."""
         while True:
-            seen = self.revision
+            # Several members may be asked at once. A response proves a loss only of what the
+            # client had seen before it sent the request.
+            seen, seen_id = self.revision, self._initial_id
             found = await exchange(Method.RANGE, READ.request_range)
             header = found.header
             stored, cluster_id, initial_id = _parse(found.kvs[0].value if found.kvs else b"")
@@ -133,7 +135,7 @@ class StoreIdentity:
             # While this client is idle, etcd loses its volume, and other clients write until the
             # revision is higher than before. Only the key shows that loss. The store id would not
             # do, because `quorate raise-tokens` changes it although nothing is lost.
-            if self._initial_id not in (0, initial_id):
+            if seen_id not in (0, initial_id):
                 self._note_loss()
             # A restored snapshot still contains the old id, but its revisions are lower. Suppose
             # that a holder got a token at revision 900, and etcd is then restored to revision 500.

@@ -5,10 +5,12 @@ Read `dispatcher` first, and then `session`.
 A request passes through these modules:
 
 - `dispatcher` implements `ClientTransport`: it batches requests, retries them and times them out.
-  `stall_history` tells it how long to wait for a silent leader.
 - `session` numbers the writes.
 - `reads` holds the reads until they are confirmed, for which a busy client asks the `followers`.
-- `leader` finds the leader and reconnects. For a PBFT cluster, `transports.pbft` takes its place.
+- `connection_manager` keeps the link to the leader, and replaces it if `failure_detector` suspects
+  the leader and another one responds. It gets its links from a `connector`.
+- `leader_search` is the connector for a Paxos cluster, and `folder_search` for a folder. They keep
+  `replica_records`, and leave a relay by `relay_probe`. PBFT and PostgreSQL have their own.
 - `connection` is one socket to one replica, which `tls_verification` and `cluster_pin` verify.
   For a folder, `folder_launcher` first starts the process that serves it.
 

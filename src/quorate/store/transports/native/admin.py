@@ -177,6 +177,7 @@ async def send_request(
 ) -> messages.Report | messages.Done | messages.ErrorResponse:
     """Send one request to one replica, and return the response.
 
+    `timeout_s` is the time that the replica gets for each step, apart from the measured round trip.
     With `relay`, the replica relays the connection to the leader, which responds.
 
     Raises:
@@ -192,19 +193,21 @@ async def send_request(
             response.set_result(message)
 
     try:
-        link = await connect(received, client_address(endpoint), timeout_s, False, pin, credentials)
+        address = client_address(endpoint)
+        link = await connect(received, address, timeout_s, pin=pin, credentials=credentials)
     except CONNECT_ERRORS as error:
         # For a refused connection, asyncio's message only repeats the address.
         is_refused = isinstance(error, ConnectionRefusedError)
-        reason = "connection refused" if is_refused else str(error) or "timeout"
+        reason = "connection refused" if is_refused else str(error) or "timed out"
         raise Unavailable(f"cannot connect to {endpoint} ({reason})") from error
     try:
         if relay and not await link.request_relay(timeout_s):
             raise Unavailable(f"{endpoint} cannot reach the leader")
-        if (mismatch := version_mismatch(link.hello, client_address(endpoint))) is not None:
+        if (mismatch := version_mismatch(link.hello, address)) is not None:
             raise mismatch
         link.write(message)
         lost = loop.create_task(link.lost.wait())
+        timeout_s += link.round_trip_s
         await asyncio.wait((response, lost), timeout=timeout_s, return_when="FIRST_COMPLETED")
     finally:  # even if this task is cancelled
         link.close()

@@ -11,8 +11,7 @@ from quorate._platform.file_locks import DIRECTORY_LOCK_FILE
 from quorate.errors import UsageError
 from quorate.store.api import folder_layout, messages
 from quorate.store.config.files import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
-from quorate.store.transports.native.connection import Receiver, ReplicaConnection
-from quorate.store.transports.native.leader import LeaderSearch
+from quorate.store.transports.native.folder_search import FolderSearch
 from quorate.store.transports.native.target import NativeTarget
 
 FILES_OF_A_NEW_FOLDER = {
@@ -34,25 +33,6 @@ SETTINGS_DIRECTORIES = {"etc", "secrets", ".secrets", "credentials"}
 """Directories that hold files with settings, and no data."""
 
 
-class _FolderSearch(LeaderSearch):
-    """Connects to a folder's server, which may have to start first."""
-
-    async def connect(self, receiver: Receiver) -> ReplicaConnection | None:
-        # A call may time out during the attempt, which includes the start of the server.
-        self._explain_delay()
-        link = await super().connect(receiver)
-        if link is None:
-            self._explain_delay()
-        return link
-
-    def _explain_delay(self) -> None:
-        """Say what a call is waiting for, unless a more specific problem is known."""
-        self.problem = self.problem or (
-            f"cannot connect to {self._addresses[0][0]} yet. Its server may still be starting, "
-            "which is slow the first time and on a busy machine; try again, or use a longer timeout"
-        )
-
-
 class Folder(NativeTarget):
     """A store with a single replica, which the first client to connect starts."""
 
@@ -61,9 +41,9 @@ class Folder(NativeTarget):
         """The path of the folder."""
         return self.endpoints[0]
 
-    def connector(self) -> LeaderSearch:
+    def connector(self) -> FolderSearch:
         self._pin.loss_notice.cause = f"the folder {self.path} was deleted or replaced"
-        return _FolderSearch(self._addresses, self._pin)
+        return FolderSearch(self._addresses, self._pin)
 
     def check_client(self) -> None:
         # QUORATE=/etc/quorate/connection names a file, which was not copied to hosts A and B. If

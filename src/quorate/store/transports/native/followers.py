@@ -14,11 +14,12 @@ from contextvars import Context
 from typing import Any
 
 from quorate._util.backoff import Backoff
-from quorate._util.tasks import allow_collection
+from quorate._util.tasks import spawn_detached
 from quorate.errors import UsageError
 from quorate.store.api.errors import TlsError
 from quorate.store.api.messages import BallotReport, GetBallot
 from quorate.store.config.addresses import Address
+from quorate.store.transports.failure_detector import TIMEOUT_MAX_S, Action, FailureDetector
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import CONNECT_ERRORS, Link, connect
 
@@ -32,8 +33,6 @@ SURVEY_S = 1.0
 """The minimum interval at which a busy client asks all replicas for their ballots."""
 SURVEY_ID = 0
 """The id of those requests. No query has this id, so their reports never confirm a read."""
-SILENCE_S = 5.0
-"""How long a follower may take to connect or to respond, before the client connects again."""
 RECONNECT_MAX_S = 10.0
 """The maximum delay between attempts to connect to a follower."""
 
@@ -57,6 +56,7 @@ class Follower:
         self._time = asyncio.get_running_loop().time
         self._link: Link | None = None
         self._task: asyncio.Task[None] | None = None
+        self._detector = FailureDetector()
         self._backoff = Backoff(SURVEY_S, RECONNECT_MAX_S)
         self._reconnect_at = -math.inf
         self._asked_at: dict[int, float] = {}  # by the id of each request without a report
@@ -77,13 +77,19 @@ class Follower:
         if self._task is None or self._task.done():
             if now >= self._reconnect_at:
                 self._reconnect_at = now + self._backoff.next_delay_s()
-                # The caller's context variables could keep the client alive.
-                self._task = Context().run(asyncio.create_task, self._stay_connected())
-                allow_collection(self._task)
-        elif now > min(self._asked_at.values(), default=now) + SILENCE_S:
+                self._task = spawn_detached(self._stay_connected())
+        elif self._is_suspected(now):
             self._task.cancel()
         else:
             self.measure()
+
+    def _is_suspected(self, now: float) -> bool:
+        """Return whether the follower has been silent for too long. Its requests serve as pings."""
+        if self._link is None or not self._asked_at:
+            return False
+        self._detector.pinged_at = oldest_at = min(self._asked_at.values())
+        action, _ = self._detector.check(now, max(oldest_at, self._link.heard_at), is_idle=True)
+        return action is Action.SUSPECT
 
     def close(self) -> asyncio.Task[None] | None:
         """Close the connection. Returns the task that is about to end, if there is one."""
@@ -95,11 +101,16 @@ class Follower:
         try:
             credentials = self._pin.credentials()
             link = await connect(
-                self._on_message, self._address, SILENCE_S, credentials=credentials
+                self._on_message,
+                self._address,
+                TIMEOUT_MAX_S,
+                pin=self._pin,
+                credentials=credentials,
             )
         except (*CONNECT_ERRORS, UsageError, TlsError):
             return  # the leader confirms the reads instead
         self._link = link
+        self._detector.add_sample(link.round_trip_s, link.hello_at)
         try:
             self.measure()
             await link.lost.wait()
@@ -114,7 +125,10 @@ class Follower:
             link.abort()
         elif (asked_at := self._asked_at.pop(message.id, None)) is not None:
             self._backoff.reset()
-            self.round_trip_s = _updated(self.round_trip_s, self._time() - asked_at)
+            now = self._time()
+            if message.id == SURVEY_ID:
+                self._detector.add_sample(now - asked_at, now)
+            self.round_trip_s = _updated(self.round_trip_s, now - asked_at)
             self.report = message
             self._on_report(self, message)
 
@@ -159,7 +173,7 @@ class Followers:
             return []
 
         chosen: dict[Follower, BallotReport] = {}
-        for follower in sorted(self._followers.values(), key=lambda it: it.round_trip_s):
+        for follower in sorted(self._followers.values(), key=lambda known: known.round_trip_s):
             report = follower.report
             if report is None or not leader.is_supported_by(report):
                 continue

@@ -9,8 +9,9 @@ from quorate.store.config.files import Members
 from quorate.store.config.location import Location
 from quorate.store.transports.native.admin import collect_reports, survey_cluster
 from quorate.store.transports.native.cluster_pin import ClusterPin
+from quorate.store.transports.native.connector import Connector
 from quorate.store.transports.native.dispatcher import Dispatcher
-from quorate.store.transports.native.leader import Connector, LeaderSearch
+from quorate.store.transports.native.leader_search import LeaderSearch
 from quorate.store.transports.replica_status import ReplicaStatus
 from quorate.store.transports.target import StoreTarget
 

@@ -1,0 +1,93 @@
+"""Resolves host names, and falls back on the last known addresses while DNS is slow or down."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import socket
+from functools import partial
+from weakref import WeakKeyDictionary
+
+from quorate._util.tasks import spawn_detached
+from quorate._util.threads import THREADS
+
+LOOKUP_ERRORS = OSError, UnicodeError, RuntimeError
+"""A malformed name raises UnicodeError, and RuntimeError means that no thread could be started."""
+LOOKUP_WAIT_S = 0.1
+"""For how long a connection waits for a lookup, if the host's addresses are known already."""
+
+
+class _Host:
+    """What is known about one host name.
+
+    Attributes:
+        ips: The result of the latest lookup that has succeeded.
+        is_confirmed: Whether the latest lookup has succeeded. It is False during a lookup.
+        lookup: The lookup that is running, if there is one.
+    """
+
+    def __init__(self) -> None:
+        self.ips: list[str] = []
+        self.is_confirmed = False
+        self.lookup: asyncio.Task[None] | None = None
+
+    def on_lookup_ended(self, lookup: asyncio.Task[None]) -> None:
+        self.lookup = None  # a task would keep its event loop in `_hosts` forever
+        self.is_confirmed = not (lookup.cancelled() or lookup.exception())
+
+
+_hosts = WeakKeyDictionary[asyncio.AbstractEventLoop, dict[str, _Host]]()
+
+
+async def resolve(name: str) -> list[str]:
+    """Return the IP addresses of a host. Raises one of LOOKUP_ERRORS if it has never had any.
+
+    Each call asks the name servers, so that a new address replaces the old one. A lookup keeps
+    running if its caller stops waiting, and the next call then has its result.
+    """
+    if _is_numeric(name):
+        return [name]  # this needs no thread, which a forked child would lose
+    host = _host(name)
+    if (lookup := host.lookup) is None:
+        host.is_confirmed = False
+        lookup = host.lookup = spawn_detached(_look_up(name))
+        lookup.add_done_callback(host.on_lookup_ended)
+    await asyncio.wait([lookup], timeout=LOOKUP_WAIT_S if host.ips else None)
+    if not host.ips:
+        lookup.result()
+    return host.ips
+
+
+async def remember(name: str) -> None:
+    """Look up a host that has no known address, in case DNS is down when the host is needed."""
+    if not (_is_numeric(name) or _host(name).ips):
+        with contextlib.suppress(*LOOKUP_ERRORS):
+            await _look_up(name)
+
+
+def is_confirmed(name: str, ip: str) -> bool:
+    """Return whether DNS has just confirmed an address. Otherwise it may have a new owner."""
+    if _is_numeric(name):
+        return True
+    host = _host(name)
+    return host.is_confirmed and ip.partition("%")[0] in [at.partition("%")[0] for at in host.ips]
+
+
+def _host(name: str) -> _Host:
+    return _hosts.setdefault(asyncio.get_running_loop(), {}).setdefault(name, _Host())
+
+
+def _is_numeric(name: str) -> bool:
+    return ":" in name or name.replace(".", "").isdigit()
+
+
+async def _look_up(name: str) -> None:
+    loop = asyncio.get_running_loop()
+    # The standard loop would queue the call in its default executor, which the program may fill.
+    if type(loop).getaddrinfo is asyncio.BaseEventLoop.getaddrinfo:
+        ask = partial(socket.getaddrinfo, name, None, type=socket.SOCK_STREAM)
+        found = await loop.run_in_executor(THREADS, ask)
+    else:
+        found = await loop.getaddrinfo(name, None, type=socket.SOCK_STREAM)
+    # A link-local IPv6 address needs its scope, as in fe80::1%2.
+    _host(name).ips = ["%".join(str(part) for part in (to[0], *to[3:]) if part) for *_, to in found]

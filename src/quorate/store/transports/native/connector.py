@@ -1,0 +1,92 @@
+"""The interface through which a dispatcher reaches one kind of store."""
+
+from __future__ import annotations
+
+import functools
+import math
+
+from quorate.store.transports.failure_detector import FailureDetector
+from quorate.store.transports.native.cluster_pin import ClusterPin
+from quorate.store.transports.native.connection import Link, Receiver
+from quorate.store.transports.native.followers import Followers
+from quorate.store.transports.native.server_start import ServerStart
+
+
+class Connector:
+    """Opens links to one kind of store. Subclasses must override only `connect`.
+
+    Attributes:
+        is_redirected: Whether the next call of `connect` should follow without a delay.
+        intact_store_ids: The store ids under which the client is known to have seen no write that
+            was lost later.
+        followers: The followers that can confirm reads, if the store is a Paxos cluster.
+    """
+
+    followers: Followers | None = None
+    intact_store_ids: frozenset[int] = frozenset()
+    is_redirected = False
+    _store_id: int | None = None  # of the previous link, and so of the dispatcher's session
+    _discontinuity: str | None = None
+
+    @functools.cached_property
+    def server_start(self) -> ServerStart:
+        """The start of a server by this connector, for which calls wait."""
+        return ServerStart()
+
+    @functools.cached_property
+    def detector(self) -> FailureDetector:
+        """The failure detector for the link that is in use."""
+        return FailureDetector()
+
+    @property
+    def problem(self) -> str | None:
+        """Why calls are not being served, if that would help the user."""
+        return None
+
+    async def connect(self, receiver: Receiver) -> Link | None:
+        """Try to open a link. Returns None if that fails, or raises RequestFailed if it will last.
+
+        Slow attempts may go on until `end_search`, so each call must pass the same `receiver`.
+        """
+        raise NotImplementedError
+
+    def end_search(self) -> None:
+        """Cancel the attempts that are still running, because the client has a leader."""
+
+    def take_discontinuity(self) -> str | None:
+        """If the store may have lost writes since the previous link, return why, once."""
+        why, self._discontinuity = self._discontinuity, None
+        return why
+
+    def note_store(self, pin: ClusterPin, store_id: int) -> None:
+        """Record the store to which a new link leads.
+
+        The link must stay with that store, and pass each request to `pin.loss_notice.intercept`.
+        """
+        pin.note_store(store_id)
+        # A restored store has no sessions. Suppose that a client's first write is applied, the
+        # response is lost, and the cluster is then restored from a backup that has the write. If
+        # the client resent it, the session would be opened again and the write applied twice; or,
+        # if the call had timed out, `resolve` would report that the write had no effect.
+        if self._store_id not in (None, store_id):
+            self._discontinuity = f"{pin.loss_notice.cause} before a response arrived"
+        self._store_id = store_id
+
+    def on_link_in_use(self, link: Link) -> None:
+        """Record that the latest link is the one in use from now on."""
+
+    def redirect(self, leader: str) -> None:
+        """Record that the replica is not the leader. `leader` is the address it named, or ""."""
+
+    def stay(self) -> None:
+        """Try the same replica first after the link has been closed."""
+
+    def suspect(self) -> None:
+        """Record that the replica behind the link in use has stopped responding."""
+
+    def check_abandoned(self) -> float:
+        """Called until abandoned writes are withdrawn. Returns the seconds to the next call."""
+        return math.inf
+
+    async def close(self) -> None:
+        """Release whatever outlives a link."""

@@ -1,0 +1,262 @@
+"""Finds the leader of a Paxos cluster, or the server of a folder.
+
+A search makes *passes* over the replicas, and asks each one whether it leads. A replica that is
+slow to respond is waited for while the next ones are asked, and the first leader to respond wins.
+Later passes reuse the connections of earlier ones, so that an election costs each client about one
+TLS handshake with each replica, however long it takes.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Sequence
+
+from quorate._util import name_cache
+from quorate._util.attempts import STAGGER_S, Attempts
+from quorate._util.net import DIAL_S
+from quorate._util.tasks import TaskSet, allow_collection
+from quorate.errors import UsageError
+from quorate.store.api.errors import TlsError
+from quorate.store.config.addresses import Address, client_address
+from quorate.store.transports.failure_detector import TIMEOUT_MAX_S
+from quorate.store.transports.native.cluster_pin import ClusterPin, WrongCluster
+from quorate.store.transports.native.connection import (
+    CONNECT_ERRORS,
+    Link,
+    Receiver,
+    ReplicaConnection,
+    connect,
+    version_mismatch,
+)
+from quorate.store.transports.native.connector import Connector
+from quorate.store.transports.native.followers import Followers
+from quorate.store.transports.native.relay_probe import RelayProbe
+from quorate.store.transports.native.replica_records import ReplicaRecord, ReplicaRecords, Stage
+
+SLOW_UPLOAD = "the link to the leader is slow, and a large request is still being sent"
+
+
+class LeaderSearch(Connector):
+    """Asks the given addresses and the members that replicas report, and follows redirects."""
+
+    def __init__(self, addresses: Sequence[Address], pin: ClusterPin) -> None:
+        if addresses[0][1]:
+            self.followers = Followers(addresses, pin)
+        self._addresses = addresses
+        self._pin = pin
+        self._replicas = ReplicaRecords(addresses, pin.members)
+        self._attempts = Attempts[tuple[ReplicaRecord, ReplicaConnection]](
+            lambda found: found[1].abort()
+        )
+        self._named: ReplicaRecord | None = None  # as the leader, and so the next to be asked
+        self._leader: ReplicaRecord | None = None  # behind the latest link
+        self._link: ReplicaConnection | None = None
+        self._found: tuple[ReplicaRecord, ReplicaConnection] | None = None
+        self._probe = RelayProbe(pin)
+        self._tasks = TaskSet()  # which serve the link in use
+
+    @property
+    def problem(self) -> str | None:
+        if self._link is not None and self._link.is_uploading:
+            return SLOW_UPLOAD
+        return self._replicas.problem()
+
+    # The link in use.
+
+    def on_link_in_use(self, link: Link) -> None:
+        assert self._found is not None
+        self._leader, self._link = self._found
+        if not self._link.is_relayed:
+            # A former leader may restart and lead again, as in a rolling upgrade. But a path that
+            # has just lost one connection may carry only small packets, and so also lose this one.
+            for replica in self._replicas.all():
+                replica.needs_relay = replica is self._leader and replica.is_suspected
+        self.detector = self._leader.detector
+        self.end_search()
+        self._tasks.cancel_soon()
+        for host, port in (replica.address for replica in self._replicas.known()):
+            if port:
+                allow_collection(self._tasks.spawn(name_cache.remember(host)))
+        if self._link.is_relayed:
+            allow_collection(self._tasks.spawn(self._leave_relay(link)))
+
+    async def _leave_relay(self, link: Link) -> None:
+        if (address := await self._probe.wait_for_direct_path(link)) is not None:
+            self._go_to(self._replicas[address])
+            link.close()
+
+    def redirect(self, leader: str) -> None:
+        self._go_to(self._replicas[client_address(leader)] if leader else None)
+
+    def stay(self) -> None:
+        self._go_to(self._leader)
+
+    def _go_to(self, replica: ReplicaRecord | None) -> None:
+        self._named = replica
+        self.is_redirected = replica is not None
+
+    def suspect(self) -> None:
+        if self._leader is not None:
+            self._leader.is_suspected = True
+
+    def end_search(self) -> None:
+        self._attempts.cancel()
+        self._go_to(None)
+        for replica in self._replicas.all():
+            replica.reset()
+
+    async def close(self) -> None:
+        self.end_search()
+        await self._attempts.close()
+        if self.followers is not None:
+            await self.followers.close()
+        await self._tasks.cancel()
+
+    # The search.
+
+    async def connect(self, receiver: Receiver) -> ReplicaConnection | None:
+        """Make one pass. Returns a connection to the leader, which may be relayed, or None."""
+        self.is_redirected = False
+        asked: set[ReplicaRecord] = set()
+        found = None
+        while found is None and (replica := self._next_replica(asked)) is not None:
+            asked.add(replica)
+            if replica is self._named:
+                self._named = None
+            # A replica that has been silent must not delay the next pass over the others.
+            is_silent = replica.is_suspected or replica.has_timed_out
+            self._attempts.start(replica, self._ask(replica, receiver))
+            found = await self._attempts.wait(0 if is_silent else STAGGER_S)
+        if found is None:
+            are_all_pending = all(replica in self._attempts for replica in self._replicas.known())
+            found = await self._attempts.wait(None if are_all_pending else 0)
+        return found and self._accept(*found)
+
+    def _next_replica(self, asked: set[ReplicaRecord]) -> ReplicaRecord | None:
+        """Return the replica that a pass asks next, or None if the pass is over."""
+        named = [self._named] if self._named else []
+        candidates = sorted(named + self._replicas.known(), key=lambda known: known.is_suspected)
+        for replica in candidates:
+            if replica not in asked and replica not in self._attempts:
+                return replica
+        return None
+
+    def _accept(self, replica: ReplicaRecord, link: ReplicaConnection) -> ReplicaConnection | None:
+        """Bind the client to the leader that has won the search."""
+        # The attempt may have ended some time ago, and another one may since have met the cluster
+        # after a restore. The client must not go back to a leader from before that restore.
+        try:
+            link.check_cluster(self._pin)
+        except WrongCluster as error:
+            link.abort()
+            replica.on_failed(error)
+        if link.lost.is_set():
+            return None
+        # Only a leader's id counts. A follower may be blank or have a stray volume, and a copy
+        # still has its original's id. A replica claims to lead only once its id is final, so the
+        # store cannot change while this link is open.
+        self.note_store(self._pin, link.hello.store_id)
+        link.loss_notice = self._pin.loss_notice
+        self._found = replica, link
+        return link
+
+    # One attempt.
+
+    async def _ask(
+        self, replica: ReplicaRecord, receiver: Receiver
+    ) -> tuple[ReplicaRecord, ReplicaConnection] | None:
+        """Ask one replica. Returns the leader and a connection, if the replica leads or relays."""
+        if (link := await self._greeting(replica, receiver)) is None:
+            return None
+        hello = link.hello
+        leader = self._replicas[client_address(hello.leader)] if hello.leader else replica
+        may_follow = leader is not replica and self._may_follow(replica, leader)
+        now = asyncio.get_running_loop().time()
+        needs_relay = may_follow and leader.is_unreachable(now)
+        if hello.leads:
+            leader = replica
+        elif needs_relay and not await link.request_relay(TIMEOUT_MAX_S):
+            link.abort()
+        leads = link.hello.leads and not link.lost.is_set()
+        # A follower with another version is harmless, because it only redirects the client.
+        mismatch = version_mismatch(link.hello, replica.address) if leads or needs_relay else None
+        if leads and mismatch is None:
+            replica.connection = None
+            return leader, link
+
+        replica.complaint = str(mismatch or hello.problem)
+        if not replica.complaint and leader.is_down(now):
+            replica.complaint = f"the leader at {hello.leader} does not respond"
+        if may_follow:
+            leader.was_named = True
+            self._named = leader
+        if leads and mismatch is not None:
+            link.abort()
+            raise mismatch
+        return None
+
+    async def _greeting(
+        self, replica: ReplicaRecord, receiver: Receiver
+    ) -> ReplicaConnection | None:
+        """Return a connection with the replica's current Hello, or record why there is none."""
+        loop = asyncio.get_running_loop()
+        replica.stage, replica.asked_at = Stage.ACCEPTED, loop.time()
+        link = replica.connection
+        try:
+            if link is None or not await link.refresh_hello(DIAL_S):
+                replica.stage = Stage.DIALING
+                link = replica.connection = await self._open(replica, receiver)
+        except TlsError as error:
+            self._on_tls_error(replica, error)
+        except (*CONNECT_ERRORS, UsageError) as error:
+            self._on_failed(replica, error)
+        else:
+            self._on_greeted(replica, link)
+            return link
+        return None
+
+    async def _open(self, replica: ReplicaRecord, receiver: Receiver) -> ReplicaConnection:
+        """Open a connection, and wait for its Hello. Raises what `connect` raises."""
+        pin, address = self._pin, replica.address
+        link = await connect(
+            receiver,
+            address,
+            TIMEOUT_MAX_S,
+            pin=pin,
+            credentials=pin.credentials(),
+            on_accepted=replica.on_accepted,
+        )
+        if self._addresses[0][1]:  # a folder's own files say how it is reached
+            link.on_members = lambda hello: pin.members.learn(address, hello, pin.store_id)
+        return link
+
+    def _on_greeted(self, replica: ReplicaRecord, link: ReplicaConnection) -> None:
+        replica.on_greeted(link)
+        replica.has_other_store = self._pin.store_id not in (None, link.hello.store_id)
+        for other in self._replicas.all():
+            other.has_tls_error = False
+        link.on_members(link.hello)
+
+    def _on_failed(self, replica: ReplicaRecord, error: Exception) -> None:
+        replica.on_failed(error)
+
+    def _on_tls_error(self, replica: ReplicaRecord, error: TlsError) -> None:
+        """Record the error, and raise it if most replicas have one."""
+        self._on_failed(replica, error)
+        replica.has_tls_error = True
+        # One replica with a bad certificate must not fail calls that the others can serve.
+        failed = [other for other in self._replicas.all() if other.has_tls_error]
+        if 2 * len(failed) > len(self._replicas.known()):
+            for other in failed:
+                other.has_tls_error = False
+            raise error
+
+    def _may_follow(self, follower: ReplicaRecord, leader: ReplicaRecord) -> bool:
+        """Return whether the client may go to the leader that a follower has named."""
+        # n3 has the volume of a trial, whose leader still runs elsewhere. During an election, n3
+        # would send the client there for good. So a replica of another store leads the client to a
+        # new address only if no known address has the client's store, as after a restore.
+        known = self._replicas.known()
+        if not follower.has_other_store or leader in known:
+            return True
+        return all(replica.failure is not None or replica.has_other_store for replica in known)

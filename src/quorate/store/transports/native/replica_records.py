@@ -1,0 +1,139 @@
+"""What a client knows about each replica of its cluster, and how it explains a failed search."""
+
+from __future__ import annotations
+
+import asyncio
+import enum
+import math
+from collections.abc import Sequence
+
+from quorate._util.attempts import STAGGER_S
+from quorate.store.config.addresses import Address
+from quorate.store.transports.failure_detector import FailureDetector
+from quorate.store.transports.native.connection import ReplicaConnection, describe_failure
+from quorate.store.transports.native.member_addresses import MemberAddresses
+
+
+class Stage(enum.Enum):
+    """How far the latest attempt at a replica has come."""
+
+    UNTRIED = enum.auto()
+    DIALING = enum.auto()
+    ACCEPTED = enum.auto()  # by the replica's kernel, which does so even for a frozen process
+    ENDED = enum.auto()
+
+
+class ReplicaRecord:
+    """One address at which a client looks for the leader.
+
+    Only the first three attributes outlast a search.
+
+    Attributes:
+        address: The address.
+        detector: The round trips to the replica.
+        needs_relay: Whether other replicas should relay to this one, if they name it as the leader.
+        stage: How far the latest attempt has come.
+        asked_at: When that attempt began, on the event loop's clock.
+        connection: The connection to a replica that did not lead, over which it is asked again.
+        is_suspected: Whether the link in use leads to this replica, and is silent.
+        was_named: Whether a replica has named this one as the leader.
+        has_other_store: Whether the replica has reported a store other than the client's.
+        has_timed_out: Whether the latest attempt that has ended did so by a timeout.
+        has_tls_error: Whether TLS has failed, since any replica last greeted the client.
+        failure: Why the replica could not be reached; "" if it is merely down, None if it is up.
+        complaint: What the replica has reported about the lack of a leader.
+    """
+
+    def __init__(self, address: Address) -> None:
+        self.address = address
+        self.detector = FailureDetector()
+        self.needs_relay = False
+        self.connection: ReplicaConnection | None = None
+        self.reset()
+
+    def reset(self) -> None:
+        """Forget the search that has ended."""
+        if self.connection is not None:
+            self.connection.abort()
+        self.connection = None
+        self.stage = Stage.UNTRIED
+        self.asked_at = -math.inf
+        self.is_suspected = False
+        self.was_named = False
+        self.has_other_store = False
+        self.has_timed_out = False
+        self.has_tls_error = False
+        self.failure: str | None = None
+        self.complaint = ""
+
+    def on_accepted(self) -> None:
+        """Record that a TCP connection to the replica has been opened."""
+        self.stage = Stage.ACCEPTED
+
+    def on_greeted(self, link: ReplicaConnection) -> None:
+        """Record that the replica has sent a Hello."""
+        self.stage, self.failure, self.has_timed_out = Stage.ENDED, None, False
+        self.detector.add_sample(link.round_trip_s, link.hello_at)
+
+    def on_failed(self, error: Exception) -> None:
+        """Record that an attempt has failed."""
+        self.stage = Stage.ENDED
+        self.has_timed_out = isinstance(error, TimeoutError)
+        self.failure = describe_failure(error, self.address) or self.failure or ""
+        self.complaint = ""
+        self.needs_relay |= self.was_named
+
+    def is_overdue(self, now: float) -> bool:
+        """Return whether the replica has kept the current attempt waiting for a while."""
+        return self.stage in (Stage.DIALING, Stage.ACCEPTED) and now >= self.asked_at + STAGGER_S
+
+    def is_down(self, now: float) -> bool:
+        """Return whether the replica has not responded to the latest attempt."""
+        return self.failure is not None or self.is_overdue(now)
+
+    def is_unreachable(self, now: float) -> bool:
+        """Return whether a relay might reach this replica, although the client does not."""
+        # A leader that has accepted the connection may just have many handshakes to do, as after a
+        # failover. If each waiting client asked for a relay, the leader would have thrice as many.
+        is_blocked = self.is_overdue(now) and (self.stage is Stage.DIALING or self.is_suspected)
+        return self.needs_relay or is_blocked
+
+    def describe(self, now: float) -> str:
+        """Return the address for an error message, with a remark if the replica is silent."""
+        host, port = self.address
+        is_silent = self.has_timed_out or self.is_overdue(now)
+        return (f"{host}:{port}" if port else host) + (" (timed out)" if is_silent else "")
+
+
+class ReplicaRecords:
+    """The records of the given addresses, and of the other members that replicas have reported."""
+
+    def __init__(self, given: Sequence[Address], members: MemberAddresses) -> None:
+        self._given = given
+        self._members = members
+        self._records: dict[Address, ReplicaRecord] = {}
+
+    def __getitem__(self, address: Address) -> ReplicaRecord:
+        if address not in self._records:
+            self._records[address] = ReplicaRecord(address)
+        return self._records[address]
+
+    def known(self) -> list[ReplicaRecord]:
+        """Return the records of the given addresses, followed by those of the other members."""
+        return [self[address] for address in self._members.added_to(self._given)]
+
+    def all(self) -> list[ReplicaRecord]:
+        """Return all records, including those of leaders that only a follower has named."""
+        return list(self._records.values())
+
+    def problem(self) -> str | None:
+        """Combine the latest complaint of a replica with the reasons for failed connections."""
+        now = asyncio.get_running_loop().time()
+        records = sorted(self.all(), key=lambda record: record.asked_at)
+        causes = [record.complaint for record in records if record.complaint][-1:]
+        causes += dict.fromkeys(record.failure for record in self.all() if record.failure)
+        # One replica that is down explains no timeout, but all of them do.
+        if not causes and all(self[address].is_down(now) for address in self._given):
+            down = [record.describe(now) for record in self.known() if record.is_down(now)]
+            causes.append(f"cannot connect to {' or '.join(down)}")
+        return "; ".join(causes) or None

@@ -1,0 +1,502 @@
+"""Finding the leader, among replicas that are down, crowded or of another version."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import errno
+from typing import Any
+from unittest import mock
+
+import msgspec
+import pytest
+
+from quorate import IncompatibleVersion
+from quorate.client.async_client import AsyncClient, core_of
+from quorate.store.api.errors import TlsError, Unavailable
+from quorate.store.api.messages import VERSION, FrameReader, FromClient, Hello, encode
+from quorate.store.config.connection_string import ConnectionString, Credentials
+from quorate.store.transports.native import leader_search, relay_probe
+from quorate.store.transports.native.admin import status
+from quorate.store.transports.native.cluster_pin import ClusterPin
+from quorate.store.transports.native.connection import connect
+from quorate.store.transports.native.dispatcher import timeout_message
+from quorate.store.transports.native.leader_search import LeaderSearch
+from quorate.store.transports.native.relay_probe import PROBE_MAX_S, PROBE_S, RelayProbe
+from support.simulator import World, simulate
+from support.simulator.loop import Loop
+from support.system.simulated import ENDPOINTS, NAMES, start_replicas
+
+
+@simulate(seeds=1)
+async def test_a_client_that_is_disconnected_at_once_does_not_reconnect_constantly(
+    world: World,
+) -> None:
+    """A replica disconnects clients when it has too many. Reconnecting would keep it busy."""
+    greeted = 0
+
+    async def greet(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        nonlocal greeted
+        greeted += 1
+        writer.write(encode(Hello(leads=True)))
+        await writer.drain()
+        writer.close()
+
+    async def serve() -> None:
+        await (await asyncio.start_server(greet, "n1", 7001)).serve_forever()
+
+    world.host("n1").run(serve)
+    async with AsyncClient("n1") as client:
+        with pytest.raises((Unavailable, TimeoutError)):
+            await asyncio.wait_for(anext(client.watch("key")), 5)
+    assert 5 < greeted < 50
+
+
+def test_a_program_that_blocks_its_event_loop_each_turn_can_still_connect() -> None:
+    skipped_s = 0.0
+
+    async def greet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        writer.write(encode(Hello(leads=True)))
+        await reader.read()
+        writer.close()
+        gone.set()
+
+    async def block() -> None:
+        nonlocal skipped_s
+        while True:
+            skipped_s += 0.5
+            await asyncio.sleep(0)
+
+    async def body() -> None:
+        loop = asyncio.get_running_loop()
+        clock = loop.time
+        loop.time = lambda: clock() + skipped_s  # type: ignore[method-assign]
+        async with await asyncio.start_server(greet, "127.0.0.1", 0) as server:
+            port = server.sockets[0].getsockname()[1]
+            blocking = asyncio.create_task(block())
+            link = await LeaderSearch([("127.0.0.1", port)], ClusterPin()).connect(mock.Mock())
+            blocking.cancel()
+            assert link is not None
+            link.close()
+            await gone.wait()
+
+    gone = asyncio.Event()
+    asyncio.run(body())
+
+
+def test_an_invalid_address_is_reported_and_others_are_tried() -> None:
+    async def look() -> None:
+        addresses = [("db..example", 7001), ("127.0.0.1", 1)]
+        search = LeaderSearch(addresses, ClusterPin())
+        with mock.patch.object(leader_search, "connect", side_effect=connect) as tried:
+            while "db..example: " not in str(search.problem):
+                assert await search.connect(mock.Mock()) is None
+        await search.close()
+        assert [call.args[1] for call in tried.call_args_list][:2] == addresses
+
+    asyncio.run(look())
+
+
+@simulate(seeds=1)
+async def test_a_client_that_can_open_no_connection_says_why(world: World) -> None:
+    start_replicas(world)
+    full = OSError(errno.EMFILE, "Too many open files")
+    async with AsyncClient(ENDPOINTS, timeout=1) as client:
+        with mock.patch.object(Loop, "create_connection", side_effect=full):
+            for call in (
+                client.put("key", "value"),
+                client.locks(),
+                client.mirror("config/", dict),
+                client.lock("invoices", wait=0.5).acquire(),
+            ):
+                with pytest.raises(Unavailable, match="Too many open files"):
+                    await call
+
+
+async def _greets(name: str, hello: Hello) -> None:
+    """A replica that sends this greeting to every client, and nothing else."""
+
+    async def greet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        writer.write(encode(hello))
+        await reader.read()
+        writer.close()
+
+    await (await asyncio.start_server(greet, name, 7001)).serve_forever()
+
+
+@pytest.mark.parametrize(("version", "age"), [(VERSION - 1, "an older"), (VERSION + 1, "a newer")])
+@simulate(seeds=1)
+async def test_a_version_mismatch_with_the_leader_is_reported_at_once(
+    world: World, version: int, age: str
+) -> None:
+    world.host("n1").run(_greets, "n1", Hello(version, leads=True))
+    loop = asyncio.get_running_loop()
+    async with AsyncClient("n1", timeout=60) as client:
+        for call in (
+            status("n1"),
+            client.put("key", "value"),
+            client.get("key"),
+            client.locks(),
+            client.lock("invoices").acquire(),
+        ):
+            began = loop.time()
+            with pytest.raises(IncompatibleVersion, match=f"n1:7001 has {age}"):
+                await call
+            assert loop.time() - began < 2
+
+
+@simulate(seeds=1)
+async def test_a_replica_logs_that_a_client_has_another_version(world: World) -> None:
+    start_replicas(world)
+    while True:
+        with contextlib.suppress(OSError):
+            reader, writer = await asyncio.open_connection("n1", 7001)
+            break
+        await asyncio.sleep(0.1)
+    writer.write(encode(Hello(VERSION + 1)))
+    await reader.read()  # the replica ends the connection
+    writer.close()
+    said = "\n".join(event.what for event in world.events)
+    assert "newer version" in said
+
+
+@simulate(seeds=1)
+async def test_replicas_may_be_upgraded_before_their_leader(world: World) -> None:
+    """Followers of another version still name the leader."""
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        await client.put("key", "value")
+    leader = (await status(ENDPOINTS[0])).leader
+
+    world.host("n4").run(_greets, "n4", Hello(VERSION + 1, leader=f"{leader}:7001"))
+    async with AsyncClient("n4") as client:
+        assert await client.get("key") is not None
+
+
+@simulate(seeds=1)
+async def test_a_replica_of_another_version_does_not_end_calls_while_there_is_no_leader(
+    world: World,
+) -> None:
+    """The upgraded replica names a leader that has gone, but another may soon be elected."""
+
+    world.host("n4").run(_greets, "n4", Hello(VERSION + 1, leader="n5:7001"))
+    world.host("n5")
+    async with AsyncClient(["n4", *ENDPOINTS], timeout=60) as client:
+        read = asyncio.ensure_future(client.get("key"))
+        await asyncio.sleep(5)
+        start_replicas(world)
+        assert await read is None
+
+
+@simulate(seeds=1)
+async def test_a_timeout_names_the_addresses_until_one_of_them_responds(world: World) -> None:
+    for name in NAMES:
+        world.host(name)  # the hosts exist, but nothing listens
+    async with AsyncClient(ENDPOINTS) as client:
+        with pytest.raises(Unavailable, match=".*".join(ENDPOINTS)):
+            await client.get("a")
+        start_replicas(world)
+        await client.get("a")
+        assert core_of(client).timeout_message == timeout_message()
+
+
+class Greeter:
+    """A replica that only greets. The test may change its Hello at any time.
+
+    Attributes:
+        connections: How many connections it has accepted.
+        received: The Hellos of its clients.
+    """
+
+    def __init__(self, world: World, name: str, **fields: Any) -> None:
+        self.hello = Hello(node=name, **fields)
+        self.connections = 0
+        self.received: list[Hello] = []
+        self.host = world.host(name)
+        self.host.run(self._serve, name)
+
+    def change(self, **fields: Any) -> None:
+        self.hello = msgspec.structs.replace(self.hello, **fields)
+
+    @property
+    def was_asked_to_relay(self) -> bool:
+        return any(hello.relay for hello in self.received)
+
+    async def _serve(self, name: str) -> None:
+        await (await asyncio.start_server(self._greet, name, 7001)).serve_forever()
+
+    async def _greet(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        self.connections += 1
+        frames = FrameReader()
+        with contextlib.closing(writer), contextlib.suppress(ConnectionError):
+            writer.write(encode(self.hello))
+            while data := await reader.read(4096):
+                for body in frames.feed(data):
+                    self.received.append(hello := msgspec.msgpack.decode(body, type=FromClient))
+                    if hello.relay:
+                        return
+                    if hello.repeat:
+                        writer.write(encode(self.hello))
+
+
+class Search(LeaderSearch):
+    """A search of these hosts, whose passes the test makes."""
+
+    def __init__(self, *hosts: str, pin: ClusterPin | None = None) -> None:
+        super().__init__([(host, 7001) for host in hosts], pin or ClusterPin())
+
+    async def passes(self, count: int) -> str | None:
+        """Make passes at intervals of 0.1 s. Returns the name of the leader, if one is found."""
+        for _ in range(count):
+            await asyncio.sleep(0.1)
+            if (link := await self.connect(lambda *_: None)) is not None:
+                self.on_link_in_use(link)
+                link.abort()
+                return link.hello.node
+        return None
+
+
+def members(*names: str) -> dict[str, Any]:
+    return {"members": {name: f"{name}:7001" for name in names}, "members_version": 1}
+
+
+@simulate(seeds=1)
+async def test_an_election_costs_one_connection_to_each_replica(world: World) -> None:
+    """There is no leader for 30 passes. The winner is then used over its first connection."""
+    replicas = [Greeter(world, name) for name in NAMES]
+    search = Search(*NAMES)
+    assert await search.passes(30) is None
+    replicas[1].change(leads=True)
+    assert await search.passes(1) == "n2"
+    assert [replica.connections for replica in replicas] == [1, 1, 1]
+
+
+@simulate(seeds=1)
+async def test_a_slow_attempt_goes_on_while_the_next_ones_start(world: World) -> None:
+    """The leader n1 takes 5 s to greet, as it does in a crowd. Its kernel has accepted the
+    connection, so neither a second attempt nor a relay could help."""
+    leader = Greeter(world, "n1", leads=True)
+    follower = Greeter(world, "n2", leader="n1:7001")
+    await asyncio.sleep(0.1)
+    leader.host.pause()
+    asyncio.get_running_loop().call_later(5, leader.host.resume)
+    assert await Search("n1", "n2").passes(60) == "n1"
+    assert (leader.connections, follower.connections) == (1, 1)
+    assert not follower.was_asked_to_relay
+
+
+@simulate(seeds=1)
+async def test_a_leader_that_greeted_before_a_restore_was_known_is_rejected(world: World) -> None:
+    """n1's Hello arrives between two passes. The client then learns of a later generation."""
+    leader, _ = Greeter(world, "n1", leads=True, cluster="c"), Greeter(world, "n2", cluster="c")
+    pin = ClusterPin()
+    search = Search("n1", "n2", pin=pin)
+    world.link("scenario", "n1").delay(0.3, 0.3)
+    assert await search.passes(1) is None
+    await asyncio.sleep(2)
+    pin.check("n2:7001", "c", generation=1)
+    assert await search.connect(mock.Mock()) is None
+    assert (leader.connections, pin.store_id) == (1, None)
+    await search.close()
+
+
+@simulate(seeds=1)
+async def test_a_leader_that_has_closed_its_connection_since_is_not_used(world: World) -> None:
+    """A write that was given to such a link would have an unknown outcome, although never sent."""
+    leader, _ = Greeter(world, "n1", leads=True), Greeter(world, "n2")
+    search = Search("n1", "n2")
+    world.link("scenario", "n1").delay(0.3, 0.3)
+    assert await search.passes(1) is None
+    await asyncio.sleep(2)
+    leader.host.crash()
+    await asyncio.sleep(1)
+    assert await search.passes(10) is None
+    await search.close()
+
+
+@pytest.mark.parametrize("cluster", ["ours", "theirs"])
+@simulate(seeds=1)
+async def test_without_tls_only_the_own_cluster_gets_the_token(world: World, cluster: str) -> None:
+    """The client may have dialled a last known address, which now has another owner."""
+    replica = Greeter(world, "n1", leads=True, cluster=cluster)
+    connection = ConnectionString(("n1:7001",), "ours", Credentials(token="secret", insecure=True))
+    search = Search("n1", pin=ClusterPin(connection))
+    await search.passes(1)
+    await asyncio.sleep(0.1)
+    assert [hello.token for hello in replica.received] == ["secret"] * (cluster == "ours")
+
+
+@simulate(seeds=1)
+async def test_a_timeout_says_which_attempts_have_timed_out(world: World) -> None:
+    """n1 drops all packets, n2 is frozen, and n3 refuses connections."""
+    world.host("n1").isolate()
+    frozen = Greeter(world, "n2")
+    world.host("n3")
+    await asyncio.sleep(0.1)
+    frozen.host.pause()
+    silent = r"n1:7001 \(timed out\) or n2:7001 \(timed out\) or n3:7001 \(the call"
+    async with AsyncClient(ENDPOINTS) as client:
+        for timeout_s in 1, 15:  # while the first attempts run, and after they have ended
+            with pytest.raises(Unavailable, match=silent):
+                await client.get("key", timeout=timeout_s)
+
+
+@pytest.mark.parametrize("is_own_store_gone", [False, True])
+@simulate(seeds=1)
+async def test_a_follower_of_another_store_is_followed_only_if_the_own_store_is_gone(
+    world: World, is_own_store_gone: bool
+) -> None:
+    """n2 has the volume of a trial, whose leader t1 still runs, and n1 has lost its leadership."""
+    own = Greeter(world, "n1", leads=True, store_id=7, **members("n1"))
+    stray = Greeter(world, "n2", leader="t1:7001", store_id=8, **members("t1"))
+    Greeter(world, "t1", leads=True, store_id=8)
+    search = Search("n1", "n2")
+    assert await search.passes(1) == "n1"
+    if is_own_store_gone:
+        own.host.crash()
+    else:
+        own.change(leads=False)
+    assert await search.passes(5) == ("t1" if is_own_store_gone else None)
+    assert (search.take_discontinuity() is not None) == is_own_store_gone
+    assert not stray.was_asked_to_relay
+    await search.close()
+
+
+@simulate(seeds=1)
+async def test_a_stray_follower_may_name_a_known_address(world: World) -> None:
+    """The client can reach n1 only through n2, which lags and still reports its former store."""
+    Greeter(world, "n1", leads=True, store_id=7)
+    stray = Greeter(world, "n2", leader="n1:7001", store_id=8)
+    search = Search("n1", "n2")
+    assert await search.passes(1) == "n1"
+    world.link("scenario", "n1").partition()
+    assert await search.passes(3) is None
+    assert stray.was_asked_to_relay
+    await search.close()
+
+
+@pytest.mark.parametrize("bad", [("n2", "n3"), ("n2", "n3", "n4")])
+@simulate(seeds=1)
+async def test_the_search_fails_only_if_most_members_have_a_bad_certificate(
+    world: World, bad: tuple[str, ...]
+) -> None:
+    """The client is given n1, which reports three other members."""
+
+    async def open_unless_bad(receiver: Any, address: Any, *args: Any, **options: Any) -> Any:
+        if address[0] in bad:
+            raise TlsError("expired")
+        return await connect(receiver, address, *args, **options)
+
+    Greeter(world, "n1", **members("n1", "n2", "n3", "n4"))
+    world.host("n4")
+    search = Search("n1")
+    outcome = pytest.raises(TlsError) if len(bad) == 3 else contextlib.nullcontext()
+    with mock.patch.object(leader_search, "connect", open_unless_bad), outcome:
+        await search.passes(3)
+    assert search.problem == "expired"
+    await search.close()
+
+
+@simulate(seeds=1)
+async def test_hidden_members_do_not_keep_a_client_from_the_given_address(world: World) -> None:
+    """A firewall hides all members but the gateway. Each delays only the first pass, by 0.25 s."""
+    gateway = Greeter(world, "gateway", **members("gateway", "n2", "n3"))
+    for name in "n2", "n3":
+        world.host(name).isolate()
+    search = Search("gateway")
+    assert await search.passes(1) is None
+    assert world.now < 0.7
+    began = world.now
+    assert await search.passes(50) is None
+    assert world.now - began < 5.5
+    gateway.change(leads=True)
+    assert await search.passes(1) == "gateway"
+
+
+@simulate(seeds=1)
+async def test_the_search_reports_only_problems_that_still_exist(world: World) -> None:
+    """One replica that is down is no problem, unless the other one names it as the leader."""
+    world.host("n1")
+    follower = Greeter(world, "n2")
+    search = Search("n1", "n2")
+    for fields, problem in [
+        ({}, None),
+        ({"leader": "n1:7001"}, "the leader at n1:7001 does not respond"),
+        ({"leader": "", "problem": "no majority"}, "no majority"),
+        ({"leads": True}, None),
+    ]:
+        follower.change(**fields)
+        await search.passes(2)
+        assert search.problem == problem
+
+
+@simulate(seeds=1)
+async def test_a_direct_link_to_a_leader_ends_the_need_for_relays(world: World) -> None:
+    """n1 is down while n2 names it, and n2 then leads. Later, n1 restarts and leads again."""
+    world.host("n1")
+    other = Greeter(world, "n2", leader="n1:7001")
+    search = Search("n2", "n1")
+    await search.passes(3)
+    assert other.was_asked_to_relay
+    other.change(leads=True, leader="")
+    assert await search.passes(1) == "n2"
+    other.change(leads=False, leader="n1:7001")
+    other.received.clear()
+    Greeter(world, "n1", leads=True)
+    assert await search.passes(1) == "n1"
+    assert not other.was_asked_to_relay
+
+
+@simulate(seeds=1)
+async def test_a_leader_that_loses_a_second_connection_is_tried_through_a_relay(
+    world: World,
+) -> None:
+    """A path that drops large packets carries each new handshake, and then falls silent."""
+    Greeter(world, "n1", leads=True)
+    follower = Greeter(world, "n2", leader="n1:7001")
+    search = Search("n1", "n2")
+    for needs_relay in False, False, True:
+        assert await search.passes(2) == "n1"
+        assert follower.was_asked_to_relay == needs_relay
+        search.suspect()
+
+
+def relayed_link() -> mock.Mock:
+    """Return a relayed link to n1, which leads the store 7."""
+    hello = Hello(node="n1", leads=True, members={"n1": "n1:7001"}, store_id=7)
+    return mock.Mock(hello=hello, lost=asyncio.Event())
+
+
+@pytest.mark.parametrize(
+    ("leads", "store_id", "leaves"), [(True, 7, True), (False, 7, False), (True, 8, False)]
+)
+@simulate(seeds=1)
+async def test_a_relay_is_left_only_for_the_leader_of_the_same_store(
+    world: World, leads: bool, store_id: int, leaves: bool
+) -> None:
+    """The address of n1 responds to a probe, perhaps as a follower or with another store."""
+    replica, link = Greeter(world, "n1", leads=leads, store_id=store_id), relayed_link()
+    asyncio.get_running_loop().call_later(2 * PROBE_S, link.lost.set)
+    address = await RelayProbe(ClusterPin()).wait_for_direct_path(link)
+    assert address == (("n1", 7001) if leaves else None)
+    assert replica.connections
+
+
+@simulate(seeds=1)
+async def test_probes_stay_rare_from_one_relay_to_the_next(world: World) -> None:
+    """A relay that ends at once gets no probe. Five minutes on a relay stretch the interval to its
+    maximum. The next relay inherits that interval, but one three minutes later does not."""
+    probe = RelayProbe(ClusterPin())
+
+    async def probes_during_relay(seconds: float) -> int:
+        link = relayed_link()
+        asyncio.get_running_loop().call_later(seconds, link.lost.set)
+        with mock.patch.object(relay_probe, "connect", side_effect=OSError) as probed:
+            await probe.wait_for_direct_path(link)
+        return probed.call_count
+
+    assert await probes_during_relay(0.1) == 0
+    assert await probes_during_relay(5 * PROBE_MAX_S) >= 5
+    assert await probes_during_relay(2 * PROBE_S) == 0
+    await asyncio.sleep(3 * PROBE_MAX_S)
+    assert await probes_during_relay(2 * PROBE_S) > 0
