@@ -243,3 +243,4 @@ if __name__ == "__main__":
     else:
         results = campaign(*map(int, sys.argv[1:4]), *sys.argv[4:])
     print(json.dumps(results, indent=1))
+    sys.exit(sys.argv[1] == "lasting" and bool(results["failures"]))

@@ -36,10 +36,10 @@ class Condition(enum.StrEnum):
 
 
 class Calm(NamedTuple):
-    """How often a leader has asked another replica to take over, and how many writes succeeded."""
+    """How often a leader has asked another replica to take over, and how many calls succeeded."""
 
     handovers: int
-    writes: int
+    calls: int
 
 
 @contextlib.contextmanager
