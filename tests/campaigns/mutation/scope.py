@@ -192,7 +192,12 @@ PARTS = {
             "store/transports/native/replica_records.py",
         ),
         (
+            "_util/test_attempts.py",
+            "_util/test_name_cache.py",
+            "recipes/keys/test_core.py",
+            "server/test_uploads.py",
             "store/transports/test_failure_detector.py",
+            "store/transports/native/test_connection_manager.py",
             "store/transports/native/test_connection.py",
             "store/transports/native/test_dispatcher.py",
             "store/transports/native/test_leader_search.py",

@@ -63,7 +63,11 @@ def test_the_first_samples_follow_rfc_6298() -> None:
 def test_a_busy_client_pings_once_a_second_although_the_replica_is_not_silent() -> None:
     detector = measured(0.001)
     assert detector.check(60.9, 60.9, is_idle=False) == (Action.WAIT, 61)
+    assert detector.check(61, 61, is_idle=True)[0] is Action.WAIT
     assert detector.check(61, 61, is_idle=False)[0] is Action.PING
+    for _ in range(2):  # a Pong without a ping is no sample
+        detector.on_pong(61.001)
+    assert detector.check(62.1, 62.1, is_idle=False)[0] is Action.PING
 
 
 def test_bytes_postpone_a_suspicion_although_the_ping_has_no_response() -> None:

@@ -1,0 +1,75 @@
+"""The last known addresses of a host, with the test as the name server."""
+
+from __future__ import annotations
+
+import asyncio
+import socket
+from typing import Any
+
+import pytest
+
+from quorate._util.name_cache import is_confirmed, remember, resolve
+from support.simulator.loop import Loop
+from support.virtual_time import in_virtual_time
+
+
+class NameServer:
+    """Responds with `ip` after `delay_s`, or with an error if `ip` is empty."""
+
+    def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        self.ip = "10.0.0.1"
+        self.delay_s = 0.001
+        self.queries = 0
+        monkeypatch.setattr(Loop, "getaddrinfo", self._respond)
+
+    async def _respond(self, *_: Any, **__: Any) -> list[Any]:
+        self.queries += 1
+        await asyncio.sleep(self.delay_s)
+        if not self.ip:
+            raise socket.gaierror(socket.EAI_AGAIN, "Temporary failure in name resolution")
+        return [(0, 0, 0, "", (self.ip, 0, 0, 2 if self.ip.startswith("fe80") else 0))]
+
+
+@in_virtual_time
+async def test_the_last_address_serves_during_an_outage_but_a_new_one_wins(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    server = NameServer(monkeypatch)
+    assert (await resolve("db"), is_confirmed("db", "10.0.0.1")) == (["10.0.0.1"], True)
+    server.ip = ""
+    assert (await resolve("db"), is_confirmed("db", "10.0.0.1")) == (["10.0.0.1"], False)
+    with pytest.raises(socket.gaierror):
+        await resolve("another")
+    server.ip = "fe80::1"
+    assert await resolve("db") == ["fe80::1%2"]
+    assert (is_confirmed("db", "fe80::1"), is_confirmed("db", "10.0.0.1")) == (True, False)
+
+
+@in_virtual_time
+async def test_a_slow_lookup_delays_only_a_host_without_an_address(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """Each lookup takes 5 s. Later calls wait for 0.1 s, and share the lookup that is running."""
+    server, clock = NameServer(monkeypatch), asyncio.get_running_loop().time
+    server.delay_s = 5
+    assert await resolve("db") == ["10.0.0.1"]
+    server.ip, began_at = "10.0.0.2", clock()
+    assert [await resolve("db"), await resolve("db")] == [["10.0.0.1"]] * 2
+    assert clock() - began_at < 0.3
+    assert (server.queries, is_confirmed("db", "10.0.0.1")) == (2, False)
+    await asyncio.sleep(5)
+    assert await resolve("db") == ["10.0.0.2"]
+
+
+@in_virtual_time
+async def test_a_name_is_looked_up_in_advance_once_and_an_ip_address_never(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    server = NameServer(monkeypatch)
+    for name in "db", "db", "10.0.0.7", "::1":
+        await remember(name)
+    assert (await resolve("::1"), is_confirmed("::1", "::1")) == (["::1"], True)
+    assert server.queries == 1
+    server.ip = ""
+    await remember("another")
+    assert await resolve("db") == ["10.0.0.1"]

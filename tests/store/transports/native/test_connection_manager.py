@@ -1,0 +1,157 @@
+"""What becomes of the link in use while its replica is suspected. The test plays the replicas."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import AsyncIterator
+from typing import Any
+
+import pytest
+
+from quorate.store.api.messages import Hello, Info, Ping, Pong
+from quorate.store.transports.native.connection import Receiver
+from quorate.store.transports.native.connector import Connector
+from quorate.store.transports.native.dispatcher import Dispatcher
+from support.client.scripted import ScriptedReplica
+from support.virtual_time import in_virtual_time
+
+
+def now() -> float:
+    return asyncio.get_running_loop().time()
+
+
+class Cluster(Connector):
+    """Finds the replica that `leader` names, or none.
+
+    Attributes:
+        links: The links that it has opened.
+        passes: How often it has been asked for a link.
+        used: The links that the client has used.
+    """
+
+    def __init__(self) -> None:
+        self.leader = "n1"
+        self.links: list[ScriptedReplica] = []
+        self.used: list[Any] = []
+        self.passes = 0
+
+    async def connect(self, receiver: Receiver) -> ScriptedReplica | None:
+        self.passes += 1
+        if not self.leader:
+            return None
+        link = ScriptedReplica(receiver)
+        link.hello, link.heard_at = Hello(node=self.leader, leads=True), now()
+        self.links.append(link)
+        return link
+
+    def on_link_in_use(self, link: Any) -> None:
+        self.used.append(link)
+
+    async def passes_within(self, seconds: float) -> int:
+        before = self.passes
+        await asyncio.sleep(seconds)
+        return self.passes - before
+
+
+@contextlib.asynccontextmanager
+async def suspecting(leader: str) -> AsyncIterator[tuple[Cluster, ScriptedReplica]]:
+    """Let a read wait at n1 for 0.6 s. The search, which began after 0.5 s, finds `leader`."""
+    cluster, before = Cluster(), asyncio.all_tasks()
+    dispatcher = Dispatcher(cluster)
+    read = dispatcher.read(Info(), 60)
+    await asyncio.sleep(0.1)
+    cluster.leader = leader
+    await asyncio.sleep(0.5)
+    yield cluster, cluster.links[0]
+    read.cancel()
+    await dispatcher.close()
+    assert asyncio.all_tasks() == before
+    assert all(link.lost.is_set() for link in cluster.links)
+
+
+def pings(link: ScriptedReplica) -> int:
+    return sum(type(link.asked.get_nowait()) is Ping for _ in range(link.asked.qsize()))
+
+
+@in_virtual_time
+async def test_another_leader_replaces_the_link_at_once_and_is_watched_in_turn() -> None:
+    """The ping that n1 still owes must not count against n2, which is pinged after 0.25 s."""
+    async with suspecting("n2") as (cluster, old):
+        assert (old.lost.is_set(), cluster.used, pings(old)) == (True, cluster.links, 1)
+        await asyncio.sleep(0.3)
+        assert (pings(cluster.links[1]), cluster.passes) == (1, 2)
+        cluster.links[1].close()
+        await asyncio.sleep(0.1)
+        assert len(cluster.used) == len(set(cluster.used)) == 3
+
+
+@pytest.mark.parametrize("is_whole_message", [False, True])
+@in_virtual_time
+async def test_a_sign_of_life_ends_the_search_and_doubles_the_timeout(
+    is_whole_message: bool,
+) -> None:
+    """No other leader exists. The search ends at once, or at the next check within 0.25 s."""
+    async with suspecting("") as (cluster, link):
+        assert await cluster.passes_within(0.2)
+        link.heard_at = now()
+        if is_whole_message:
+            link.answer("a message")
+        await asyncio.sleep(0.01 if is_whole_message else 0.26)
+        assert await cluster.passes_within(0.4) == 0
+        assert (link.lost.is_set(), cluster.detector.timeout_s(now())) == (False, 0.5)
+
+
+@pytest.mark.parametrize("event", ["pong", "bytes", "new link lost", "nothing"])
+@in_virtual_time
+async def test_the_old_link_to_the_same_leader_gets_a_last_chance(event: str) -> None:
+    """The search has found n1 again 0.1 s ago, and the old link has another 0.15 s to respond."""
+    async with suspecting("n1") as (cluster, old):
+        _, new = cluster.links
+        if event == "new link lost":
+            new.close()
+        elif event != "nothing":
+            old.heard_at = now()
+        if event == "pong":
+            old.answer(Pong())
+        cluster.leader = ""
+        await asyncio.sleep(0.2)
+        is_replaced = event == "nothing"
+        assert (old.lost.is_set(), new.lost.is_set()) == (is_replaced, not is_replaced)
+        assert cluster.used == ([old, new] if is_replaced else [old])
+
+
+@in_virtual_time
+async def test_a_link_that_is_lost_during_the_search_leaves_only_one_search() -> None:
+    """Two searches would both find n2, and one of their links would stay open without a user."""
+    async with suspecting("") as (cluster, link):
+        link.close()
+        await asyncio.sleep(0.2)
+        cluster.leader = "n2"
+        await asyncio.sleep(0.2)
+        assert cluster.used == cluster.links
+
+
+@in_virtual_time
+async def test_a_client_that_is_closed_during_the_last_chance_closes_both_links() -> None:
+    async with suspecting("n1") as (cluster, _):
+        assert [link.lost.is_set() for link in cluster.links] == [False, False]
+
+
+@in_virtual_time
+async def test_a_client_connects_only_while_it_has_requests_and_then_without_delay() -> None:
+    """The first link has lasted for 2 s, so its loss is no failed attempt that needs a backoff."""
+    cluster = Cluster()
+    dispatcher = Dispatcher(cluster)
+    assert await cluster.passes_within(1) == 0
+    read = dispatcher.read(Info(), 60)
+    await asyncio.sleep(0.01)
+    cluster.links[0].heard_at = float("inf")
+    await asyncio.sleep(2)
+    cluster.links[0].close()
+    assert await cluster.passes_within(0.005) == 1
+    cluster.leader = ""
+    cluster.links[1].close()
+    assert (await cluster.passes_within(0.005), dispatcher.is_connected) == (0, False)
+    read.cancel()
+    await dispatcher.close()
