@@ -91,12 +91,12 @@ def starved(world: World, names: Sequence[str], load: Load) -> Iterator[None]:
             world.host(name).resume()
 
 
-def start_pbft(world: World) -> SimulatedCluster:
+def start_pbft(world: World, *, check_invariants: bool = True) -> SimulatedCluster:
     """Start four replicas whose clocks agree."""
     for name in NAMES:
         clocks = world.host(name).clocks
         clocks.jump(time.time() - clocks.wall())
-    return SimulatedCluster(world)
+    return SimulatedCluster(world, check_invariants=check_invariants)
 
 
 async def _write(world: World, where: Members | list[str], outcome: Outcome) -> None:

@@ -27,6 +27,7 @@ def start_service(
     *,
     cluster: str = "simulated",
     etcd: bool = False,
+    check_invariants: bool = True,
 ) -> list[str]:
     """Run a Quorate cluster on simulated hosts. A replica that exits is restarted after a second.
 
@@ -37,6 +38,7 @@ def start_service(
         names: The hosts, one for each replica.
         cluster: The name of the cluster, which must be unique within the world.
         etcd: Whether the replicas also serve etcd's API, on port 7301.
+        check_invariants: Whether replicas check their whole store, which is slow with many keys.
 
     Returns:
         The endpoints for clients: port 7001 of each host.
@@ -58,14 +60,16 @@ def start_service(
     for name in names:
         host = world.host(name)
         host.restart_s = RESTART_S
-        host.run(run_replica, host, members, etcd)
+        host.run(run_replica, host, members, etcd, check_invariants)
 
     endpoints = list(members.clients().values())
     os.environ["QUORATE"] = ",".join(endpoints)
     return endpoints
 
 
-async def run_replica(host: Host, members: Members, etcd: bool = False) -> None:
+async def run_replica(
+    host: Host, members: Members, etcd: bool = False, check_invariants: bool = True
+) -> None:
     """Run a replica, which exits when it cannot continue, as `quorate serve` does."""
     config = members.of(host.name, "a secret of all replicas")
     limits = Limits(memory_bytes=MEMORY_BYTES)
@@ -73,7 +77,7 @@ async def run_replica(host: Host, members: Members, etcd: bool = False) -> None:
     if etcd:
         config = msgspec.structs.replace(config, etcd=Etcd())
     try:
-        await serve(config, ready=partial(bootstrap_once, host), check_invariants=True)
+        await serve(config, ready=partial(bootstrap_once, host), check_invariants=check_invariants)
     except ProtocolBug:
         raise  # fail the run: a restart would hide the violated invariant
     except QuorateError as error:

@@ -45,10 +45,12 @@ class SimulatedCluster:
         liars: Mapping[str, Liar] | None = None,
         *,
         root_token: str = "",
+        check_invariants: bool = True,
         **settings: Any,
     ) -> None:
         self._world = world
         self._liars = liars or {}
+        self._check_invariants = check_invariants
         self._keys = {name: secrets.token_bytes(KEY_BYTES) for name in NAMES}
         replicas = {
             name: Replica(f"{name}:7101", f"{name}:7001", public_of(key).hex())
@@ -90,7 +92,9 @@ class SimulatedCluster:
         if self.root_token:
             config = replace(config, auth=Auth(hash_token(self.root_token)))
         errors: asyncio.Queue[BaseException | None] = asyncio.Queue()
-        server = self.servers[name] = Server(config, errors.put_nowait, check_invariants=True)
+        server = self.servers[name] = Server(
+            config, errors.put_nowait, check_invariants=self._check_invariants
+        )
         if name in self._liars:
             self._liars[name](server)
         await server.start()

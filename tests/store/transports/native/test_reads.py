@@ -185,12 +185,13 @@ async def test_a_confirmed_response_delivers_results_and_errors() -> None:
 
 @in_virtual_time
 async def test_the_reads_of_a_rejected_query_are_retried_one_by_one() -> None:
-    """Only one of the two reads may lack the permission. An overloaded leader gets a read again,
-    and closing the client ends that read."""
+    """Only one of the two reads may lack the permission. An overloaded leader gets a read again
+    within 50 ms, and closing the client ends that read."""
     client = Client("n2")
     denied, waiting = client.read(keys=2)
     for id, code in enumerate((Code.PERMISSION_DENIED, Code.PERMISSION_DENIED, Code.OVERLOADED), 1):
         client.reads.on_error(client.link, ErrorResponse(RequestKind.QUERY, id, code))
+    await asyncio.sleep(0.05)
     assert client.sent() == [(UnconfirmedQuery, 1), (Query, 2), (Query, 3), (Query, 4)]
     assert (type(denied.exception()), waiting.done()) == (PermissionDenied, False)
     client.reads.fail_all(Unavailable, "the client was closed")

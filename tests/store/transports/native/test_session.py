@@ -28,6 +28,7 @@ from quorate.store.api.messages import (
 )
 from quorate.store.state.rules import CLOSED_MS
 from quorate.store.state.state_machine import StateMachine
+from quorate.store.transports.backlog import FRAMES_MAX
 from quorate.store.transports.native import session as session_module
 from quorate.store.transports.native.session import (
     COMMANDS_PER_FRAME_MAX,
@@ -621,7 +622,7 @@ async def test_a_write_may_have_happened_before_its_credential_was_revoked(
     writes = Writes(A)
     for _ in range(copies - 1):
         writes.retry()
-    writes.session.on_unauthenticated(rejection(1, 3))
+    writes.session.on_unauthenticated(rejection(1, 3), 0.0)
     assert error_of(writes.calls[0]) is error
     assert (bool(writes.session), writes.session._pending_bytes) == (False, 0)
 
@@ -715,6 +716,30 @@ def test_another_event_loop_can_read_an_outcome_but_not_wait_for_it() -> None:
 async def test_writes_are_sent_in_order_and_within_the_window() -> None:
     with mock.patch.object(session_module, "WINDOW_COMMANDS", 3):
         assert Writes(A, B, C).frames == [[m.OpenSession(), A, B]]
+
+
+@on_a_loop
+async def test_a_renewal_has_a_frame_of_its_own_also_when_it_is_resent() -> None:
+    """A frame expires with its earliest call. The renewal has 5 s, and the put only 1 s."""
+    session, renewal = ClientSession(0.0), m.KeepAlive(7)
+    ask(session, renewal), ask(session, A, deadline=1)
+    for frames in (session.new_frames(0.0, 0), session.retry_frames(0.0, 0, [2, 3])):
+        ends = [(frame.commands[-1], frame.expires_ms) for frame in frames]
+        assert ends == [(renewal, 5000), (A, 1000)]
+
+
+@on_a_loop
+async def test_calls_wait_behind_unanswered_frames_and_then_share_one() -> None:
+    """Four frames are in flight. A renewal still goes at once, and does not pass the floor."""
+    session = ClientSession(0.0)
+    for _ in range(FRAMES_MAX):
+        sent(session, A)
+    ask(session, B, C)
+    assert list(session.new_frames(1.0, 0)) == []
+    session.submit(m.KeepAlive(7), asyncio.get_running_loop().create_future(), 5.0)
+    assert [(frame.first, frame.floor) for frame in session.new_frames(1.0, 0)] == [(6, 1)]
+    session.on_written(Written(session.id, 1, [DONE, DONE]), 1.0)
+    assert numbered(session.new_frames(1.0, 0)) == [(7, [B, C])]
 
 
 @on_a_loop

@@ -12,29 +12,41 @@ from __future__ import annotations
 
 import asyncio
 import math
+from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 import msgspec
 
 from quorate.store.api import messages
-from quorate.store.api.errors import Code, ServiceError, Unavailable, error_for
+from quorate.store.api.errors import Code, Overloaded, ServiceError, Unavailable, error_for
+from quorate.store.transports.backlog import RESEND_BACKOFF, Window, no_chance_error
 from quorate.store.transports.native.connection import Link
 from quorate.store.transports.native.followers import Follower, Followers
 from quorate.store.transports.start_wait import StartWait
 
 READS_PER_FRAME_MAX = messages.FRAME_BYTES_MAX // (2 * messages.KEY_BYTES_MAX + 32)
+WINDOW_READS_MIN = 8
+WINDOW_READS_MAX = 8_192
+"""The bounds of the number of reads that await a response."""
 FOLLOWER_WAIT_S = 0.02
 """How long a response waits for the reports of followers, in addition to their usual round trip."""
 
 
 class PendingRead(msgspec.Struct, eq=False):
-    """A read, and the future of its result."""
+    """A read, and the future of its result.
+
+    Attributes:
+        timeout_s: The time that the call had at first.
+        rejections: How often the leader has rejected the read as overloaded.
+    """
 
     request: messages.Read
     future: asyncio.Future[Any]
     deadline: float
     waits_for_start: StartWait = StartWait.NOTHING
+    timeout_s: float = math.inf
+    rejections: int = 0
 
     def fail(self, error: ServiceError) -> None:
         """End the call with an error, unless the call has ended."""
@@ -52,7 +64,7 @@ class _Query(msgspec.Struct, eq=False):
         awaited: The followers that were asked to confirm the response, and have yet to report.
         reports: The reports of the other followers that were asked.
         held: The parts of the response that have arrived, but are not confirmed yet.
-        timer: Ends the wait for the followers.
+        timer: Ends the wait for the followers, or the delay after a rejection.
     """
 
     reads: list[PendingRead]
@@ -72,14 +84,15 @@ class PendingReads:
         followers: The followers that can confirm reads; None unless the store is a Paxos cluster.
 
     Attributes:
-        unsent: The reads for the next frame.
+        unsent: The reads that wait for the next frame, or for room in the window.
         store_id: The id of the store that served the latest read.
     """
 
     def __init__(self, ids: Iterator[int], followers: Followers | None) -> None:
-        self.unsent: list[PendingRead] = []
+        self.unsent: deque[PendingRead] = deque()
         self.store_id = 0
         self._queries: dict[int, _Query] = {}
+        self._window = Window(WINDOW_READS_MIN, WINDOW_READS_MAX)
         self._ids = ids
         self._loop = asyncio.get_running_loop()
         self._followers = followers
@@ -90,25 +103,38 @@ class PendingReads:
         return bool(self.unsent or self._queries)
 
     def _all(self) -> list[PendingRead]:
-        return [*self.unsent, *(read for query in self._queries.values() for read in query.reads)]
+        return [*(read for query in self._queries.values() for read in query.reads), *self.unsent]
 
     def send(self, link: Link) -> None:
-        """Send the unsent reads to the leader."""
-        unsent = self.unsent
-        self.unsent = []
-        for start in range(0, len(unsent), READS_PER_FRAME_MAX):
-            reads = unsent[start : start + READS_PER_FRAME_MAX]
+        """Send the unsent reads to the leader, as far as the window has room for them."""
+        now = self._loop.time()
+        while self.unsent and (room := self._window.room_in_frame(now)):
+            if not (reads := self._take_reads(min(room, READS_PER_FRAME_MAX), now)):
+                return
             is_background = all(type(read.request) is messages.BackgroundGet for read in reads)
             if self._followers is None or is_background:
                 self._send_query(link, reads)
             else:
-                self._send_query(link, reads, self._followers.choose(link, self._loop.time()))
+                self._send_query(link, reads, self._followers.choose(link, now))
+
+    def _take_reads(self, room: int, now: float) -> list[PendingRead]:
+        """Remove the reads for a frame from the backlog, and fail those that come too late."""
+        latency, newest_deadline = self._window.latency, self.unsent[-1].deadline
+        reads: list[PendingRead] = []
+        while self.unsent and len(reads) < room:
+            read = self.unsent.popleft()
+            if latency.has_no_chance(read.deadline, read.timeout_s, newest_deadline, now):
+                read.fail(no_chance_error())
+            elif not read.future.done():
+                reads.append(read)
+        return reads
 
     def _send_query(
         self, link: Link, reads: list[PendingRead], followers: Sequence[Follower] = ()
     ) -> None:
-        query_id = next(self._ids)
-        self._queries[query_id] = _Query(reads, link, self._loop.time(), list(followers))
+        query_id, now = next(self._ids), self._loop.time()
+        self._queries[query_id] = _Query(reads, link, now, list(followers))
+        self._window.on_sent(query_id, len(reads), min(read.timeout_s for read in reads), now)
         kind = messages.UnconfirmedQuery if followers else messages.Query
         link.write(kind(query_id, [read.request for read in reads]))
         for follower in followers:
@@ -116,8 +142,9 @@ class PendingReads:
 
     def requeue(self) -> None:
         """Queue the pending reads again, because their link was lost."""
-        self.unsent = [read for read in self._all() if not read.future.done()]
+        self.unsent = deque(read for read in self._all() if not read.future.done())
         self._queries = {}
+        self._window.clear()
         if self._followers is not None:
             self._followers.on_connected()
 
@@ -144,27 +171,49 @@ class PendingReads:
 
     def on_error(self, link: Link, response: messages.ErrorResponse) -> None:
         """Fail or resend the reads of a query that the leader has rejected."""
-        query = self._queries.pop(response.id, None)
-        reads = [] if query is None else query.reads
-        for read in reads:
-            # A single read may have caused the error, so retry each one separately.
-            if len(reads) > 1 or response.code is Code.OVERLOADED:
-                self._send_query(link, [read])
-            else:
-                read.fail(response.error())
+        if (query := self._queries.get(response.id)) is None:
+            return
+        if response.code is Code.OVERLOADED:
+            # The query keeps its place in the window until it is resent.
+            rejections = min(read.rejections for read in query.reads)
+            for read in query.reads:
+                read.rejections += 1
+            delay_s = RESEND_BACKOFF.delay_s(rejections)
+            query.timer = self._loop.call_later(delay_s, self._resend_separately, response.id)
+        elif len(query.reads) > 1:
+            self._resend_separately(response.id)
+        else:
+            query.reads[0].fail(response.error())
+            self._remove(response.id)
+            self.send(link)
+
+    def _resend_separately(self, id: int) -> None:
+        """Resend each read of a rejected query alone, because a single one may be the cause."""
+        if (query := self._remove(id)) is not None:
+            for read in query.reads:
+                if not read.future.done():
+                    self._send_query(query.link, [read])
+            self.send(query.link)
+
+    def _remove(self, id: int) -> _Query | None:
+        self._window.on_end(id, self._loop.time())
+        return self._queries.pop(id, None)
 
     def _deliver(self, response: messages.ReadResponse) -> None:
         self.store_id = response.store_id
         query = self._queries.get(response.id)
         if query is None:
             return
-        if response.first + len(response.results) >= len(query.reads):
-            del self._queries[response.id]  # otherwise more results will follow
         for read, result in zip(query.reads[response.first :], response.results, strict=False):
             if isinstance(result, int):
                 read.fail(error_for(Code(result)))
             elif not read.future.done():
                 read.future.set_result(result)
+        if response.first + len(response.results) >= len(query.reads):  # otherwise more follow
+            self._window.on_response(response.id, self._loop.time())
+            del self._queries[response.id]
+            if self.unsent:
+                self.send(query.link)
 
     # Confirmation by the followers.
 
@@ -199,7 +248,7 @@ class PendingReads:
 
     def _fall_back(self, id: int) -> None:
         """Discard an unconfirmed response, and send its reads again for the leader to confirm."""
-        if (query := self._queries.pop(id, None)) is not None:
+        if (query := self._remove(id)) is not None:
             for follower in query.awaited:
                 follower.report = None  # so later reads do not wait for this follower
             self._send_query(query.link, query.reads)
@@ -210,11 +259,13 @@ class PendingReads:
         """Fail the reads that have timed out. Returns the next deadline."""
         earliest = math.inf
         for read in self._all():
-            if read.deadline <= now:
-                read.fail(Unavailable(why))
-            else:
+            if read.deadline > now:
                 earliest = min(earliest, read.deadline)
-        self.unsent = [read for read in self.unsent if not read.future.done()]
+            elif read.rejections:
+                read.fail(Overloaded("the store is overloaded; retry later"))
+            else:
+                read.fail(Unavailable(why))
+        self.unsent = deque(read for read in self.unsent if not read.future.done())
         return earliest
 
     def fail_all(self, failure: Callable[[str], ServiceError], why: str) -> None:

@@ -1,0 +1,381 @@
+"""Surges of calls, and crowds of clients, on simulated hosts whose work takes virtual time.
+
+Requests arrive at random times, whether or not the earlier ones have ended, and are retried at once
+after an error. Each client holds a lock with the default `ttl`.
+
+To print the rows of the measurements as JSON: `PYTHONPATH=tests python -m campaigns.seeded_surges`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import dataclasses
+import enum
+import functools
+import itertools
+import json
+import logging
+import random
+import ssl
+import sys
+import tempfile
+import time
+from collections import Counter
+from collections.abc import Awaitable, Callable, Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any, NamedTuple
+from unittest import mock
+
+from msgspec.structs import replace
+
+import quorate
+from campaigns.seeded_overload import start_pbft
+from quorate.admin.cluster_init import init_cluster
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.files import Limits, load_config
+from quorate.store.transports.native import tls_verification
+from quorate.store.transports.native.admin import status
+from support.recipes.simulated_stores import standing_in_for_etcd
+from support.simulator import Host, World, run_seed, start_service
+from support.simulator.service import MEMORY_BYTES
+from support.system import costs, simulated_pbft
+from support.system.bootstrap import serve_on
+from support.system.failover import Failure
+
+NAMES = "n1", "n2", "n3"
+CLIENTS = 8
+CROWDS = (
+    (400, Failure.KILLED, costs.HANDSHAKE_S),
+    (400, Failure.SILENT, costs.HANDSHAKE_S),
+    (2000, Failure.KILLED, costs.HANDSHAKE_S),
+    (2000, Failure.KILLED, 0.002),
+    (2000, Failure.SILENT, 0.002),
+)
+"""The number of clients, the failure of their leader, and the cost of a handshake."""
+CLIENTS_PER_HOST = 10
+SELL_S = 0.005
+TIMEOUT_S = 1.0
+ATTEMPTS = 3
+NORMAL_MULTIPLE = 0.2
+SURGE_S = 10
+SETTLING_S = 4
+"""The part of a surge that does not count towards its useful rate. The queues are still filling."""
+RECOVERY_S = 5
+AFTER_S = 2
+TTL_S = 10
+
+Call = Callable[[int], Awaitable[object]]
+"""Makes one attempt, which has a unique number."""
+
+
+class Job(enum.StrEnum):
+    """What the clients call."""
+
+    PUTS = enum.auto()
+    GETS = enum.auto()
+    OBJECT = enum.auto()
+
+
+class Store(enum.StrEnum):
+    """What serves the clients. A folder is a cluster of one."""
+
+    PAXOS = "Paxos"
+    SINGLE = "one replica"
+    PBFT = "PBFT"
+    ETCD_API = "one replica, through etcd's API"
+
+
+SLOWDOWNS = {Store.PAXOS: 30, Store.SINGLE: 30, Store.PBFT: 15, Store.ETCD_API: 500}
+"""With these, a store serves between 50 and 200 single writes a second, which keeps runs short."""
+
+
+@dataclasses.dataclass
+class Tickets:
+    sold: dict[int, bool] = dataclasses.field(default_factory=dict)
+
+    @quorate.command
+    def sell(self, ticket: int) -> None:
+        time.sleep(SELL_S)  # stands for computing
+        self.sold[ticket] = True
+
+    def numbers(self) -> list[int]:
+        return list(self.sold)
+
+
+class Surge(NamedTuple):
+    """What the clients have seen.
+
+    Attributes:
+        capacity: The calls per second of clients that wait for their responses.
+        useful: The successful calls per second during the surge.
+        errors: The failed attempts, by the type of their error.
+        elections: The number of replicas whose ballot or view has changed.
+        locks_lost: The number of clients that have lost their locks.
+        late_errors: The failed attempts of requests that began RECOVERY_S after the surge or later.
+        late_longest_s: The duration of the slowest such request.
+        rejected_with_effect: The attempts that raised Overloaded, and yet are in the store.
+    """
+
+    capacity: float
+    useful: float
+    errors: dict[str, int]
+    elections: int
+    locks_lost: int
+    late_errors: int
+    late_longest_s: float
+    rejected_with_effect: int
+
+
+class _Load:
+    """The requests of all clients, and their outcomes. Times are those of the world."""
+
+    def __init__(self, world: World) -> None:
+        self.succeeded_at: list[float] = []
+        self.errors = Counter[str]()
+        self.rejected: set[int] = set()
+        self.late_errors = 0
+        self.late_longest_s = 0.0
+        self._world = world
+        self._numbers = itertools.count()
+
+    async def saturate(self, call: Call, tasks: int, for_s: float) -> int:
+        """Keep some calls in flight, and return how many have succeeded."""
+
+        async def repeat() -> int:
+            count = -1  # the last call ends too late
+            while time.monotonic() < ends_at:
+                await call(next(self._numbers))
+                count += 1
+            return count
+
+        ends_at = time.monotonic() + for_s
+        return sum(await asyncio.gather(*(repeat() for _ in range(tasks))))
+
+    async def offer(self, call: Call, rate: float, multiple: float) -> None:
+        """Offer a multiple of a rate, and then a fraction of it."""
+        phases = (multiple, SURGE_S), (NORMAL_MULTIPLE, RECOVERY_S), (NORMAL_MULTIPLE, AFTER_S)
+        ends_at = time.monotonic()
+        async with asyncio.TaskGroup() as requests:
+            for index, (factor, for_s) in enumerate(phases):
+                due, ends_at = ends_at, ends_at + for_s
+                while (due := due + random.expovariate(factor * rate)) < ends_at:
+                    if due > time.monotonic():
+                        await asyncio.sleep(due - time.monotonic())
+                    requests.create_task(self._request(call, is_late=index == 2))
+
+    async def _request(self, call: Call, *, is_late: bool) -> None:
+        began_at = self._world.now
+        for number in itertools.islice(self._numbers, ATTEMPTS):
+            try:
+                await call(number)
+            except quorate.ServiceError as error:
+                self.errors[type(error).__name__] += 1
+                self.late_errors += is_late
+                if isinstance(error, quorate.Overloaded):
+                    self.rejected.add(number)
+            else:
+                self.succeeded_at.append(self._world.now)
+                break
+        if is_late:
+            self.late_longest_s = max(self.late_longest_s, self._world.now - began_at)
+
+
+def _start_secure_cluster(world: World, directory: Path) -> ConnectionString:
+    # OpenSSL checks certificates against the real clock, which `datetime.now` reads too.
+    with mock.patch("time.time", return_value=datetime.now(UTC).timestamp()):
+        connection = init_cluster(directory, list(NAMES))
+    for name in NAMES:
+        host = world.host(name)
+        host.files_max = 1 << 16
+        config = load_config(directory / f"{name}.toml")
+        limits = Limits(memory_bytes=MEMORY_BYTES)
+        config = replace(config, directory=str(host.directory / "data"), limits=limits)
+        host.run(serve_on, host, config)
+    return connection
+
+
+def _start_client_hosts(world: World, count: int) -> list[Host]:
+    """Start hosts whose processes outlive the programs that they are given."""
+    hosts = [world.host(f"client{number}") for number in range(count)]
+    for host in hosts:
+        host.run(asyncio.Event().wait)
+    return hosts
+
+
+def _set_round_trip(world: World, hosts: list[str], replicas: tuple[str, ...], to_s: float) -> None:
+    for one, other in itertools.product(hosts, replicas):
+        if one != other:
+            world.link(one, other).delay(0.45 * to_s, 0.55 * to_s)
+
+
+async def surge(
+    world: World,
+    job: Job,
+    multiple: float,
+    store: Store = Store.PAXOS,
+    timeout_s: float = TIMEOUT_S,
+) -> Surge:
+    """Measure the capacity, offer a multiple of it, and then return to a normal load."""
+    with standing_in_for_etcd() if store is Store.ETCD_API else contextlib.nullcontext():
+        return await _surge(world, job, multiple, store, timeout_s)
+
+
+async def _surge(world: World, job: Job, multiple: float, store: Store, timeout_s: float) -> Surge:
+    async def connect(name: str) -> tuple[Call, quorate.AsyncLock]:
+        client = quorate.AsyncClient(where, timeout=timeout_s)
+        await (lock := client.lock(name)).acquire()
+        tickets = client.replicated("tickets", Tickets)
+        calls: dict[Job, Call] = {
+            Job.PUTS: lambda number: client.put(f"sold/{number}", ""),
+            Job.GETS: lambda _: client.get("sold/0"),
+            Job.OBJECT: functools.partial(tickets.call, Tickets.sell),
+        }
+        return calls[job], lock
+
+    async def on_each_host(work: Callable[..., Awaitable[Any]], *arguments: object) -> list[Any]:
+        runs = (host.run(work, call, *arguments) for host, call in zip(hosts, calls, strict=True))
+        return await asyncio.gather(*runs)
+
+    async def ballots() -> list[str]:
+        if cluster is not None:
+            return [cluster.replicator(name).status().ballot for name in names]
+        return [(await status(f"{name}:7001")).ballot for name in names]
+
+    cluster = start_pbft(world, check_invariants=False) if store is Store.PBFT else None
+    names = simulated_pbft.NAMES if cluster else NAMES[: 3 if store is Store.PAXOS else 1]
+    is_etcd = store is Store.ETCD_API
+    if cluster is None:
+        endpoints = start_service(world, names, etcd=is_etcd, check_invariants=False)
+    where = cluster.members if cluster else "etcd://n1:7301" if is_etcd else endpoints
+    hosts = _start_client_hosts(world, CLIENTS)
+    _set_round_trip(world, [*names, *(host.name for host in hosts)], names, 0.001)
+    async with quorate.AsyncClient(where, timeout=30) as observer:
+        await observer.put("ready", "")
+    calls, locks = zip(*[await host.run(connect, host.name) for host in hosts], strict=True)
+    load, ballots_before = _Load(world), await ballots()
+
+    with costs.charged(SLOWDOWNS[store]):
+        # An object commits one batch at a time, so it needs many callers to reach its capacity.
+        capacity = sum(await on_each_host(load.saturate, 4 if job is Job.OBJECT else 1, 2)) / 2
+        began_at = world.now
+        await on_each_host(load.offer, capacity / CLIENTS, multiple)
+
+    useful = sum(SETTLING_S <= at - began_at < SURGE_S for at in load.succeeded_at)
+    held = [await host.run(_is_held, lock) for host, lock in zip(hosts, locks, strict=True)]
+    async with quorate.AsyncClient(where, timeout=30) as observer:
+        if job is Job.OBJECT:
+            stored = await observer.replicated("tickets", Tickets).read(Tickets.numbers)
+        else:
+            stored = [int(item.key[5:]) for item in await observer.range(prefix="sold/")]
+    assert job is Job.GETS or len(stored) >= len(load.succeeded_at)
+    return Surge(
+        capacity,
+        useful / (SURGE_S - SETTLING_S),
+        dict(load.errors),
+        sum(map(str.__ne__, ballots_before, await ballots())),
+        held.count(False),
+        load.late_errors,
+        load.late_longest_s,
+        len(load.rejected.intersection(stored)),
+    )
+
+
+async def _is_held(lock: quorate.AsyncLock) -> bool:
+    return lock.held
+
+
+@contextlib.contextmanager
+def _cheap_tls() -> Iterator[None]:
+    """Save real CPU time: clients share their context, and it uses a fast curve."""
+    client_context = tls_verification.client_context
+
+    @functools.cache
+    def shared_context(*arguments: Any, **options: Any) -> ssl.SSLContext:
+        context = client_context(*arguments, **options)
+        context.set_ecdh_curve("prime256v1")
+        return context
+
+    with mock.patch.object(tls_verification, "client_context", shared_context):
+        yield
+
+
+class Crowd(NamedTuple):
+    """When the last client was served after the leader's failure, and how many lost their locks."""
+
+    longest_s: float
+    locks_lost: int
+
+
+async def crowd(
+    world: World,
+    clients: int,
+    failure: Failure,
+    handshake_s: float = costs.HANDSHAKE_S,
+    round_trip_s: float = 0.001,
+) -> Crowd:
+    """Let the leader of a cluster with TLS fail, and let all clients write at that moment."""
+
+    async def join(count: int) -> list[tuple[quorate.AsyncClient, quorate.AsyncLock]]:
+        members = []
+        for client in (quorate.AsyncClient(where) for _ in range(count)):
+            await (lock := client.lock(f"lock-{next(numbers)}")).acquire()
+            members.append((client, lock))
+        return members
+
+    async def write(client: quorate.AsyncClient, lock: quorate.AsyncLock) -> tuple[float, bool]:
+        await client.put("key", "value", timeout=60)
+        served_at = world.now
+        # By then, the lock has either been renewed through the new leader, or has expired.
+        await asyncio.sleep(failed_at + TTL_S - served_at)
+        return served_at - failed_at, lock.held
+
+    numbers = itertools.count()
+    hosts = _start_client_hosts(world, clients // CLIENTS_PER_HOST)
+    _set_round_trip(world, list(NAMES), NAMES, 0.001)
+    _set_round_trip(world, [host.name for host in hosts], NAMES, round_trip_s)
+    with tempfile.TemporaryDirectory() as directory, _cheap_tls():
+        where = _start_secure_cluster(world, Path(directory))
+        async with quorate.AsyncClient(where, timeout=30) as observer:
+            await observer.put("ready", "")
+        members = await asyncio.gather(*(host.run(join, CLIENTS_PER_HOST) for host in hosts))
+        leader = (await status(where.endpoints[0], credentials=where.credentials)).leader
+        with costs.charged(handshake_s=handshake_s):
+            failed_at = world.now
+            failure.strike(world.host(leader))
+            writes = [
+                host.run(write, *member)
+                for host, on_host in zip(hosts, members, strict=True)
+                for member in on_host
+            ]
+            waits_s, held = zip(*await asyncio.gather(*writes), strict=True)
+    return Crowd(max(waits_s), held.count(False))
+
+
+def measure() -> dict[str, list[dict[str, Any]]]:
+    """Run each kind of surge, and crowds of several sizes."""
+
+    def run(scenario: Callable[..., Awaitable[Any]], **arguments: Any) -> dict[str, Any]:
+        seed_run = run_seed(functools.partial(scenario, **arguments), 0)
+        if seed_run.error is not None:
+            raise seed_run.error
+        print(*arguments.values(), seed_run.result, file=sys.stderr)
+        return arguments | seed_run.result._asdict()
+
+    loads = [(Store.PAXOS, job) for job in Job] + [(Store.SINGLE, Job.PUTS), (Store.PBFT, Job.PUTS)]
+    return {
+        "surges": [
+            run(surge, store=store, job=job, multiple=multiple)
+            for (store, job), multiple in itertools.product(loads, (2, 10))
+        ],
+        "crowds": [
+            run(crowd, clients=clients, failure=failure, handshake_s=handshake_s)
+            for clients, failure, handshake_s in CROWDS
+        ],
+    }
+
+
+if __name__ == "__main__":
+    logging.disable()
+    print(json.dumps(measure(), indent=1))

@@ -1,0 +1,100 @@
+"""An overload ends when its cause ends, and costs no lock. Replicas' work takes virtual time."""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+from unittest import mock
+
+import pytest
+
+from campaigns.seeded_surges import Job, Store, crowd, surge
+from quorate import AsyncClient, Overloaded
+from quorate.store.replication.paxos.replicator import PaxosReplicator
+from support.simulator import World, simulate, start_service
+from support.system.failover import Failure
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("job", "multiple", "store"),
+    [
+        *itertools.product([Job.PUTS, Job.OBJECT], [2, 10], [Store.PAXOS]),
+        (Job.GETS, 10, Store.PAXOS),
+        (Job.PUTS, 10, Store.PBFT),
+        (Job.PUTS, 4, Store.ETCD_API),
+    ],
+)
+@simulate(seeds=1)
+async def test_a_surge_passes(world: World, job: Job, multiple: int, store: Store) -> None:
+    """For 10 s, eight clients offer a multiple of the capacity, with a timeout of 1 s and two
+    retries. 5 s later, no call fails, and none takes even a quarter of its timeout."""
+    outcome = await surge(world, job, multiple, store)
+    assert (outcome.elections, outcome.locks_lost, outcome.rejected_with_effect) == (0, 0, 0)
+    assert (outcome.late_errors, outcome.late_longest_s < 0.25) == (0, True)
+    assert outcome.useful > 0.8 * outcome.capacity
+    if multiple > 2:  # a surge that the store can absorb would test nothing
+        assert outcome.errors["Overloaded"] > 10 * outcome.errors.get("OutcomeUnknown", 0)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("failure", [Failure.KILLED, Failure.SILENT])
+@simulate(seeds=1)
+async def test_a_crowd_gets_back_in_after_a_failover(world: World, failure: Failure) -> None:
+    """100 clients with handshakes of 20 ms stand for 400. The new leader needs 2 s for them, and
+    would need 20 s at the share that handshakes without a login get."""
+    outcome = await crowd(world, 100, failure, handshake_s=0.02)
+    assert (outcome.locks_lost, outcome.longest_s < 5) == (0, True)
+
+
+@simulate(seeds=1)
+async def test_a_slow_link_without_a_backlog_rejects_no_call(world: World) -> None:
+    """Twenty calls a second take a round trip of 0.4 s each. Their timeout of 0.5 s leaves them no
+    time to wait for the eight frames that are in flight."""
+    start_service(world, ["n1"])
+    world.link("scenario", "n1").delay(0.195, 0.205)
+    async with AsyncClient(timeout=30) as client:
+        await client.put("key", ""), await client.get("key")
+        async with asyncio.TaskGroup() as calls:
+            for number in range(60):
+                calls.create_task(client.put(f"key{number}", "", timeout=0.5))
+                calls.create_task(client.get("key", timeout=0.5))
+                await asyncio.sleep(0.05)
+        assert len(await client.range(prefix="key")) == 61
+
+
+@simulate(seeds=1)
+async def test_a_single_stall_rejects_no_call(world: World) -> None:
+    """The store stalls for 4 s, and calls with a timeout of 5 s pile up in the client. The oldest
+    have less time left than the last response took, but enough for the next ones."""
+    start_service(world, ["n1"])
+    async with AsyncClient(timeout=30) as client:
+        await client.put("key", "")
+        world.host("n1").pause()
+        async with asyncio.TaskGroup() as calls:
+            for number in range(80):
+                calls.create_task(client.put(f"key{number}", "", timeout=5))
+                await asyncio.sleep(0.05)
+            world.host("n1").resume()
+        assert len(await client.range(prefix="key")) == 81
+
+
+@pytest.mark.parametrize("request_kind", ["write", "query"])
+@simulate(seeds=1)
+async def test_rejected_requests_are_resent_with_backoff(world: World, request_kind: str) -> None:
+    """The delays double from 50 ms to 0.5 s, less up to half, so 3 s have room for 9 to 16
+    attempts. A constant delay would allow 60. The call then says why it has failed."""
+    start_service(world, ["n1"])
+    async with AsyncClient(timeout=30) as client:
+        await client.put("key", "")
+        call = (
+            client.put("key", "", timeout=3)
+            if request_kind == "write"
+            else client.get("key", timeout=3)
+        )
+        with (
+            mock.patch.object(PaxosReplicator, request_kind, side_effect=Overloaded()) as attempts,
+            pytest.raises(Overloaded),
+        ):
+            await call
+        assert 9 <= attempts.call_count <= 16
