@@ -584,6 +584,19 @@ def bench_clusters(session: Session) -> None:
 
 
 @part
+def bench_overload(session: Session) -> None:
+    """After changing a client's backlog, or the order of handshakes. Needs root."""
+    script(session, "cluster-peers")
+    for name in ("costs", "crowd", "surge"):
+        record(session, f"overload-{name}", "-m", "benchmarks.overload", name, *session.posargs)
+    if not session.posargs:
+        record(session, "overload-simulated", "-m", "campaigns.seeded_surges")
+        for name, delay in (("1ms", DELAYED), ("20ms", ("scripts/with-delay", "9950", PYTHON))):
+            benchmark = "-m", "benchmarks.overload", "healthy"
+            record(session, f"overload-healthy-{name}", *delay, *benchmark, program="bash")
+
+
+@part
 def bench_reads(session: Session) -> None:
     """After changing how a Paxos cluster or its clients confirm reads. Needs root."""
     benchmark = "-m", "benchmarks.reads", *session.posargs

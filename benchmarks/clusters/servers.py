@@ -68,10 +68,12 @@ def versions() -> dict[str, str]:
         "NATS": [NATS, "--version"],
         "PostgreSQL": [program("postgres"), "--version"],
     }
-    return {
-        name: re.findall(r"\d+\.[\d.]+", subprocess.check_output(command, text=True))[0]
-        for name, command in commands.items()
-    }
+    return {name: version_of(command) for name, command in commands.items()}
+
+
+def version_of(command: Sequence[str | Path]) -> str:
+    """Return the first version that a command prints."""
+    return re.findall(r"\d+\.[\d.]+", subprocess.check_output(command, text=True))[0]
 
 
 @contextlib.contextmanager

@@ -51,7 +51,6 @@ CROWDS = (
     (400, Failure.SILENT, costs.HANDSHAKE_S),
     (2000, Failure.KILLED, costs.HANDSHAKE_S),
     (2000, Failure.KILLED, 0.002),
-    (2000, Failure.SILENT, 0.002),
 )
 """The number of clients, the failure of their leader, and the cost of a handshake."""
 CLIENTS_PER_HOST = 10

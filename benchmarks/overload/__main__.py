@@ -1,0 +1,265 @@
+"""Overloads three replicas on real processes, and prints the results as JSON.
+
+The part `costs` measures the leader's CPU time for a handshake, a frame and a command. In the part
+`crowd`, the leader of many lock holders is killed or frozen. In the part `surge`, clients offer a
+multiple of the capacity of Quorate or etcd; that part limits the replicas' CPU time, and needs
+root. The part `healthy` shows what the window of a client costs without an overload. To run all
+parts: `make bench PART=overload`.
+"""
+
+from __future__ import annotations
+
+import argparse
+import asyncio
+import contextlib
+import json
+import os
+import signal
+import sys
+import tempfile
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager
+from functools import partial
+from itertools import product
+from pathlib import Path
+from statistics import median
+from typing import Any, NamedTuple
+
+import psutil
+
+from benchmarks.clusters import servers
+from benchmarks.clusters.servers import Cluster, retry
+from benchmarks.delay_proxy import loopback_round_trip_ms
+from benchmarks.machine import describe_machine
+from benchmarks.overload import callers
+from benchmarks.overload.callers import Connect, Worker, workers
+from quorate.store.api import messages
+from quorate.store.config.connection_string import ConnectionString
+from quorate.store.transports.native.admin import send_request
+
+ROUNDS = {"costs": 3, "crowd": 3, "surge": 2, "healthy": 5}
+PROCESSES = 2
+CLIENTS = 24
+CROWD = 400
+FAULTS = {"killed": signal.SIGKILL, "frozen": signal.SIGSTOP}
+CORES = 0.1
+"""The CPU limit of the three replicas together. Without it, the clients would be the bottleneck."""
+PERIOD_US = 20_000
+MULTIPLES = 0.5, 1, 2, 4, 8
+NORMAL_MULTIPLE = 0.25
+SURGE_S = 10
+SETTLING_S = 4
+"""The part of a surge that does not count towards its useful rate. The queues are still filling."""
+AFTER_S = 10
+HANDSHAKES = 20 * CLIENTS
+HEALTHY_LOADS: dict[str, tuple[Any, ...]] = {
+    "writes per s of 1 task": (Worker.saturate, 1, 1),
+    "writes per s of 256 tasks": (Worker.saturate, 256, 1),
+    "reads per s of 1 task": (Worker.saturate, 1, 1, True),
+    "reads per s of 256 tasks": (Worker.saturate, 256, 1, True),
+    "median ms of 500 random writes per s": (Worker.time_random_writes, 500, 1),
+}
+
+Row = dict[str, Any]
+
+
+class System(NamedTuple):
+    """The servers of a system, its client, and the address at which that client finds them."""
+
+    name: str
+    serve: Callable[[Path], AbstractContextManager[Cluster]]
+    connect: Connect
+    address: Callable[[Cluster], str]
+
+
+def _etcd_leader(cluster: Cluster) -> str:
+    return cluster.addresses[retry(cluster.find_leader)]
+
+
+QUORATE = System("Quorate", servers.quorate, callers.quorate_caller, lambda at: at.addresses[0])
+SYSTEMS = (
+    QUORATE,
+    System("etcd", servers.etcd, callers.grpc_caller, _etcd_leader),
+    System(
+        "etcd with Quorate's client",
+        servers.etcd,
+        callers.quorate_caller,
+        lambda cluster: f"etcd://{_etcd_leader(cluster)}",
+    ),
+)
+
+
+@contextlib.contextmanager
+def with_clients(system: System, clients: int) -> Iterator[tuple[Cluster, Callable[..., Any]]]:
+    """Start a cluster, and clients that hold locks. Yields the cluster, and see `workers`."""
+    with (
+        tempfile.TemporaryDirectory(prefix="overload-") as directory,
+        system.serve(Path(directory)) as cluster,
+        workers(processes := min(clients, PROCESSES)) as ask,
+    ):
+        ask(Worker.join, system.connect, system.address(cluster), clients // processes)
+        yield cluster, ask
+
+
+@contextlib.contextmanager
+def cpu_limit(pids: list[int], cores: float) -> Iterator[None]:
+    """Limit the CPU time of some processes together, as in a container."""
+    root, quota_us = Path("/sys/fs/cgroup"), int(cores * PERIOD_US)
+    settings = {"cpu.max": f"{quota_us} {PERIOD_US}"}
+    if not (root / "cgroup.controllers").exists():  # version 1
+        root /= "cpu"
+        settings = {"cpu.cfs_period_us": str(PERIOD_US), "cpu.cfs_quota_us": str(quota_us)}
+    group = root / f"overload-{os.getpid()}"
+    group.mkdir()
+    try:
+        for name, value in settings.items():
+            (group / name).write_text(value)
+        for pid in pids:
+            (group / "cgroup.procs").write_text(str(pid))
+        yield
+    finally:
+        for member in (group / "cgroup.procs").read_text().split():
+            (root / "cgroup.procs").write_text(member)
+        group.rmdir()
+
+
+def measure_costs(rounds: int) -> Iterator[Row]:
+    """Yield the leader's CPU time for each kind of work, in microseconds."""
+
+    def cost_us(work: Callable[[], int]) -> float:
+        before_s = sum(leader.cpu_times()[:2])
+        count = work()
+        return 1e6 * (sum(leader.cpu_times()[:2]) - before_s) / count
+
+    async def connect_often() -> int:
+        where, request = ConnectionString.parse(cluster.addresses[0]), messages.GetBallot(1)
+        connect = partial(send_request, where.endpoints[index], credentials=where.credentials)
+        for _ in range(HANDSHAKES // CLIENTS):
+            await asyncio.gather(*(connect(request, 5) for _ in range(CLIENTS)))
+        return HANDSHAKES
+
+    callers.share_tls_context()
+    with with_clients(QUORATE, CLIENTS) as (cluster, ask):
+        index = cluster.find_leader()
+        leader = psutil.Process(cluster.pids[index])
+        for _ in range(rounds):
+            command_us = cost_us(lambda: sum(ask(Worker.saturate, 64, 2)))
+            yield {
+                "handshake_us": round(cost_us(lambda: asyncio.run(connect_often()))),
+                "frame_us": round(cost_us(lambda: sum(ask(Worker.saturate, 1, 2))) - command_us),
+                "command_us": round(command_us),
+            }
+
+
+def measure_crowd(rounds: int) -> Iterator[Row]:
+    """Let the leader fail, and let all clients write at that moment."""
+    for _, fault in product(range(rounds), FAULTS):
+        with with_clients(QUORATE, CROWD) as (cluster, ask):
+            leader = cluster.pids[cluster.find_leader()]
+            failed_at = time.monotonic()
+            os.kill(leader, FAULTS[fault])
+            waits_s = [at - failed_at for times in ask(Worker.write_once) for at in times]
+            # By then, each lock has either been renewed through the new leader, or has expired.
+            time.sleep(max(failed_at + callers.TTL_S - time.monotonic(), 0))
+            yield {
+                "fault": fault,
+                "median_s": round(median(waits_s), 2),
+                "longest_s": round(max(waits_s), 2),
+                "locks_lost": sum(ask(Worker.count_lost_locks)),
+            }
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(leader, signal.SIGKILL)  # a frozen replica would ignore a request to stop
+
+
+def measure_capacity(system: System) -> float:
+    """Return the writes per second of clients that each keep one write in flight."""
+    with with_clients(system, CLIENTS) as (cluster, ask), cpu_limit(cluster.pids, CORES):
+        return median(sum(ask(Worker.saturate, 1, 3)) / 3 for _ in range(3))
+
+
+def run_surge(system: System, capacity: float, multiple: float) -> Row:
+    """Offer a normal load, then a surge, and then the normal load again."""
+
+    def run(multiple: float, seconds: float) -> Counter[str]:
+        """Offer a load for some time. Returns the counts, and the workers' CPU time, per second."""
+        rate = multiple * capacity / PROCESSES
+        began_at, before = time.monotonic(), ask(Worker.offer, rate)
+        time.sleep(seconds)
+        counts = sum(map(Counter, ask(Worker.offer, rate)), Counter[str]())
+        counts["cpu_s"] -= sum(report["cpu_s"] for report in before)
+        elapsed_s = time.monotonic() - began_at
+        return Counter({name: count / elapsed_s for name, count in counts.items()})
+
+    with with_clients(system, CLIENTS) as (cluster, ask), cpu_limit(cluster.pids, CORES):
+        run(NORMAL_MULTIPLE, 2)
+        run(multiple, SETTLING_S)
+        surge = run(multiple, SURGE_S - SETTLING_S)
+        after = [run(NORMAL_MULTIPLE, 1) for _ in range(AFTER_S)]
+        locks_lost = sum(ask(Worker.count_lost_locks))
+    counted = "offered", "useful", "cpu_s"
+    troubled = [second for second, counts in enumerate(after, 1) if counts.keys() - counted]
+    return {
+        "system": system.name,
+        "capacity": round(capacity),
+        "multiple": multiple,
+        "offered": round(surge["offered"]),
+        "useful": round(surge["useful"]),
+        "errors": {name: round(rate) for name, rate in surge.items() if name not in counted},
+        "client_cores": round(surge["cpu_s"], 2),
+        "locks_lost": locks_lost,
+        "last_error_s": max(troubled, default=0),
+    }
+
+
+def measure_surges(rounds: int, systems: list[System], multiples: list[float]) -> Iterator[Row]:
+    """Yield a row for each round, multiple of the capacity and system."""
+    for _ in range(rounds):
+        capacities = {system: measure_capacity(system) for system in systems}
+        for multiple, system in product(multiples, systems):
+            yield run_surge(system, capacities[system], multiple)
+
+
+def measure_healthy(rounds: int) -> Iterator[Row]:
+    """Yield the figures of one client with and without its window, in alternating rounds."""
+    for system in (QUORATE, SYSTEMS[-1]):
+        with with_clients(system, 1) as (_, ask):
+            ask(Worker.saturate, 16, 1, True)  # lets the client connect to the followers
+            for load, _, has_window in product(HEALTHY_LOADS, range(rounds), (True, False)):
+                ask(Worker.set_window, has_window)
+                (value,) = ask(*HEALTHY_LOADS[load])
+                yield {"system": system.name, "load": load, "window": has_window, "value": value}
+
+
+def main() -> None:
+    """Print the rows of one part as JSON."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("part", choices=ROUNDS)
+    parser.add_argument("--rounds", type=int, help="rounds for each figure")
+    parser.add_argument("--system", default="", help="only systems whose names end with this")
+    parser.add_argument("--multiples", type=float, nargs="+", default=MULTIPLES)
+    options = parser.parse_args()
+    options.rounds = options.rounds or ROUNDS[options.part]
+    output: Row = {"machine": describe_machine(), "rounds": options.rounds, "rows": []}
+    if options.part == "costs":
+        rows = measure_costs(options.rounds)
+    elif options.part == "healthy":
+        output["round_trip_ms"] = round(loopback_round_trip_ms(), 1)
+        rows = measure_healthy(options.rounds)
+    elif options.part == "crowd":
+        output["clients"] = CROWD
+        rows = measure_crowd(options.rounds)
+    else:
+        version = servers.version_of([servers.ETCD, "--version"])
+        output |= {"clients": CLIENTS, "cores": CORES, "etcd": version, "after_s": AFTER_S}
+        systems = [system for system in SYSTEMS if system.name.endswith(options.system)]
+        rows = measure_surges(options.rounds, systems, options.multiples)
+    for row in rows:
+        print(*row.values(), file=sys.stderr)
+        output["rows"].append(row)
+    print(json.dumps(output | {"load": round(os.getloadavg()[1], 1)}, indent=1))
+
+
+if __name__ == "__main__":
+    main()
