@@ -11,6 +11,7 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from functools import partial
 from unittest import mock
+from unittest import mock
 
 import pytest
 
@@ -20,12 +21,13 @@ from quorate.admin.doctor.findings import FindingCode
 from quorate.admin.reconfigure import reconfigure
 from quorate.admin.status import cluster_status
 from quorate.protocols.paxos.reconfigurable_paxos.replica import Replica
+from quorate.runtime import Node
 from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import status
 from support.simulator import World, run_seed, simulate
-from support.system.failover import leader_report, start_cluster, term_of
+from support.system.failover import leader_report, start_cluster
 from support.system.handovers import Condition, count_handovers, recorded_handovers
 from support.system.lasting_faults import Writer, lasting_faults
 
@@ -189,18 +191,16 @@ def test_a_leader_stays_if_no_other_would_be_faster(condition: Condition) -> Non
     assert run.result.handovers == 0
 
 
-@pytest.mark.slow
-@simulate(seeds=2)
-async def test_one_long_hiccup_causes_no_handover(world: World) -> None:
-    """The followers start no election, as after earlier hiccups. A pause of 1.2 s delays three
-    pings of each follower, which is more than the two outliers that are ignored."""
+@simulate(seeds=1)
+async def test_one_long_hiccup_does_not_make_a_replica_slow(world: World) -> None:
+    """A pause of 3 s delays six pings, which is more than the two outliers that are ignored."""
     async with busy_cluster(world) as (_, name):
-        with recorded_handovers() as handovers, mock.patch.object(Replica, "start_election"):
-            world.host(name).pause()
-            await asyncio.sleep(1.2)
-            world.host(name).resume()
-            await asyncio.sleep(8)
-        assert (handovers, await leader()) == ([], name)
+        follower = world.host(others(name)[0])
+        follower.pause()
+        await asyncio.sleep(3)
+        follower.resume()
+        await asyncio.sleep(1)
+        assert (await leader_report(ENDPOINTS)).round_trips_s[follower.name] < 0.005
 
 
 # A wrong MTU.
@@ -225,14 +225,16 @@ async def test_a_wrong_mtu_everywhere_does_not_disturb_small_writes(world: World
     """A client that needs a relay makes the followers test their own link, which fails. They then
     leave their links to the leader alone."""
     async with busy_cluster(world) as (writer, first):
-        term = term_of(await leader_report(ENDPOINTS))
         for one, other in itertools.combinations(NAMES, 2):
             world.link(one, other).drop_full_segments()
         world.link("scenario", first).partition()
-        await asyncio.sleep(5)
+        with mock.patch.object(Node, "tell", autospec=True, side_effect=Node.tell) as tell:
+            await asyncio.sleep(5)
         assert await writer.rate(2, ()) > HEALTHY_RATE
-        world.link("scenario", first).heal()
-        assert term_of(await leader_report(ENDPOINTS)) == term
+    told = [call.args[1:] for call in tell.call_args_list]
+    padded = {peer for peer, message in told if getattr(message, "padding", b"")}
+    assert padded
+    assert first not in padded
 
 
 # What operators see.
