@@ -1,4 +1,4 @@
-"""Real replicas replace a leader that is stopped, killed or slow, without their election timeout."""
+"""Real replicas replace a leader that is stopped, killed or slow, without an election timeout."""
 
 from __future__ import annotations
 

@@ -11,7 +11,6 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from functools import partial
 from unittest import mock
-from unittest import mock
 
 import pytest
 
@@ -20,7 +19,6 @@ from quorate.admin.doctor.collect import examine_replicas
 from quorate.admin.doctor.findings import FindingCode
 from quorate.admin.reconfigure import reconfigure
 from quorate.admin.status import cluster_status
-from quorate.protocols.paxos.reconfigurable_paxos.replica import Replica
 from quorate.runtime import Node
 from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.config.connection_string import ConnectionString
