@@ -54,7 +54,10 @@ fmt: packages
 	$(RENDER)
 pages: packages # renders the generated pages of docs/, which are committed
 	$(RENDER)
-docs: setup pages
+docs:
+	@bash scripts/setup docs
+	@$(BIN)/python scripts/fetch_pyodide.py
+	$(RENDER)
 	PYTHONPATH=. $(BIN)/python scripts/docs.py
 nightly bench: setup # PART=checker runs one part; `.venv/bin/nox --list` shows them
 	$(BIN)/nox $(if $(PART),--sessions $(addprefix $@-,$(PART)),--tags $@) -- $(ARGS); \
@@ -62,6 +65,6 @@ nightly bench: setup # PART=checker runs one part; `.venv/bin/nox --list` shows 
 coverage: setup
 	$(BIN)/nox --sessions coverage -- $(GATE) $(ARGS)
 audit: packages # needs the internet; the other lock files are subsets of this one
-	$(BIN)/pip-audit --strict --disable-pip --require-hashes -r requirements.lock $(ARGS)
+	$(BIN)/pip-audit --strict --disable-pip --require-hashes -r requirements/dev.lock $(ARGS)
 lock: packages # ARGS=--upgrade takes the newest versions
 	$(BIN)/nox --sessions lock -- $(ARGS)

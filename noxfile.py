@@ -665,12 +665,14 @@ def lock(session: Session) -> None:
     oldest = nox.project.load_toml("pyproject.toml")["project"]["requires-python"]
     options += ("--python-version", oldest.removeprefix(">="))
     for sources in (
-        "--group dev --all-extras pyproject.toml -o requirements.lock",
+        "--group dev --all-extras pyproject.toml -o requirements/dev.lock",
         "--group test --extra lab --extra server --extra etcd --extra postgres pyproject.toml"
-        " -c requirements.lock -o requirements-test.lock",
+        " -c requirements/dev.lock -o requirements/test.lock",
         "--group run --extra lab --extra server pyproject.toml"
-        " -c requirements.lock -o requirements-run.lock",
-        "--group run pyproject.toml -c requirements.lock -o requirements-demo.lock",
-        "--group installer -c requirements.lock -o requirements-installer.lock",
+        " -c requirements/dev.lock -o requirements/run.lock",
+        "--group docs --extra lab --extra server --extra etcd pyproject.toml"
+        " -c requirements/dev.lock -o requirements/docs.lock",
+        "--group run pyproject.toml -c requirements/dev.lock -o requirements/demo.lock",
+        "--group installer -c requirements/dev.lock -o requirements/installer.lock",
     ):
         python(session, "-m", "uv", "pip", "compile", *options, *sources.split(), *session.posargs)

@@ -1,10 +1,10 @@
 # An image that runs one replica, or any other command of Quorate. In the root of the repository:
 #     docker build --file deploy/Dockerfile --tag quorate .
 FROM python:3.13-slim AS build
-COPY pyproject.toml README.md LICENSE requirements.lock /source/
+COPY pyproject.toml README.md LICENSE requirements/dev.lock /source/
 COPY src /source/src
 # The lock file gives the versions that the tests ran with. Its hashes cannot be constraints.
-RUN sed -n 's/^\([a-z].*==.*\) \\$/\1/p' /source/requirements.lock > /source/constraints.txt \
+RUN sed -n 's/^\([a-z].*==.*\) \\$/\1/p' /source/dev.lock > /source/constraints.txt \
     && python -m venv /opt/quorate \
     && /opt/quorate/bin/pip install --no-cache-dir --constraint /source/constraints.txt "/source[server,etcd]"
 

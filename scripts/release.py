@@ -68,7 +68,7 @@ class Release:
             copy_repository(Path(folder))
             self._adapt_to_pypi(Path(folder))
             command = [sys.executable, "-m", "uv", "build", "--quiet", "--no-create-gitignore"]
-            locked = ["--build-constraint", "requirements-demo.lock", "--require-hashes"]
+            locked = ["--build-constraint", "requirements/demo.lock", "--require-hashes"]
             subprocess.run([*command, *locked, "--out-dir", output], cwd=folder, check=True)
 
     def _adapt_to_pypi(self, source: Path) -> None:

@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - id: list
         run: |
-          pipx run --spec "$(grep -o '^nox==[0-9.]*' requirements.lock)" nox --list --json --tags nightly > parts.json
+          pipx run --spec "$(grep -o '^nox==[0-9.]*' requirements/dev.lock)" nox --list --json --tags nightly > parts.json
           echo "parts=$(jq -c 'map(.session | ltrimstr("nightly-"))' parts.json)" >> "$GITHUB_OUTPUT"
 
   part:

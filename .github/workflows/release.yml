@@ -23,7 +23,7 @@ jobs:
           persist-credentials: false
       - run: |
           python3 -m venv .venv
-          .venv/bin/pip install --require-hashes -r requirements-installer.lock
+          .venv/bin/pip install --require-hashes -r requirements/installer.lock
           .venv/bin/python scripts/release.py "$GITHUB_REF_NAME" "$GITHUB_REPOSITORY"
       - uses: actions/upload-artifact@v6
         with:

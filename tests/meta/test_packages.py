@@ -180,7 +180,7 @@ def test_no_page_installs_the_package_by_name_before_it_is_published() -> None:
 
 def check_guide_to_testing(python: Path, directory: Path) -> None:
     """The tests in the guide pass with only the package, pytest and freezegun installed."""
-    locked = "--constraint", ROOT / "requirements.lock"
+    locked = "--constraint", ROOT / "requirements/dev.lock"
     run(*UV, "pip", "install", "--python", python, *locked, "pytest", "freezegun")
     directory.mkdir()
     guide = (ROOT / "docs/guides/test-your-application.md").read_text()
@@ -218,7 +218,9 @@ def test_the_package_is_complete_and_works_alone(wheel: Path, tmp_path: Path) ->
     check_files(wheel)
     check_links(wheel)
     check_instructions(wheel)
-    python = install(sys.executable, tmp_path, "--constraint", ROOT / "requirements.lock", wheel)
+    python = install(
+        sys.executable, tmp_path, "--constraint", ROOT / "requirements/dev.lock", wheel
+    )
     use(python, tmp_path, "basics")
     check_guide_to_testing(python, tmp_path / "application")
     check_old_pytest(python, tmp_path)

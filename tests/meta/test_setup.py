@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -20,11 +21,11 @@ def clone(tmp_path: Path) -> Path:
     (tmp_path / "uv").write_text('#!/bin/sh\necho "$@"\neval "$FAULT"\n')
     (tmp_path / "uv").chmod(0o755)
     clone = tmp_path / "clone"
-    for folder in ("scripts", "src", "tests"):
+    for folder in ("requirements", "scripts", "src", "tests"):
         (clone / folder).mkdir(parents=True)
-    for name in ("scripts/setup", "pyproject.toml", "requirements-test.lock"):
+    for name in ("scripts/setup", "pyproject.toml", "requirements/test.lock"):
         shutil.copy(ROOT / name, clone / name)
-    assert "requirements-test.lock" in set_up(clone, "test")
+    assert "requirements/test.lock" in set_up(clone, "test")
     (clone / ".venv/package").touch()
     return clone
 
@@ -41,31 +42,41 @@ def set_up(clone: Path, group: str, fault: str = "") -> str:
 
 def test_packages_are_installed_only_if_they_are_missing_or_have_changed(clone: Path) -> None:
     assert set_up(clone, "test") == set_up(clone, "run") == set_up(clone, "demo") == ""
-    assert "requirements.lock" in set_up(clone, "dev")
-    (clone / "requirements-test.lock").write_text("")
-    assert "requirements-test.lock" in set_up(clone, "test")
+    assert "requirements/dev.lock" in set_up(clone, "dev")
+    (clone / "requirements/test.lock").write_text("")
+    assert "requirements/test.lock" in set_up(clone, "test")
     assert (clone / ".venv/package").exists()
 
 
 def test_the_packages_of_the_lecture_are_installed_after_those_of_the_demo(clone: Path) -> None:
     shutil.rmtree(clone / ".venv")
-    assert "requirements-demo.lock" in set_up(clone, "demo")
-    assert "requirements-run.lock" in set_up(clone, "run")
+    assert "requirements/demo.lock" in set_up(clone, "demo")
+    assert "requirements/run.lock" in set_up(clone, "run")
     for package in "numpy", "scipy", "cryptography":
-        assert f"\n{package}==" not in (ROOT / "requirements-demo.lock").read_text()
-        assert f"\n{package}==" in (ROOT / "requirements-run.lock").read_text()
+        assert f"\n{package}==" not in (ROOT / "requirements/demo.lock").read_text()
+        assert f"\n{package}==" in (ROOT / "requirements/run.lock").read_text()
+
+
+@pytest.mark.external  # needs make
+def test_the_site_is_built_without_the_servers_and_packages_of_the_tests(clone: Path) -> None:
+    """A reader who runs `make docs` must not get PostgreSQL, or a gigabyte of Python packages."""
+    plan = subprocess.check_output(["make", "--dry-run", "docs"], cwd=ROOT, text=True)
+    assert "install_programs" not in plan
+    assert re.findall(r"scripts/setup (\w+)", plan) == ["docs"]
+    assert "requirements/docs.lock" in set_up(clone, "docs")
+    assert "\nplaywright==" not in (ROOT / "requirements/docs.lock").read_text()
 
 
 def test_a_renamed_clone_gets_a_new_environment(clone: Path) -> None:
     renamed = clone.rename(clone.with_name("new name"))
-    assert "requirements-test.lock" in set_up(renamed, "test")
+    assert "requirements/test.lock" in set_up(renamed, "test")
     assert not (renamed / ".venv/package").exists()
 
 
 @pytest.mark.parametrize("signal", ["INT", "KILL"])
 def test_an_interrupted_installation_starts_from_scratch(clone: Path, signal: str) -> None:
     set_up(clone, "dev", fault=f"kill -{signal} $PPID")
-    assert "requirements-test.lock" in set_up(clone, "test")
+    assert "requirements/test.lock" in set_up(clone, "test")
     assert not (clone / ".venv/package").exists()
 
 

@@ -61,9 +61,9 @@ class Deployment:
     def build(self) -> None:
         """Build the image. Its base is Debian's Python, whose pip finds the wheels in a folder."""
         work = self.machine.work
-        for name in ("src", "deploy"):
+        for name in ("src", "deploy", "requirements"):
             shutil.copytree(ROOT / name, work / "source" / name)
-        for name in ("pyproject.toml", "README.md", "LICENSE", "requirements.lock"):
+        for name in ("pyproject.toml", "README.md", "LICENSE"):
             shutil.copy(ROOT / name, work / "source")
         shutil.copytree(Path(__file__).parent, work / "campaign")
         shutil.copy(work / "campaign" / "compose.override.yaml", work / "source" / "deploy")
