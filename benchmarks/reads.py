@@ -2,12 +2,13 @@
 
     python -m benchmarks.reads [ROUNDS]
 
-Blocking clients read one record of a replicated object, from three replicas with TLS. The benchmark
+Clients read one record of a replicated object, from three replicas with TLS. The benchmark
 then freezes each follower in turn, and measures the slowest read. It prints the results as JSON.
 """
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import json
 import multiprocessing
@@ -16,6 +17,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator, Sequence
+from functools import partial
 from multiprocessing.connection import Connection
 from typing import Any
 
@@ -28,7 +30,8 @@ from benchmarks.scoreboards import Board
 from quorate.store.transports.native import followers
 
 RECORDS = 500
-PROCESSES = (1, 12)
+CONNECTIONS = {1: 1, 12: 12, 64: 4}
+"""The number of processes for each number of connections. Clients that share one use asyncio."""
 ROUNDS = 7
 ROUND_S = 1.0
 FREEZES = 10
@@ -51,15 +54,43 @@ def work(address: str, pipe: Connection) -> None:
             pipe.send(durations_s)
 
 
+def work_in_tasks(address: str, pipe: Connection, clients: int) -> None:
+    """Do the same as `work` in several tasks, each of which has its own client."""
+
+    async def read_until(board: quorate.AsyncReplicated[Board], end: float) -> list[float]:
+        durations_s = []
+        while (began := time.monotonic()) < end:
+            await board.read(Board.points_of, random.randrange(RECORDS))
+            durations_s.append(time.monotonic() - began)
+        return durations_s
+
+    async def serve() -> None:
+        async with contextlib.AsyncExitStack() as stack:
+            enter, boards = stack.enter_async_context, []
+            for _ in range(clients):
+                client = await enter(quorate.AsyncClient(address))
+                boards.append(await enter(client.replicated("board", Board)))
+            while request := await asyncio.to_thread(pipe.recv):
+                way, seconds = request
+                followers.BUSY_QUERIES = BUSY_QUERIES[way]
+                end = time.monotonic() + seconds
+                by_task = await asyncio.gather(*(read_until(board, end) for board in boards))
+                pipe.send([duration_s for durations_s in by_task for duration_s in durations_s])
+
+    asyncio.run(serve())
+
+
 @contextlib.contextmanager
-def readers(address: str, count: int) -> Iterator[list[Connection]]:
+def readers(address: str, connections: int) -> Iterator[list[Connection]]:
     """Run processes that have warmed up and are connected to the followers. Yields their pipes."""
     context = multiprocessing.get_context("spawn")
+    count = CONNECTIONS[connections]
+    target = work if count == connections else partial(work_in_tasks, clients=connections // count)
     pipes, ends = zip(*(context.Pipe() for _ in range(count)), strict=True)
-    processes = [context.Process(target=work, args=(address, end), daemon=True) for end in ends]
+    processes = [context.Process(target=target, args=(address, end), daemon=True) for end in ends]
     for process in processes:
         process.start()
-    for _ in range(2):
+    for _ in range(2 if count == connections else 4):
         read(pipes, "client", ROUND_S)
     yield list(pipes)
     for pipe, process in zip(pipes, processes, strict=True):
@@ -107,7 +138,7 @@ def measure(rounds: int = ROUNDS) -> dict[str, Any]:
     ):
         with cluster.client() as client, client.replicated("board", Board) as board:
             board.call(Board.fill, RECORDS)
-        for count in PROCESSES:
+        for count in CONNECTIONS:
             with readers(cluster.connection_string, count) as pipes:
                 result["rounds"][count] = [
                     {way: run_round(cluster, pipes, way) for way in BUSY_QUERIES}

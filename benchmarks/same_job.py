@@ -1,4 +1,4 @@
-"""Runs the same job on a replicated object, on a table of PostgreSQL, and on ZODB.
+"""Runs the same job on a replicated object, on PostgreSQL, on SQLite and on ZODB.
 
 The job is a scoreboard of 5,000 records. In the part `lookups`, each operation uses one record. In
 the part `searches`, operations look at all records. The part `network` repeats `lookups` through a
@@ -15,6 +15,7 @@ import contextlib
 import json
 import os
 import random
+import sqlite3
 import statistics
 import sys
 import tempfile
@@ -112,9 +113,12 @@ def running_systems(network: DelayedNetwork | None) -> Iterator[list[System]]:
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="same-job-")))
         url = stack.enter_context(lock_services.postgresql(directory)).places[0]
         port = stack.enter_context(scoreboards.zeo_server(directory / "data.fs"))
-        local = [System("Quorate", "a folder", scoreboards.replicated, str(directory / "store"))]
+        local = [
+            System("Quorate", "a folder", scoreboards.replicated, str(directory / "store")),
+            System("SQLite", "", scoreboards.sqlite, str(directory / "board.db")),
+        ]
         if network is not None:
-            local = []  # a folder serves only its own machine
+            local = []  # these serve only their own machine
             direct = urlsplit(url).port
             url = url.replace(f":{direct}/", f":{stack.enter_context(network.proxy(direct))}/")
             port = str(stack.enter_context(network.proxy(int(port))))
@@ -233,6 +237,7 @@ def main() -> None:
         processes=options.processes or usual.processes, seconds=options.seconds or usual.seconds
     )
     output = describe_run(*PEERS) | {"rounds": options.rounds, "seconds": part.seconds}
+    output["peers"]["SQLite"] = sqlite3.sqlite_version
     scoreboards.preload()
 
     network = None

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import contextlib
 import heapq
+import json
+import sqlite3
 import sys
 from collections.abc import Callable, Iterable, Iterator, MutableMapping
 from dataclasses import dataclass, field
@@ -135,6 +137,48 @@ def replicated(place: Place) -> Iterator[Scoreboard]:
         yield _with_methods(board.call, board.read, board.read_local)
 
 
+class BoardMachine:
+    """The board as a state machine. A command is the name of a method of Board, and a number."""
+
+    def __init__(self) -> None:
+        self.board = Board()
+
+    def apply(self, command: bytes) -> bytes:
+        """Run the method. Every process does so, and so the method must be deterministic."""
+        name, *numbers = command.decode().split()
+        getattr(self.board, name)(*map(int, numbers))
+        return b""
+
+    def snapshot(self) -> bytes:
+        """Encode all players."""
+        players = self.board.players.items()
+        return json.dumps([(key, player.name, player.points) for key, player in players]).encode()
+
+    def restore(self, snapshot: bytes) -> None:
+        """Replace all players."""
+        self.board = Board({key: Player(*fields) for key, *fields in json.loads(snapshot)})
+
+
+@contextlib.contextmanager
+def state_machine(place: Place) -> Iterator[Scoreboard]:
+    """Open a replicated state machine, whose commands never conflict."""
+
+    def submit(method: Callable[..., Any], *numbers: int) -> None:
+        copy.submit(" ".join([method.__name__, *map(str, numbers)]).encode())
+
+    def read(method: Callable[..., Any], *args: Any) -> Any:
+        return copy.read(lambda machine: method(machine.board, *args))
+
+    def read_local(method: Callable[..., Any], *args: Any) -> Any:
+        return copy.read_local(lambda machine: method(machine.board, *args))
+
+    with (
+        quorate.Client(place.address, timeout=TIMEOUT_S) as client,
+        client.state_machine("board", BoardMachine()) as copy,
+    ):
+        yield _with_methods(submit, read, read_local)
+
+
 @contextlib.contextmanager
 def spread(place: Place, objects: int) -> Iterator[Scoreboard]:
     """Open several replicated objects, each with an equal share of the players."""
@@ -256,6 +300,44 @@ def sql(place: Place, *, in_one_statement: bool) -> Iterator[Scoreboard]:
             award_last=partial(award, "(SELECT id FROM players ORDER BY points LIMIT 1)"),
             total=partial(number, "SELECT sum(points) FROM players"),
             current=Reads(partial(number, "SELECT points FROM players WHERE id = %s"), best_ten),
+        )
+
+
+@contextlib.contextmanager
+def sqlite(place: Place) -> Iterator[Scoreboard]:
+    """Open a file of SQLite. A change reads and writes in one transaction, which is flushed."""
+
+    def fill(count: int) -> None:
+        database.execute("PRAGMA journal_mode = WAL")
+        with database:
+            database.execute("BEGIN")
+            database.execute("DROP TABLE IF EXISTS players")
+            database.execute("CREATE TABLE players (id integer PRIMARY KEY, name, points)")
+            database.executemany("INSERT INTO players VALUES (?, ?, ?)", first_players(count))
+
+    def award(which: str, *args: int) -> None:
+        with database:
+            database.execute("BEGIN IMMEDIATE")
+            query = f"SELECT id, points FROM players WHERE id = {which}"
+            key, points = database.execute(query, args).fetchone()
+            database.execute("UPDATE players SET points = ? WHERE id = ?", [points + 1, key])
+
+    def number(query: str, *args: int) -> int:
+        return database.execute(query, args).fetchone()[0]
+
+    def best_ten() -> Ranking:
+        query = "SELECT name, points FROM players ORDER BY points DESC LIMIT 10"
+        return database.execute(query).fetchall()
+
+    database = sqlite3.connect(place.address, timeout=TIMEOUT_S, isolation_level=None)
+    with contextlib.closing(database):
+        database.execute("PRAGMA synchronous = FULL")
+        yield Scoreboard(
+            fill=fill,
+            award=partial(award, "?"),
+            award_last=partial(award, "(SELECT id FROM players ORDER BY points LIMIT 1)"),
+            total=partial(number, "SELECT sum(points) FROM players"),
+            current=Reads(partial(number, "SELECT points FROM players WHERE id = ?"), best_ten),
         )
 
 

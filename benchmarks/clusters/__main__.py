@@ -73,6 +73,8 @@ SETUPS = {
         ZOOKEEPER,
         Setup("NATS", servers.nats, clients.nats_bucket),
         Setup("Django", servers.postgresql, scoreboards.django_model),
+        Setup("state machine", servers.quorate, scoreboards.state_machine),
+        Setup("one UPDATE", servers.postgresql, partial(scoreboards.sql, in_one_statement=True)),
     ],
     "faults": [
         QUORATE,
