@@ -33,7 +33,7 @@ from quorate.store.config.files import Clocks
 from quorate.store.replication.pbft import state_chunks
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.pbft.quorum_connection import QuorumConnection
-from support.simulator import FaultKind, World, run_seed
+from support.simulator import FaultKind, SeedRun, World, run_seed
 from support.system.liars import adversaries, forgery, operations, reads, state, watches
 from support.system.liars import time as time_liars
 from support.system.simulated_pbft import NAMES, SimulatedCluster
@@ -59,6 +59,8 @@ LATE_S = 9 * CLOCKS.max_skew + (15 + TIMEOUT_DELAYS) * CLOCKS.max_delay
 INTERVAL = 4  # of checkpoints
 CONNECT_S = 0.1
 BUSY_S = 1.3
+LONG_BUSY_S = 30.0
+"""The duration of one seed in ten of a campaign, which sees many checkpoints and faults."""
 THINK_S = 0.2
 TIMEOUT_S = 2.0
 WAIT_MAX_S = 10.0
@@ -290,7 +292,13 @@ def _check_no_theft(cluster: SimulatedCluster, plan: Plan) -> None:
 
 def campaign(first: int, end: int) -> dict[str, Any]:
     """Run these seeds, and return the results. Failures are also printed to standard error."""
-    results = summary(run_seed(scenario, seed) for seed in range(first, end))
+
+    def run(seed: int) -> SeedRun[int]:
+        # Every tenth seed would always be even or odd, and so miss half of the liars.
+        is_long = seed % 10 == seed // 10 % 10
+        return run_seed(partial(scenario, busy_s=LONG_BUSY_S if is_long else BUSY_S), seed)
+
+    results = summary(map(run, range(first, end)))
     done = results["done"]
     lied = {name: done.pop(LIED + name, 0) for name in LIARS}
     return results | {"lied": lied}
