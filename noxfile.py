@@ -53,6 +53,7 @@ MUTATED = {
     "replication": "replication",
     "paxos": "the service's Paxos",
     "pbft": "the service's PBFT",
+    "worlds": "the replica of Multi-Paxos or of Reconfigurable Multi-Paxos",
     "recipes": "a recipe",
     "objects": "replicated objects",
     "object-tools": "the handles or the tools of replicated objects",

@@ -9,6 +9,8 @@ from __future__ import annotations
 import argparse
 import gc
 import itertools
+import re
+import subprocess
 import sys
 from collections import Counter
 from typing import Any
@@ -60,9 +62,14 @@ class Plugin:
         path.parent.mkdir(parents=True, exist_ok=True)
         if self._options.fresh:
             path.unlink(missing_ok=True)
-        campaign = Campaign(session.items, files, Journal(path), not self._options.tests)
+        counts_hangs = PARTS[self._options.part].counts_hangs
+        has_all_tests = not self._options.tests
+        campaign = Campaign(session.items, files, Journal(path), has_all_tests, counts_hangs)
         names = self._options.only or [""]
         chosen = [m for m in mutants if any(name in f"{m.file} {m.function}" for name in names)]
+        if self._options.since:
+            changed = {name: _changed_lines(name, self._options.since) for name in files}
+            chosen = [mutant for mutant in chosen if mutant.line in changed[mutant.file]]
         try:
             self._test(chosen, campaign)
         finally:
@@ -104,6 +111,14 @@ class Plugin:
         return counts
 
 
+def _changed_lines(file: str, commit: str) -> set[int]:
+    """Return the numbers of the lines of a source file that are new or changed since a commit."""
+    command = ["git", "diff", "--unified=0", commit, "--", str(PACKAGE / file)]
+    diff = subprocess.check_output(command, cwd=ROOT, text=True)
+    hunks = re.findall(r"^@@ \S+ \+(\d+)(?:,(\d+))? @@", diff, re.MULTILINE)
+    return {int(first) + offset for first, count in hunks for offset in range(int(count or 1))}
+
+
 def _summary(counts: Counter[str]) -> str:
     return ", ".join(f"{count} {name}" for name, count in counts.items())
 
@@ -114,6 +129,7 @@ def main() -> int:
     parser.add_argument(
         "only", nargs="*", help="mutate only files or functions whose name contains one of these"
     )
+    parser.add_argument("--since", help="mutate only the lines that changed since this commit")
     parser.add_argument("--fresh", action="store_true", help="discard all earlier results")
     parser.add_argument(
         "--seconds",

@@ -27,6 +27,7 @@ class Campaign:
         journal: The earlier results, to which new ones are added.
         has_all_tests: Whether `items` are all tests of the part. If not, a mutant still counts as
             caught if a test of another file has caught it earlier.
+        counts_hangs: Whether a test that exceeds its time limit has caught its mutant.
     """
 
     def __init__(
@@ -35,7 +36,9 @@ class Campaign:
         files: Mapping[str, SourceFile],
         journal: Journal,
         has_all_tests: bool = True,
+        counts_hangs: bool = True,
     ) -> None:
+        self._counts_hangs = counts_hangs
         self._items = {version_of(item): item for item in items}
         self._test_files = {item.path.name for item in items}
         self._has_all_tests = has_all_tests
@@ -100,6 +103,8 @@ class Campaign:
             if test not in self._journal.missed[mutant.version]:
                 if result := self._run(test, mutant):
                     self._journal.add(test, mutant.version, result)
+                    if not self._counts_hangs:  # a mutant that hangs may do so in every test
+                        budget_s -= max(result.cpu_s - self._cost_s(test), 0)
                 if self.is_caught(mutant):
                     break
         self._isolated.stop()
@@ -130,6 +135,8 @@ class Campaign:
         if _shares(self._items[test]):
             return self._run_with_servers(test, mutant, limit)
         result = self._isolated.run(test, mutant, limit)
+        if result.outcome is Outcome.HUNG and not self._counts_hangs:
+            result = result._replace(outcome=Outcome.PASSED)
         if result.outcome is Outcome.PASSED:
             return result
         # The survey ran this test after others. If it depends on one of them, or exceeds its limit

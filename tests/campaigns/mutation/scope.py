@@ -25,11 +25,13 @@ class Part(NamedTuple):
         tests: Folders, files or patterns below `tests`. Tests that are marked `nightly`
             are left out, because `make test-all` must notice a missing guard.
         budget_s: The time for the tests of one mutant. Only a survivor uses all of it.
+        counts_hangs: Whether a test that takes much longer than usual has caught its mutant.
     """
 
     sources: tuple[str, ...]
     tests: tuple[str, ...]
     budget_s: float = 20.0
+    counts_hangs: bool = True
 
 
 PARTS = {
@@ -69,6 +71,17 @@ PARTS = {
             "system/test_pbft_volumes.py",
             "system/test_wrong_state.py",
         ),
+    ),
+    # The replicas that the checker explores. A mutant that only adds states to a world, or even
+    # makes the world infinite, has violated no property.
+    "worlds": Part(
+        (
+            "protocols/paxos/multi_paxos/replica.py",
+            "protocols/paxos/reconfigurable_paxos/replica.py",
+        ),
+        ("campaigns/mutation/world_properties.py",),
+        budget_s=120.0,  # enough for all worlds
+        counts_hangs=False,
     ),
     "recipes": Part(("recipes",), ("recipes/keys", "recipes/locks/test_*.py", "recipes/groups")),
     "objects": Part(
