@@ -207,6 +207,15 @@ def nightly_seeds(session: Session) -> None:
 
 
 @part
+def nightly_lasting(session: Session) -> None:
+    """After changing when a leader hands over, or how clients find the leader."""
+    campaign = "-m", "campaigns.seeded_faults", "lasting"
+    record(session, "lasting-faults", *campaign, *sized(session, "0", "500"))
+    record(session, "lasting-faults-pbft", *campaign, *sized(session, "0", "50"), "pbft")
+    record(session, "calm-leader", "-m", "campaigns.calm_leader")
+
+
+@part
 def nightly_reads(session: Session) -> None:
     """After changing how a Paxos cluster or its clients confirm reads."""
     python(session, "-m", "benchmarks.campaigns", "deposed_leaders")
@@ -572,6 +581,13 @@ def bench_lookups(session: Session) -> None:
 def bench_network(session: Session) -> None:
     """After changing how many round trips a call or a read of a replicated object needs."""
     same_job(session, "network")
+
+
+@part
+def bench_slow_leader(session: Session) -> None:
+    """After changing when a leader hands over. Needs strace, and /dev/net/tun."""
+    script(session, "cluster-peers")
+    record(session, "slow-leader", "-m", "benchmarks.slow_leader")
 
 
 @part
