@@ -28,7 +28,6 @@ ENVIRONMENT = {
     "QUORATE_TEST_STRICT": "1",
 }
 SEED = os.environ.get("SEED", "").split()
-OTHER_CHECKOUT = os.environ.get("QUORATE_TEST_CHECKOUT")
 PYTHON = sys.executable
 ETCD = ("--etcd", "benchmarks/peers/bin")
 DELAYED = ("scripts/with-delay", "450", PYTHON)
@@ -340,9 +339,9 @@ def nightly_floods(session: Session) -> None:
 
 @part
 def nightly_short_connections(session: Session) -> None:
-    """After changing what a connection keeps in memory. QUORATE_TEST_CHECKOUT is compared."""
+    """After changing what a connection keeps in memory."""
     campaign = ("-m", "campaigns.hostile.short_connections", *sized(session, "16000"))
-    record(session, "short-connections", *campaign, *filter(None, [OTHER_CHECKOUT]))
+    record(session, "short-connections", *campaign)
 
 
 @part
@@ -469,11 +468,10 @@ def bench_service(session: Session) -> None:
 
 @part
 def bench_failover(session: Session) -> None:
-    """After changing elections, or how clients find the leader. Compares QUORATE_TEST_CHECKOUT."""
-    before = ("--before", OTHER_CHECKOUT) if OTHER_CHECKOUT else ()
+    """After changing elections, or how clients find the leader."""
     speed(session, "failover")
-    speed(session, "failover-starved", *before)
-    record(session, "failover-seeds", "-m", "campaigns.failover", *before)
+    speed(session, "failover-starved")
+    record(session, "failover-seeds", "-m", "campaigns.failover")
 
 
 @part

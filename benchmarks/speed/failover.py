@@ -22,13 +22,12 @@ import tempfile
 import time
 from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass, field
-from json import loads
 from pathlib import Path
 from typing import Annotated, Any
 from unittest import mock
 
 from benchmarks.machine import describe_machine
-from benchmarks.speed.failing_cluster import FAULTS, ROOT, FailingCluster
+from benchmarks.speed.failing_cluster import FAULTS, FailingCluster
 from quorate import AsyncReplicated, command
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
@@ -246,31 +245,20 @@ async def _count_unrest(cluster: FailingCluster, seconds: float) -> Row:
     return row
 
 
-def print_unrest(seconds: float) -> None:
-    """Run replicas at a low priority, and print their elections and reconnections as JSON."""
-    with _cluster() as cluster:
-        terminal.print_json(run(_count_unrest(cluster, seconds)))
-
-
 def starved_command(
-    before: Annotated[Path | None, Option(help="A checkout to alternate with this one.")] = None,
     seconds: Annotated[float, Option(min=1, help="The duration of each run.")] = 30,
-    rounds: Annotated[int, Option(min=1, help="The runs of each checkout.")] = 3,
+    rounds: Annotated[int, Option(min=1, help="The number of runs.")] = 3,
     busy: Annotated[int, Option(min=0, help="Busy processes to start beside the replicas.")] = 4,
     json: Json = False,
 ) -> int:
     """Count elections and reconnections while the replicas get little CPU time, but none fails."""
-    checkouts = {"now": ROOT} if before is None else {"before": before.resolve(), "now": ROOT}
-    program = f"from {__name__} import print_unrest; print_unrest({seconds})"
     rows = []
     with contextlib.ExitStack() as stack:
         for _ in range(busy):
             spinning = subprocess.Popen([sys.executable, "-c", "while True: pass"])
             stack.enter_context(spinning)
             stack.callback(spinning.kill)
-        for name, checkout in [*checkouts.items()] * rounds:
-            path = os.pathsep.join([str(checkout / "src"), str(ROOT)])
-            environment = os.environ | {"PYTHONPATH": path}
-            printed = subprocess.check_output([sys.executable, "-c", program], env=environment)
-            rows.append({"code": name} | loads(printed))
+        for _ in range(rounds):
+            with _cluster() as cluster:
+                rows.append(run(_count_unrest(cluster, seconds)))
     return _report({"seconds": seconds, "rows": rows}, json=json)

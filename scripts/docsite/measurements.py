@@ -157,7 +157,7 @@ def _failover_on_processes() -> Parts:
         for r in live["rows"]
     ]
     runs: list[tuple[object, ...]] = [
-        (r["code"], round(r["load"]), r["elections"], r["reconnections"], *_seconds(r, "max_s"))
+        (round(r["load"]), r["elections"], r["reconnections"], *_seconds(r, "max_s"))
         for r in starved["rows"]
     ]
     error_headings = (key.replace("_", " ") for key in errors)
@@ -165,30 +165,21 @@ def _failover_on_processes() -> Parts:
         "clients": live["clients"],
         "live": table(("leader", "times", "median", "maximum", *error_headings), gaps),
         "starved_s": round(starved["seconds"]),
-        "starved": table(("code", "load", "elections", "reconnections", "longest gap"), runs),
+        "starved": table(("load", "elections", "reconnections", "longest gap"), runs),
     }
 
 
 def _failover_in_virtual_time() -> Parts:
     result = load_result("failover-seeds")
-    codes = [code for code in ("before", "now") if code in result]
     pauses: list[tuple[object, ...]] = []
-    for rows in zip(*(result[code]["pauses"] for code in codes), strict=True):
-        for code, r in zip(codes, rows, strict=True):
-            leader = r["leader"] + (", after hiccups" if r["after_hiccups"] else "")
-            figures = _seconds(r, "p50_s", "p95_s", "max_s")
-            pauses.append((leader, r["replicas"], code, r["seeds"], *figures))
-    counts = list(product(("elections", "reconnections"), codes))
-    calm: list[tuple[object, ...]] = [
-        (r["trouble"], r["seconds"], *(result[code]["calm"][index][key] for key, code in counts))
-        for index, r in enumerate(result["now"]["calm"])
-    ]
-    commit = result.get("before_commit")
-    headings = "leader", "replicas", "code", "seeds", "median", "95 %", "maximum"
+    for r in result["pauses"]:
+        leader = r["leader"] + (", after hiccups" if r["after_hiccups"] else "")
+        pauses.append((leader, r["replicas"], r["seeds"], *_seconds(r, "p50_s", "p95_s", "max_s")))
+    counts = "seconds", "elections", "reconnections"
+    calm = [(r["trouble"], *(r[key] for key in counts)) for r in result["calm"]]
     return {
-        "before": f" The code called *before* is that of commit `{commit}`." if commit else "",
-        "pauses": table(headings, pauses),
-        "calm": table(("condition", "seconds", *(f"{key} {code}" for key, code in counts)), calm),
+        "pauses": table(("leader", "replicas", "seeds", "median", "95 %", "maximum"), pauses),
+        "calm": table(("condition", *counts), calm),
     }
 
 
@@ -558,9 +549,6 @@ def _short_connections() -> Parts:
     found = load_result("short-connections")
     headings = ["port", "before the flood", "peak"]
     rows = [[name, port["idle_mib"], port["peak_mib"]] for name, port in found["ports"].items()]
-    if other := found["other"]:
-        headings.append(f"peak at commit {other['commit']}")
-        rows = [[*row, other["ports"][row[0]]["peak_mib"]] for row in rows]
     return {**found, "table": table(headings, rows)}
 
 

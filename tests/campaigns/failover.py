@@ -1,9 +1,8 @@
 """Measures on simulated hosts how long a failover takes, and how calm a cluster is without one.
 
-    PYTHONPATH=tests python -m campaigns.failover [--seeds 100] [--calm-seeds 3] [--before CHECKOUT]
+    PYTHONPATH=tests python -m campaigns.failover [--seeds 100] [--calm-seeds 3]
 
-With `--before`, the package in that checkout runs the same scenarios, with a fifth of the seeds for
-the pauses. The exit code is 1 if more than 5 % of this checkout's seeds exceed a pause's limit.
+The exit code is 1 if more than 5 % of the seeds exceed a pause's limit.
 """
 
 from __future__ import annotations
@@ -12,12 +11,9 @@ import argparse
 import json
 import logging
 import math
-import os
-import subprocess
 import sys
 from collections.abc import Iterator
 from functools import partial
-from pathlib import Path
 from typing import Any, TypeVar
 
 from support.simulator import run_seed
@@ -75,21 +71,11 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seeds", type=int, default=100)
     parser.add_argument("--calm-seeds", type=int, default=3)
-    parser.add_argument("--before", type=Path, help="a checkout of an earlier commit")
     options = parser.parse_args()
     logging.disable(logging.CRITICAL)
-    result: dict[str, Any] = {"now": measure(options.seeds, options.calm_seeds)}
-    if options.before is not None:
-        git = ["git", "-C", options.before, "rev-parse", "--short=8", "HEAD"]
-        commit = subprocess.check_output(git, text=True).strip()
-        command = [sys.executable, "-m", "campaigns.failover", f"--seeds={options.seeds // 5}"]
-        command.append(f"--calm-seeds={options.calm_seeds}")
-        path = os.pathsep.join([str(options.before / "src"), str(Path(__file__).parents[1])])
-        environment = os.environ | {"PYTHONPATH": path}
-        other = subprocess.run(command, env=environment, stdout=subprocess.PIPE, check=False)
-        result |= {"before": json.loads(other.stdout)["now"], "before_commit": commit}
+    result = measure(options.seeds, options.calm_seeds)
     print(json.dumps(result))
-    return any(row["p95_s"] >= PAUSES_MAX_S[row["leader"]] for row in result["now"]["pauses"])
+    return any(row["p95_s"] >= PAUSES_MAX_S[row["leader"]] for row in result["pauses"])
 
 
 if __name__ == "__main__":

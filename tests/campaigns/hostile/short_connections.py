@@ -1,10 +1,9 @@
 """Measures a replica's peak memory while clients without a token open short connections:
 
-    PYTHONPATH=tests python -m campaigns.hostile.short_connections [CONNECTIONS [OTHER_CHECKOUT]]
+    PYTHONPATH=tests python -m campaigns.hostile.short_connections [CONNECTIONS]
 
 Each port gets a new replica, which is told that it has 256 MiB. The run fails if a replica exceeds
-that, or accepts no write afterwards. OTHER_CHECKOUT is a Git checkout of another version with its
-own `.venv`, which is measured for comparison.
+that, or accepts no write afterwards.
 """
 
 from __future__ import annotations
@@ -16,7 +15,6 @@ import re
 import resource
 import socket
 import struct
-import subprocess
 import sys
 import tempfile
 import time
@@ -83,19 +81,7 @@ def measure_all(count: int) -> dict[str, dict[str, int]]:
     return {name: measure(name, count) for name in FIRST_BYTES}
 
 
-def measure_checkout(checkout: Path, count: int) -> dict[str, Any]:
-    """Run `measure_all` with the Python of another checkout."""
-    program = (
-        f"import json, {Path(__file__).stem} as it; print(json.dumps(it.measure_all({count})))"
-    )
-    environment = os.environ | {"PYTHONPATH": f"{checkout / 'src'}:{Path(__file__).parent}"}
-    command = [checkout / ".venv/bin/python", "-c", program]
-    ports = json.loads(subprocess.check_output(command, env=environment))
-    commit = subprocess.check_output(["git", "rev-parse", "--short=8", "HEAD"], cwd=checkout)
-    return {"commit": commit.decode().strip(), "ports": ports}
-
-
-def main(count: int, other: Path | None) -> None:
+def main(count: int) -> None:
     from benchmarks.machine import describe_machine
 
     ports = measure_all(count)
@@ -106,7 +92,6 @@ def main(count: int, other: Path | None) -> None:
         "open_max": OPEN_MAX,
         "memory_mib": MEMORY_MIB,
         "ports": ports,
-        "other": other and measure_checkout(other, count),
     }
     print(json.dumps(result, indent=1))
     if any(port["peak_mib"] > MEMORY_MIB for port in ports.values()):
@@ -114,4 +99,4 @@ def main(count: int, other: Path | None) -> None:
 
 
 if __name__ == "__main__":
-    main(int(sys.argv[1]) if sys.argv[1:] else 16_000, Path(sys.argv[2]) if sys.argv[2:] else None)
+    main(int(sys.argv[1]) if sys.argv[1:] else 16_000)
