@@ -86,7 +86,10 @@ async def cluster_status(target: StoreTarget) -> StatusTable:
             *sorted({replica.rejection for replica in replicas if replica.rejection}),
             *transfers,
             *(finding.problem for finding in diagnose_slowness(reports)),
-            *(f"{it}; {foreign_replicas.REMEDY}" for it in foreign_replicas.problems_in(reports)),
+            *(
+                f"{problem}; {foreign_replicas.REMEDY}"
+                for problem in foreign_replicas.problems_in(reports)
+            ),
             *[report.problem for report in reports if report.problem and leader is None][:1],
             *sorted({report.warning for report in reports if report.warning}),
             *([str(retirement)] if retirement else []),

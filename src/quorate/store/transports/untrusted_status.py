@@ -78,6 +78,8 @@ def sanitized(report: Report, members: Members) -> Report:
         credentials=report.credentials and _printable_credentials(report.credentials),
         users_at_quota=list(map(printable, report.users_at_quota[:ENTRIES_MAX])),
         users_near_quota=list(map(printable, report.users_near_quota[:ENTRIES_MAX])),
+        sync_s=_seconds(report.sync_s),
+        round_trips_s={},  # only Paxos replicas measure them
         max_skew=members.clocks.max_skew,
         sent={printable(kind): count for kind, count in islice(report.sent.items(), ENTRIES_MAX)},
         checkpoints={
