@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import socket
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
@@ -73,3 +74,14 @@ async def test_a_name_is_looked_up_in_advance_once_and_an_ip_address_never(
     server.ip = ""
     await remember("another")
     assert await resolve("db") == ["10.0.0.1"]
+
+
+def test_a_lookup_does_not_need_the_default_executor() -> None:
+    """The program may have filled that executor. Here, it accepts no work at all."""
+
+    async def look_up() -> list[str]:
+        with ThreadPoolExecutor() as executor:
+            asyncio.get_running_loop().set_default_executor(executor)
+        return await resolve("localhost")
+
+    assert {"127.0.0.1", "::1"} & set(asyncio.run(look_up()))

@@ -70,6 +70,12 @@ def test_a_busy_client_pings_once_a_second_although_the_replica_is_not_silent() 
     assert detector.check(62.1, 62.1, is_idle=False)[0] is Action.PING
 
 
+def test_an_idle_client_waits_for_three_seconds_however_often_it_checks() -> None:
+    detector = measured(0.001)
+    assert detector.check(61.5, 60, is_idle=True)[0] is Action.PING
+    assert detector.check(62.5, 60, is_idle=True) == (Action.WAIT, 63)
+
+
 def test_bytes_postpone_a_suspicion_although_the_ping_has_no_response() -> None:
     """The Pong is queued behind a download, whose latest bytes arrived 0.4 s ago."""
     detector = measured(0.001)

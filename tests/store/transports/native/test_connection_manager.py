@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import gc
 from collections.abc import AsyncIterator
 from typing import Any
+from unittest import mock
 
 import pytest
 
 from quorate.store.api.messages import Hello, Info, Ping, Pong
+from quorate.store.transports.native import connection_manager
 from quorate.store.transports.native.connection import Receiver
 from quorate.store.transports.native.connector import Connector
 from quorate.store.transports.native.dispatcher import Dispatcher
@@ -28,6 +31,8 @@ class Cluster(Connector):
         links: The links that it has opened.
         passes: How often it has been asked for a link.
         used: The links that the client has used.
+        delay_s: How long it takes to open a link.
+        is_closed: Whether the client has closed it.
     """
 
     def __init__(self) -> None:
@@ -35,11 +40,15 @@ class Cluster(Connector):
         self.links: list[ScriptedReplica] = []
         self.used: list[Any] = []
         self.passes = 0
+        self.delay_s = 0.0
+        self.is_closed = False
 
     async def connect(self, receiver: Receiver) -> ScriptedReplica | None:
         self.passes += 1
         if not self.leader:
             return None
+        if self.delay_s:
+            await asyncio.sleep(self.delay_s)
         link = ScriptedReplica(receiver)
         link.hello, link.heard_at = Hello(node=self.leader, leads=True), now()
         self.links.append(link)
@@ -48,6 +57,9 @@ class Cluster(Connector):
     def on_link_in_use(self, link: Any) -> None:
         self.used.append(link)
 
+    async def close(self) -> None:
+        self.is_closed = True
+
     async def passes_within(self, seconds: float) -> int:
         before = self.passes
         await asyncio.sleep(seconds)
@@ -55,19 +67,22 @@ class Cluster(Connector):
 
 
 @contextlib.asynccontextmanager
-async def suspecting(leader: str) -> AsyncIterator[tuple[Cluster, ScriptedReplica]]:
+async def suspecting(
+    leader: str, delay_s: float = 0
+) -> AsyncIterator[tuple[Cluster, ScriptedReplica]]:
     """Let a read wait at n1 for 0.6 s. The search, which began after 0.5 s, finds `leader`."""
     cluster, before = Cluster(), asyncio.all_tasks()
     dispatcher = Dispatcher(cluster)
     read = dispatcher.read(Info(), 60)
     await asyncio.sleep(0.1)
-    cluster.leader = leader
+    cluster.leader, cluster.delay_s = leader, delay_s
     await asyncio.sleep(0.5)
     yield cluster, cluster.links[0]
     read.cancel()
     await dispatcher.close()
     assert asyncio.all_tasks() == before
     assert all(link.lost.is_set() for link in cluster.links)
+    assert cluster.is_closed
 
 
 def pings(link: ScriptedReplica) -> int:
@@ -122,6 +137,26 @@ async def test_the_old_link_to_the_same_leader_gets_a_last_chance(event: str) ->
 
 
 @in_virtual_time
+async def test_bytes_that_arrive_after_the_last_check_still_keep_the_old_link() -> None:
+    """The client checks for silence at 0.75 s, and the last chance ends at 0.85 s."""
+    async with suspecting("n1", delay_s=0.1) as (cluster, old):
+        await asyncio.sleep(0.21)
+        old.heard_at = now()
+        await asyncio.sleep(0.1)
+        assert [link.lost.is_set() for link in cluster.links] == [False, True]
+
+
+@in_virtual_time
+async def test_each_search_begins_with_short_delays() -> None:
+    """After 20 s, passes are 0.5 s apart. The next search begins 0.75 s after a sign of life."""
+    async with suspecting("") as (cluster, link):
+        await asyncio.sleep(20)
+        link.heard_at = now()
+        link.answer("a message")
+        assert await cluster.passes_within(1.5) > 6
+
+
+@in_virtual_time
 async def test_a_link_that_is_lost_during_the_search_leaves_only_one_search() -> None:
     """Two searches would both find n2, and one of their links would stay open without a user."""
     async with suspecting("") as (cluster, link):
@@ -130,6 +165,8 @@ async def test_a_link_that_is_lost_during_the_search_leaves_only_one_search() ->
         cluster.leader = "n2"
         await asyncio.sleep(0.2)
         assert cluster.used == cluster.links
+        cluster.links[1].answer("a message")  # which shows no suspicion to have been wrong
+        assert cluster.detector.timeout_s(now()) == 0.25
 
 
 @in_virtual_time
@@ -154,4 +191,62 @@ async def test_a_client_connects_only_while_it_has_requests_and_then_without_del
     cluster.links[1].close()
     assert (await cluster.passes_within(0.005), dispatcher.is_connected) == (0, False)
     read.cancel()
+    await dispatcher.close()
+
+
+async def connected() -> tuple[Cluster, Dispatcher]:
+    """Return a client whose read waits at a replica that is never suspected."""
+    cluster = Cluster()
+    dispatcher = Dispatcher(cluster)
+    dispatcher.read(Info(), 60).add_done_callback(lambda read: read.exception())
+    await asyncio.sleep(0.01)
+    cluster.links[0].heard_at = float("inf")
+    return cluster, dispatcher
+
+
+@in_virtual_time
+async def test_a_redirect_is_followed_without_a_backoff() -> None:
+    cluster, dispatcher = await connected()
+    cluster.is_redirected = True
+    cluster.links[0].close()
+    assert await cluster.passes_within(0.005) == 1
+    await dispatcher.close()
+    assert dispatcher.connections._finalizer.ag_frame is None  # or else the loop would keep it
+
+
+@in_virtual_time
+async def test_a_client_whose_task_was_cancelled_keeps_its_link_and_later_finds_another() -> None:
+    """Some programs cancel all tasks, and go on using their client."""
+    cluster, dispatcher = await connected()
+    dispatcher.connections.task.cancel()
+    assert (await cluster.passes_within(1), dispatcher.is_connected) == (0, True)
+    cluster.leader = ""
+    cluster.links[0].close()
+    assert await cluster.passes_within(1)
+    assert dispatcher.connections.link is None
+    cluster.leader, cluster.is_closed = "n2", False
+    gc.collect()
+    await asyncio.sleep(0.2)
+    assert (dispatcher.is_connected, cluster.is_closed) == (True, False)
+    await dispatcher.close()
+
+
+@in_virtual_time
+async def test_a_forked_child_leaves_the_connector_of_its_parent_open() -> None:
+    with mock.patch.object(connection_manager, "this_process") as this_process:
+        cluster, dispatcher = await connected()
+    this_process.return_value.is_current = False
+    await dispatcher.close()
+    assert not cluster.is_closed
+
+
+@in_virtual_time
+async def test_a_client_that_stops_just_after_a_search_closes_the_link_that_was_found() -> None:
+    """The search hands its link over by aborting the old one, and the client stops just then."""
+    cluster, dispatcher = await connected()
+    old, stopped = cluster.links[0], asyncio.Event()
+    old.heard_at, cluster.leader = now(), "n2"
+    old.abort = lambda: (dispatcher.connections.stop(), stopped.set())
+    await stopped.wait()
+    assert (cluster.links[1].lost.is_set(), cluster.used) == (True, [old])
     await dispatcher.close()

@@ -12,6 +12,7 @@ import msgspec
 import pytest
 
 from quorate import IncompatibleVersion
+from quorate._util import name_cache
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.store.api.errors import TlsError, Unavailable
 from quorate.store.api.messages import VERSION, FrameReader, FromClient, Hello, encode
@@ -205,12 +206,13 @@ class Greeter:
 
     Attributes:
         connections: How many connections it has accepted.
+        open: How many of those are still open.
         received: The Hellos of its clients.
     """
 
     def __init__(self, world: World, name: str, **fields: Any) -> None:
         self.hello = Hello(node=name, **fields)
-        self.connections = 0
+        self.connections = self.open = 0
         self.received: list[Hello] = []
         self.host = world.host(name)
         self.host.run(self._serve, name)
@@ -227,6 +229,13 @@ class Greeter:
 
     async def _greet(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         self.connections += 1
+        self.open += 1
+        try:
+            await self._respond(reader, writer)
+        finally:
+            self.open -= 1
+
+    async def _respond(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         frames = FrameReader()
         with contextlib.closing(writer), contextlib.suppress(ConnectionError):
             writer.write(encode(self.hello))
@@ -268,7 +277,93 @@ async def test_an_election_costs_one_connection_to_each_replica(world: World) ->
     assert await search.passes(30) is None
     replicas[1].change(leads=True)
     assert await search.passes(1) == "n2"
-    assert [replica.connections for replica in replicas] == [1, 1, 1]
+    await asyncio.sleep(0.1)
+    assert [(replica.connections, replica.open) for replica in replicas] == [(1, 0)] * 3
+
+
+@simulate(seeds=1)
+async def test_a_named_replica_is_asked_first_in_the_next_pass_only(world: World) -> None:
+    """All replicas claim to lead, so the first one that is asked wins."""
+    n1, n2, n3 = (Greeter(world, name, leads=True) for name in NAMES)
+    search = Search(*NAMES)
+    search.redirect("n3:7001")
+    assert (search.is_redirected, await search.passes(1)) == (True, "n3")
+    search.stay()
+    assert [await search.passes(1), await search.passes(1)] == ["n3", "n1"]
+    search.redirect("")
+    assert not search.is_redirected
+    search.redirect("n3:7001")
+    search.end_search()
+    assert await search.passes(1) == "n1"
+
+    for replica in n1, n2, n3:
+        replica.change(leads=False)
+    search.redirect("n3:7001")
+    assert (await search.passes(1), search.is_redirected) == (None, False)
+    for replica in n1, n3:
+        replica.change(leads=True)
+    assert await search.passes(1) == "n1"
+
+
+@simulate(seeds=1)
+async def test_a_leader_is_reached_again_at_the_address_that_has_worked(world: World) -> None:
+    """The leader calls itself n1, but the client has reached it through a proxy."""
+    Greeter(world, "proxy", leads=True, leader="n1:7001")
+    Greeter(world, "n1", leads=True)
+    search = Search("proxy")
+    assert await search.passes(1) == "proxy"
+    search.stay()
+    assert await search.passes(1) == "proxy"
+
+
+@simulate(seeds=1)
+async def test_a_new_link_has_a_timeout_for_its_round_trip_and_reports_losses(world: World) -> None:
+    """The handshake has measured 0.6 s, so the first ping must not time out after 0.25 s."""
+    Greeter(world, "n1", leads=True)
+    world.link("scenario", "n1").delay(0.3, 0.3)
+    await asyncio.sleep(0.1)
+    search = Search("n1", pin=(pin := ClusterPin()))
+    link = await search.connect(mock.Mock())
+    search.on_link_in_use(link)
+    assert search.detector.timeout_s(asyncio.get_running_loop().time()) > 0.6
+    assert link.loss_notice is pin.loss_notice
+    link.abort()
+
+
+@simulate(seeds=1)
+async def test_a_search_leaves_no_task_and_no_connection_behind(world: World) -> None:
+    """DNS never responds to the lookups in advance. In the last search, n1 does not lead, and the
+    attempt at n2 is still running."""
+
+    async def hang(_: str) -> None:
+        await asyncio.Event().wait()
+
+    replica, before = Greeter(world, "n1", leads=True), asyncio.all_tasks()
+    world.host("n2").isolate()
+    search = Search("n1", "n2")
+    search.followers = mock.AsyncMock()
+    with mock.patch.object(name_cache, "remember", hang):
+        assert [await search.passes(1) for _ in range(5)] == ["n1"] * 5
+    replica.change(leads=False)
+    assert await search.passes(1) is None
+    assert len(asyncio.all_tasks() - before) == 3  # two lookups, and the attempt
+    await search.close()
+    assert asyncio.all_tasks() == before
+    await asyncio.sleep(0.1)
+    assert (replica.open, search.followers.close.await_count) == (0, 1)
+
+
+@simulate(seeds=1)
+async def test_closing_a_search_waits_for_its_attempts(world: World) -> None:
+    world.host("n1").isolate()
+    search, before = Search("n1"), asyncio.all_tasks()
+    passing = asyncio.ensure_future(search.passes(1))
+    await asyncio.sleep(0.2)
+    assert search.problem is None  # the first attempt is only 0.1 s old
+    passing.cancel()
+    await asyncio.wait([passing])
+    await search.close()
+    assert asyncio.all_tasks() == before
 
 
 @simulate(seeds=1)
@@ -297,6 +392,7 @@ async def test_a_leader_that_greeted_before_a_restore_was_known_is_rejected(worl
     pin.check("n2:7001", "c", generation=1)
     assert await search.connect(mock.Mock()) is None
     assert (leader.connections, pin.store_id) == (1, None)
+    assert "n1:7001" in search.problem
     await search.close()
 
 
@@ -339,6 +435,38 @@ async def test_a_timeout_says_which_attempts_have_timed_out(world: World) -> Non
         for timeout_s in 1, 15:  # while the first attempts run, and after they have ended
             with pytest.raises(Unavailable, match=silent):
                 await client.get("key", timeout=timeout_s)
+
+
+@simulate(seeds=1)
+async def test_an_address_is_reported_only_until_it_responds(world: World) -> None:
+    """n1 is frozen until its attempt has timed out, then has no majority, and then crashes."""
+    replica, search = Greeter(world, "n1"), Search("n1")
+    await asyncio.sleep(0.1)
+    replica.host.pause()
+    await search.passes(1)
+    assert search.problem == "cannot connect to n1:7001 (timed out)"
+    replica.host.resume()
+    await search.passes(1)
+    await asyncio.sleep(1)
+    assert search.problem is None
+    replica.change(problem="no majority")
+    await search.passes(1)
+    replica.host.crash()
+    await search.passes(1)
+    assert search.problem == "cannot connect to n1:7001"
+
+
+@simulate(seeds=1)
+async def test_a_stray_follower_is_not_followed_before_the_others_were_asked(world: World) -> None:
+    """n2 and n3 are down at first. n2 then starts on the volume of a trial, which t1 leads."""
+    Greeter(world, "n1", leads=True, store_id=7)
+    Greeter(world, "t1", leads=True, store_id=8)
+    world.host("n2")
+    world.host("n3")
+    search = Search("n2", "n3", "n1")
+    assert await search.passes(1) == "n1"
+    Greeter(world, "n2", leader="t1:7001", store_id=8)
+    assert await search.passes(1) == "n1"
 
 
 @pytest.mark.parametrize("is_own_store_gone", [False, True])
@@ -398,6 +526,30 @@ async def test_the_search_fails_only_if_most_members_have_a_bad_certificate(
 
 
 @simulate(seeds=1)
+async def test_bad_certificates_at_different_times_do_not_add_up(world: World) -> None:
+    """Only n1 runs. A greeting of n1, and an error that was raised, each start the count again."""
+
+    async def open_unless_bad(receiver: Any, address: Any, *args: Any, **options: Any) -> Any:
+        if address[0] in bad:
+            raise TlsError("expired")
+        return await connect(receiver, address, *args, **options)
+
+    replica, search = Greeter(world, "n1"), Search(*NAMES)
+    world.host("n2")
+    world.host("n3")
+    with mock.patch.object(leader_search, "connect", open_unless_bad):
+        for bad in {"n2"}, {"n3"}:  # noqa: B007
+            assert await search.passes(1) is None
+        replica.host.crash()
+        bad = {"n2", "n3"}
+        with pytest.raises(TlsError):
+            await search.passes(1)
+        bad = {"n1"}
+        assert await search.passes(1) is None
+    await search.close()
+
+
+@simulate(seeds=1)
 async def test_hidden_members_do_not_keep_a_client_from_the_given_address(world: World) -> None:
     """A firewall hides all members but the gateway. Each delays only the first pass, by 0.25 s."""
     gateway = Greeter(world, "gateway", **members("gateway", "n2", "n3"))
@@ -452,19 +604,69 @@ async def test_a_leader_that_loses_a_second_connection_is_tried_through_a_relay(
     world: World,
 ) -> None:
     """A path that drops large packets carries each new handshake, and then falls silent."""
-    Greeter(world, "n1", leads=True)
+    leader = Greeter(world, "n1", leads=True)
     follower = Greeter(world, "n2", leader="n1:7001")
     search = Search("n1", "n2")
     for needs_relay in False, False, True:
         assert await search.passes(2) == "n1"
         assert follower.was_asked_to_relay == needs_relay
         search.suspect()
+    leader.change(leads=False)  # a replica that knows no leader has nobody to relay to
+    follower.change(problem="no majority")  # and neither has one that has lost its leader
+    follower.received.clear()
+    assert await search.passes(2) is None
+    assert (leader.was_asked_to_relay, follower.was_asked_to_relay) == (False, False)
+    await search.close()
+
+
+@simulate(seeds=1)
+async def test_a_suspected_leader_that_was_replaced_needs_no_relay_later(world: World) -> None:
+    """n1 stalls, n2 takes over, and n2 later hands back to n1."""
+    Greeter(world, "n1", leads=True)
+    other = Greeter(world, "n2", leads=True)
+    search = Search("n1", "n2")
+    assert await search.passes(1) == "n1"
+    search.suspect()
+    assert await search.passes(1) == "n2"
+    other.change(leads=False, leader="n1:7001")
+    search.stay()
+    assert (await search.passes(1), other.was_asked_to_relay) == ("n1", False)
 
 
 def relayed_link() -> mock.Mock:
     """Return a relayed link to n1, which leads the store 7."""
     hello = Hello(node="n1", leads=True, members={"n1": "n1:7001"}, store_id=7)
-    return mock.Mock(hello=hello, lost=asyncio.Event())
+    return mock.Mock(hello=hello, lost=asyncio.Event(), round_trip_s=0.0, hello_at=0.0)
+
+
+@pytest.mark.parametrize("event", ["the leader responds", "the link ends", "no address is known"])
+@simulate(seeds=1)
+async def test_a_search_goes_from_a_relay_straight_to_the_leader(world: World, event: str) -> None:
+    Greeter(world, "n1", leads=True, store_id=7)
+    search, link = Search("n2"), relayed_link()
+    if event == "no address is known":
+        link.hello = msgspec.structs.replace(link.hello, members={})
+    with mock.patch.object(leader_search, "connect", mock.AsyncMock(return_value=link)):
+        assert await search.passes(1) == "n1"
+    if event == "the link ends":
+        link.lost.set()
+    await asyncio.sleep(2 * PROBE_S)
+    assert search.is_redirected == link.close.called == (event == "the leader responds")
+    await search.close()
+
+
+@simulate(seeds=1)
+async def test_the_search_of_a_folder_uses_no_address_and_no_name_server(world: World) -> None:
+    """`quorate up` has put a cluster into the folder, whose files have the credentials for it."""
+    search, link = LeaderSearch([("folder", 0)], pin := ClusterPin()), relayed_link()
+    link.hello, link.is_relayed = Hello(leads=True, **members("n1")), False
+    with (
+        mock.patch.object(leader_search, "connect", mock.AsyncMock(return_value=link)),
+        mock.patch.object(name_cache, "remember") as remember,
+    ):
+        search.on_link_in_use(await search.connect(mock.Mock()))
+    assert (list(pin.members.added_to([])), remember.called) == ([], False)
+    await search.close()
 
 
 @pytest.mark.parametrize(
@@ -479,7 +681,8 @@ async def test_a_relay_is_left_only_for_the_leader_of_the_same_store(
     asyncio.get_running_loop().call_later(2 * PROBE_S, link.lost.set)
     address = await RelayProbe(ClusterPin()).wait_for_direct_path(link)
     assert address == (("n1", 7001) if leaves else None)
-    assert replica.connections
+    await asyncio.sleep(0.1)
+    assert replica.connections > replica.open == 0
 
 
 @simulate(seeds=1)

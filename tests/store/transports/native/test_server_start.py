@@ -262,6 +262,18 @@ async def test_only_a_program_whose_replica_runs_waits_for_a_bootstrap(
 
 
 @simulate(seeds=1)
+async def test_a_command_without_a_replica_of_its_own_reports_the_others(world: World) -> None:
+    """n1 refuses the first connection, and greets the second."""
+    search = _EmbeddedSearch([("n1", 7001)], mock.Mock(store_id=7), mock.Mock(local=None))
+    search._replicas.known = search._replicas.all
+    replica = search._replicas["n1", 7001]
+    search._on_failed(replica, ConnectionRefusedError())
+    assert search.problem == "cannot connect to n1:7001"
+    search._on_greeted(replica, mock.Mock(round_trip_s=0.001, hello_at=0.0))
+    assert search.problem is None
+
+
+@simulate(seeds=1)
 async def test_a_client_that_has_met_no_replica_assumes_nothing_about_its_store(
     world: World,
 ) -> None:

@@ -172,7 +172,9 @@ class LeaderSearch(Connector):
         leader = self._replicas[client_address(hello.leader)] if hello.leader else replica
         may_follow = leader is not replica and self._may_follow(replica, leader)
         now = asyncio.get_running_loop().time()
-        needs_relay = may_follow and leader.is_unreachable(now)
+        # A replica that has lost its leader is no way around a broken link. A relay through it
+        # would hang, and keep the client from hearing why there is no leader.
+        needs_relay = may_follow and not hello.problem and leader.is_unreachable(now)
         if hello.leads:
             leader = replica
         elif needs_relay and not await link.request_relay(TIMEOUT_MAX_S):
