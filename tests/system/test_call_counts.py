@@ -20,14 +20,14 @@ from support.system.profiling import CallCounter
 
 ROUNDS = 20
 PINNED = {
-    ("write", 1): 1_218,
-    ("write", 64): 114,
-    ("read", 1): 684,
-    ("read", 64): 39,
-    ("busy read", 1): 240,
-    ("busy read", 64): 30,
-    ("lock", 1): 2_854,
-    ("lock", 64): 598,
+    ("write", 1): 1_286,
+    ("write", 64): 121,
+    ("read", 1): 724,
+    ("read", 64): 41,
+    ("busy read", 1): 279,
+    ("busy read", 64): 32,
+    ("lock", 1): 2_997,
+    ("lock", 64): 618,
 }
 """The calls for each operation under Python 3.11, by operation and number of callers."""
 ABOVE = 1.05

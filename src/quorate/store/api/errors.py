@@ -192,7 +192,7 @@ class WritesLost(Unavailable):
 
 @exported_by("quorate")
 class Overloaded(RequestFailed):
-    """The store was too busy to accept the call before its timeout. Retry with backoff."""
+    """The store was too busy to serve the call before its timeout. Retry with backoff."""
 
     code = Code.OVERLOADED
     retryable = True

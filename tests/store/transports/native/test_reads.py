@@ -14,7 +14,7 @@ import pytest
 from quorate.kernel import Ballot, Emit, Receive
 from quorate.protocols.paxos.multi_paxos import ReadIndexReady
 from quorate.protocols.paxos.reconfigurable_paxos import clients as checked
-from quorate.store.api.errors import Code, Compacted, PermissionDenied, Unavailable
+from quorate.store.api.errors import Code, Compacted, Overloaded, PermissionDenied, Unavailable
 from quorate.store.api.messages import (
     BallotReport,
     ErrorResponse,
@@ -25,6 +25,7 @@ from quorate.store.api.messages import (
     UnconfirmedQuery,
     UnconfirmedResponse,
 )
+from quorate.store.transports.backlog import FRAMES_MAX
 from quorate.store.transports.native.reads import FOLLOWER_WAIT_S, PendingRead, PendingReads
 from support.virtual_time import in_virtual_time
 
@@ -50,10 +51,13 @@ class Client:
         self.link: Any = SimpleNamespace(write=self.written.append)
         self.reads = PendingReads(count(1), self.followers)
 
-    def read(self, keys: int = 1) -> list[asyncio.Future[Any]]:
-        """Send one query."""
-        futures = [asyncio.get_running_loop().create_future() for _ in range(keys)]
-        self.reads.unsent += [PendingRead(Get(b"key"), future, math.inf) for future in futures]
+    def read(self, keys: int = 1, timeout_s: float = math.inf) -> list[asyncio.Future[Any]]:
+        """Send one query, if the window has room for it."""
+        loop = asyncio.get_running_loop()
+        futures, deadline = [loop.create_future() for _ in range(keys)], loop.time() + timeout_s
+        self.reads.unsent += [
+            PendingRead(Get(b"key"), future, deadline, timeout_s=timeout_s) for future in futures
+        ]
         self.reads.send(self.link)
         return futures
 
@@ -233,3 +237,62 @@ async def test_the_client_accepts_exactly_the_responses_that_the_checked_rule_ac
         assert future.done() == is_served, reports
         accepted += is_served
     assert 0 < accepted < len(kinds) ** 2 // 4
+
+
+async def backlogged() -> Client:
+    """Return a client whose four queries have waited for 1 s, so that it sends no fifth."""
+    client = Client()
+    for _ in range(FRAMES_MAX):
+        client.read()
+    await asyncio.sleep(1)
+    return client
+
+
+@pytest.mark.parametrize("code", [None, Code.PERMISSION_DENIED, Code.OVERLOADED])
+@in_virtual_time
+async def test_the_backlog_moves_on_whenever_a_query_ends(code: Code | None) -> None:
+    """The caller of the first query has left, so an overloaded leader does not get it again."""
+    client = await backlogged()
+    client.read()
+    client.reads._queries[1].reads[0].future.cancel()
+    assert len(client.sent()) == FRAMES_MAX
+    if code is None:
+        client.reads.on_response(ReadResponse(1, 0, 1, [None], STORE_ID))
+    else:
+        client.reads.on_error(client.link, ErrorResponse(RequestKind.QUERY, 1, code))
+    await asyncio.sleep(0.1)
+    assert (len(client.sent()), len(client.reads.unsent)) == (FRAMES_MAX + 1, 0)
+
+
+@in_virtual_time
+async def test_a_cancelled_read_and_one_without_a_chance_leave_the_backlog_unsent() -> None:
+    """Two round trips in a row take 1 s. After them, a read with 3 s in all has 1 s left."""
+    client = Client()
+    client.read()
+    await asyncio.sleep(1)
+    client.reads.on_response(ReadResponse(1, 0, 1, [None], STORE_ID))
+    client.read()
+    await asyncio.sleep(1)
+    client.reads.on_response(ReadResponse(2, 0, 1, [None], STORE_ID))
+    loop = asyncio.get_running_loop()
+    late, cancelled = loop.create_future(), loop.create_future()
+    cancelled.cancel()
+    client.reads.unsent.append(PendingRead(Get(b"key"), cancelled, math.inf))
+    client.reads.send(client.link)
+    client.reads.unsent.append(PendingRead(Get(b"key"), late, loop.time() + 1, timeout_s=3))
+    client.read()
+    assert [len(query.reads) for query in client.written] == [1, 1, 1]
+    assert type(late.exception()) is Overloaded
+
+
+@in_virtual_time
+async def test_a_read_that_the_leader_has_rejected_times_out_as_overloaded() -> None:
+    """The link is lost before the read is due again, so its timer finds nothing to resend."""
+    client, errors = Client(), mock.Mock()
+    asyncio.get_running_loop().set_exception_handler(errors)
+    (future,) = client.read(timeout_s=1)
+    client.reads.on_error(client.link, ErrorResponse(RequestKind.QUERY, 1, Code.OVERLOADED))
+    client.reads.requeue()
+    await asyncio.sleep(1.1)
+    client.reads.expire(asyncio.get_running_loop().time(), "timed out")
+    assert (type(future.exception()), errors.called) == (Overloaded, False)

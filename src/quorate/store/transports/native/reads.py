@@ -119,15 +119,15 @@ class PendingReads:
 
     def _take_reads(self, room: int, now: float) -> list[PendingRead]:
         """Remove the reads for a frame from the backlog, and fail those that come too late."""
-        latency, newest_deadline = self._window.latency, self.unsent[-1].deadline
-        reads: list[PendingRead] = []
-        while self.unsent and len(reads) < room:
-            read = self.unsent.popleft()
-            if latency.has_no_chance(read.deadline, read.timeout_s, newest_deadline, now):
-                read.fail(no_chance_error())
-            elif not read.future.done():
-                reads.append(read)
-        return reads
+        unsent, latency = self.unsent, self._window.latency
+        while unsent and (
+            unsent[0].future.done()
+            or latency.has_no_chance(
+                unsent[0].deadline, unsent[0].timeout_s, unsent[-1].deadline, now
+            )
+        ):
+            unsent.popleft().fail(no_chance_error())
+        return [unsent.popleft() for _ in range(min(room, len(unsent)))]
 
     def _send_query(
         self, link: Link, reads: list[PendingRead], followers: Sequence[Follower] = ()
