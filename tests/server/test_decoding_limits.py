@@ -166,10 +166,11 @@ def test_a_frame_with_a_million_elements_is_rejected_without_being_decoded(tmp_p
         peak_bytes = tracemalloc.get_traced_memory()[1]
         tracemalloc.stop()
         assert peak_bytes < 6 * len(MILLION_NESTED)  # decoding it takes 50 times its size
-        (response,) = client.received
+        *acknowledgements, response = client.received
+        assert set(acknowledgements) == {messages.Receiving()}
         assert (response.code, response.id, response.count) == (Code.INVALID_ARGUMENT, 2, 1)
         client.send(messages.encode(messages.Ping()))
-        assert len(client.received) == 1  # it waits for what the frame has cost
+        assert client.received[-1] is response  # the Ping waits for what the frame has cost
         assert not client.closed
 
     with_replica(tmp_path, test)

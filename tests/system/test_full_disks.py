@@ -70,6 +70,7 @@ def test_disks_that_other_programs_fill_stop_only_growth(which: str) -> None:
     async def use(world: World) -> None:
         async with AsyncClient(ENDPOINTS, timeout=5) as client:
             await put(client, 100, 20_000)
+            await asyncio.sleep(1)  # until the replicas have told each other who could lead
             leader = (await status(ENDPOINTS[0])).leader
             full = [world.host(name).disk for name in NAMES if which == "all" or name == leader]
             for disk in full:

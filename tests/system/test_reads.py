@@ -90,7 +90,9 @@ class Cluster:
         return sum(self.servers[name].report().clients for name in self.followers)
 
     def messages_between_replicas(self) -> int:
-        return sum(server.node.transport.sent.total() for server in self.servers.values())
+        """Count them without the survey's pings, which each replica sends at its own times."""
+        counts = (server.node.transport.sent for server in self.servers.values())
+        return sum(sent.total() - sent["HealthPing"] - sent["HealthPong"] for sent in counts)
 
     async def round_trips(self, read: Callable[[], Awaitable[object]], count: int) -> list[int]:
         """Read `count` times, and return the duration of each read in whole round trips."""
