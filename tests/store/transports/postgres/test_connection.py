@@ -17,6 +17,7 @@ from quorate import IncompatibleVersion, Unauthenticated, Unavailable
 from quorate.store.transports.postgres import connection
 from quorate.store.transports.postgres.abandoned_sessions import ServerSession
 from quorate.store.transports.postgres.connection import SILENCE_S, VERSION_MIN
+from quorate.store.transports.postgres.flush_pace import EXTRA_SILENCE_S
 from quorate.store.transports.postgres.table import ReadOnlyServer
 from quorate.store.transports.postgres.url import PostgresUrl
 from support.servers.ports import HOST
@@ -131,6 +132,19 @@ def test_only_a_request_without_progress_is_abandoned(scripted: Scripted) -> Non
     scripted.wait(1.1 * SILENCE_S)
     assert isinstance(request.exception(), Unavailable)
     scripted.abandoned.add.assert_called_once()
+
+
+@pytest.mark.parametrize(("extra_s", "limit_s"), [(0, 3), (EXTRA_SILENCE_S, 6)])
+def test_a_commit_counts_as_an_outage_after_the_time_that_the_guarantees_state(
+    scripted: Scripted, extra_s: float, limit_s: float
+) -> None:
+    """A connection gets the extra time if its earlier commits have been slow."""
+    scripted.connection.extra_silence_s = extra_s
+    request = scripted.start()
+    scripted.wait(limit_s - 0.1)
+    assert not request.done()
+    scripted.wait(0.2)
+    assert isinstance(request.exception(), Unavailable)
 
 
 def test_silence_counts_from_the_start_of_the_request(scripted: Scripted) -> None:
