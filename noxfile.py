@@ -65,6 +65,7 @@ MUTATED = {
     "client": "the blocking client or a client's housekeeping",
     "reads": "a client's reads",
     "search": "how a client suspects its leader and finds another",
+    "backlog": "a client's backlog",
     "rest": "the rest of the service",
 }
 """The parts of tests/campaigns/mutation/scope.py."""

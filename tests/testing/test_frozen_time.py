@@ -2,9 +2,13 @@
 
 import subprocess
 import sys
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
+from freezegun.api import FakeDatetime
+
+from quorate.recipes.codec import leaves
 
 # The annotations are strings, so that they are resolved when the classes are first used.
 PROGRAM = """
@@ -76,3 +80,9 @@ def test_times_can_be_stored_under_freezegun_and_after_it(tmp_path: Path) -> Non
         [sys.executable, "-c", PROGRAM], capture_output=True, text=True, cwd=tmp_path, timeout=120
     )
     assert ran.stdout.split() == ["FakeDatetime", "datetime"], ran.stderr
+
+
+def test_a_time_of_freezegun_is_stored_like_a_real_one() -> None:
+    converter = leaves.BUILT_IN[datetime]
+    fake, real = (cls(2024, 1, 1, tzinfo=UTC) for cls in (FakeDatetime, datetime))
+    assert converter.dump(fake, None, 0) == converter.dump(real, None, 0)

@@ -25,6 +25,7 @@ from campaigns.mutation.scope import (
     PACKAGE,
     PARTS,
     ROOT,
+    SOURCE_ROOT,
     AcceptedSurvivors,
     files_of,
     find_tests,
@@ -113,7 +114,7 @@ class Plugin:
 
 def _changed_lines(file: str, commit: str) -> set[int]:
     """Return the numbers of the lines of a source file that are new or changed since a commit."""
-    command = ["git", "diff", "--unified=0", commit, "--", str(PACKAGE / file)]
+    command = ["git", "diff", "--unified=0", commit, "--", str(SOURCE_ROOT / file)]
     diff = subprocess.check_output(command, cwd=ROOT, text=True)
     hunks = re.findall(r"^@@ \S+ \+(\d+)(?:,(\d+))? @@", diff, re.MULTILINE)
     return {int(first) + offset for first, count in hunks for offset in range(int(count or 1))}

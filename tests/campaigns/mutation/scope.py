@@ -59,8 +59,8 @@ PARTS = {
             "store/replication/test_*_check.py",
             "admin/test_bootstrap.py",
             "system/test_failover.py",
+            "system/test_slow_leader.py",
             "system/test_wrong_*.py",
-            "system/test_failover.py",
         ),
     ),
     "pbft": Part(
@@ -80,7 +80,7 @@ PARTS = {
             "protocols/paxos/reconfigurable_paxos/replica.py",
         ),
         ("campaigns/mutation/world_properties.py",),
-        budget_s=120.0,  # enough for all worlds
+        budget_s=25.0,  # enough for all worlds but the two largest
         counts_hangs=False,
     ),
     "recipes": Part(("recipes",), ("recipes/keys", "recipes/locks/test_*.py", "recipes/groups")),
@@ -94,6 +94,7 @@ PARTS = {
             "admin/test_field_removal.py",
             "admin/test_object_check.py",
             "client/test_housekeeping.py",
+            "testing/test_frozen_time.py",
         ),
         # About 600 tests reach the main loop of a copy, and few of them observe its pacing.
         budget_s=60.0,
@@ -218,6 +219,16 @@ PARTS = {
             "system/test_connections.py",
             "system/test_failover.py",
             "system/test_slow_links.py",
+        ),
+    ),
+    # How a client keeps its backlog while the store responds late.
+    "backlog": Part(
+        ("store/transports/backlog.py", "store/transports/etcd/admission.py"),
+        (
+            "store/transports/test_backlog.py",
+            "store/transports/etcd/test_admission.py",
+            "store/transports/native/test_session.py",
+            "system/test_overload.py",
         ),
     ),
     # The client's side of sessions, authentication, and the fences.

@@ -58,13 +58,15 @@ async def test_an_overloaded_lock_still_has_one_holder_after_another(world: Worl
 async def test_a_waiter_whose_time_is_up_acquires_only_a_lock_that_is_its_own(
     world: World, store: str, mishap: str, acquires: bool
 ) -> None:
-    """The waiter joins a long queue, and misses the news that those ahead have left."""
+    """The waiter joins a long queue, and misses the news that those ahead have left. The timeout of
+    its client is no longer than its wait, and must not cut the last request short."""
 
     async def miss_the_news(*_: object) -> None:
         await asyncio.Event().wait()
 
     with simulated_store(world, store) as running:
-        async with AsyncClient(running.where, timeout=30) as client:
+        async with AsyncClient(running.where, timeout=1) as client:
+            await client.put("ready", "", timeout=30)
             ahead = [client.semaphore("hot", LONG_QUEUE) for _ in range(LONG_QUEUE)]
             await asyncio.gather(*(holder.acquire() for holder in ahead))
             with mock.patch.object(Contender, "_wait_until_first", miss_the_news):

@@ -318,6 +318,15 @@ async def test_a_copy_that_does_not_follow_its_name_cannot_test_the_next_object(
 
 
 @on_site
+async def test_a_stopped_copy_deletes_nothing_if_its_name_has_no_object(site: Site) -> None:
+    room, creator = await guest(site), await site.open(Room)
+    await creator.read(host_of)
+    assert await room.delete(when=bool)
+    await asyncio.sleep(1)
+    assert await creator.delete(when=bool) is False
+
+
+@on_site
 async def test_a_waiter_sees_a_call_that_arrives_together_with_the_deletion(site: Site) -> None:
     """The copy applies nothing for 1 s, in which bob joins and the room is deleted.
 

@@ -64,6 +64,27 @@ def test_a_link_that_has_become_slow_is_throttled_only_for_a_while() -> None:
     assert (min(rooms), rooms[-1]) == (4, 64)
 
 
+def test_the_fastest_response_of_the_previous_period_still_counts() -> None:
+    """Otherwise the first late response of each period of 5 s would pass for the fastest."""
+    latency = Latency()
+    latency.note_response(0, 0.5)
+    latency.note_response(5, 7)
+    assert latency.fastest_s == 0.5
+
+
+def test_a_window_measures_its_requests_and_forgets_them_with_their_connection() -> None:
+    """Two requests in a row take 0.5 s each, so a call needs 1.5 s."""
+    window = Window(4, 64)
+    for id in 1, 2:
+        window.on_sent(id, 1, TIMEOUT_S, id)
+        window.on_end(id, id + 0.5)
+    assert window.latency.has_no_chance(3 + 1.4, TIMEOUT_S, 3 + 8, 3)
+    window.on_sent(3, 2, TIMEOUT_S, 3)
+    assert (3 in window, window.room) == (True, 62)
+    window.clear()
+    assert (3 in window, window.room) == (False, 64)
+
+
 def test_a_client_with_few_calls_keeps_its_window() -> None:
     """A lost packet delays its four calls, which must not slow down its next burst."""
     sender = Sender()
@@ -76,7 +97,11 @@ def test_an_unused_window_does_not_grow_until_the_overload_is_long_past() -> Non
     sender = Sender()
     sender.round_trip(0.01), sender.round_trip(0.3)
     assert {sender.round_trip(0.01, calls=1) for _ in range(20)} == {32}
+    sender.window.on_sent(2, 1, TIMEOUT_S, sender.now)  # the overload may last while this waits
     sender.now += MEMORY_S
+    assert sender.round_trip(0.01, calls=1) == 31
+    sender.window.on_end(2, sender.now)
+    sender.now += MEMORY_S + 1
     assert sender.round_trip(0.01, calls=1) == 64
 
 

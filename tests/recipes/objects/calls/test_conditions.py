@@ -289,3 +289,18 @@ async def test_a_call_compares_no_reads_of_waiters_on_other_items(site: Site) ->
         waiter.cancel()
     await asyncio.wait(waiters)
     assert not copy_of(exports).document.listeners
+
+
+@on_site
+async def test_a_condition_is_not_tested_while_a_thread_uses_the_state(site: Site) -> None:
+    """A worker thread decodes a snapshot for 1 s, so the state may be only half restored."""
+    exports, tested = await site.open(Exports), list[Any]()
+    await exports.call(Exports.run, advance, 1, 0)
+    with copy_of(exports).follower.waiters.paused():
+        waiter = asyncio.create_task(copy_of(exports).wait_until(tested.append, None))
+        await asyncio.sleep(1)
+        assert tested == []
+    copy_of(exports).follower.waiters.notify()
+    await asyncio.sleep(0.1)
+    assert tested
+    waiter.cancel()

@@ -463,3 +463,12 @@ def test_a_cluster_that_was_moved_can_add_a_member() -> None:
         node.actor = replace(node.actor, members=members)
         membership.adopt(value_of(members))
     assert membership.peers()["n2"] == "new2:1"
+
+
+@pytest.mark.parametrize("change", [LEAD_N2, ADD_N4])
+@in_virtual_time
+async def test_the_events_say_that_an_operator_has_moved_the_leader(change: Reconfigure) -> None:
+    cluster = Cluster()
+    (await cluster.begin(change)).cancel()
+    reasons = [event.text for event in cluster.events.recent() if "hands over" in event.text]
+    assert ["operator" in reason for reason in reasons] == [True] * (change is LEAD_N2)

@@ -8,7 +8,7 @@ from collections import Counter
 
 import pytest
 
-from quorate import OutcomeUnknown, Overloaded, Unavailable
+from quorate import InvalidArgument, OutcomeUnknown, Overloaded, Unavailable
 from quorate.store.api.errors import unresolvable
 from quorate.store.transports.etcd.admission import CALLS_MAX, Admission
 from support.virtual_time import in_virtual_time
@@ -87,6 +87,13 @@ async def test_an_etcd_that_responds_to_no_call_in_time_gets_few(timeout_s: floa
 
 
 @in_virtual_time
+async def test_a_waiter_with_a_chance_is_sent_when_the_window_has_room() -> None:
+    etcd = Etcd(0, 0.1)
+    numbers = list(range(CALLS_MAX + 1))
+    assert await asyncio.gather(*(etcd.call(number, 5) for number in numbers)) == numbers
+
+
+@in_virtual_time
 async def test_a_call_that_ends_while_it_waits_is_never_sent_and_takes_no_room() -> None:
     """The window is full for 1 s. One call times out before then, and one is cancelled."""
     etcd = Etcd(0, 1)
@@ -99,3 +106,54 @@ async def test_a_call_that_ends_while_it_waits_is_never_sent_and_takes_no_room()
     await first
     await asyncio.gather(*(etcd.call(3, 1.5) for _ in range(CALLS_MAX)))
     assert set(etcd.received) == {0, 3}
+
+
+@pytest.mark.parametrize(
+    ("error", "delay_s"), [(InvalidArgument("rejected"), 0), (Unavailable("timed out"), 0.25)]
+)
+@in_virtual_time
+async def test_a_failed_call_makes_room_at_once_only_if_etcd_has_responded(
+    error: Exception, delay_s: float
+) -> None:
+    """All calls of a full window fail after 0.1 s. etcd may still work on those that timed out."""
+
+    async def fail(_: float) -> None:
+        await asyncio.sleep(0.1)
+        raise error
+
+    etcd, clock = Etcd(0), asyncio.get_running_loop().time
+    began_at = clock()
+    calls = (etcd.admission.run(fail, began_at + 5, 5) for _ in range(CALLS_MAX))
+    failed = asyncio.gather(*calls, return_exceptions=True)
+    await asyncio.sleep(0)
+    assert await etcd.call(1, 5) == 1
+    assert clock() - began_at == pytest.approx(0.1 + delay_s, abs=0.01)
+    await failed
+
+
+@in_virtual_time
+async def test_a_waiter_that_is_cancelled_as_its_turn_comes_is_skipped() -> None:
+    """The first call that succeeds cancels the first waiter, which has not run again since."""
+
+    async def cancel_waiter(_: float) -> None:
+        await asyncio.sleep(0.5)
+        cancelled.cancel()
+
+    etcd = Etcd(0, 1)
+    first = asyncio.create_task(etcd.admission.run(cancel_waiter, math.inf, 5))
+    others = asyncio.gather(*(etcd.call(0, 5) for _ in range(CALLS_MAX - 1)))
+    cancelled = asyncio.create_task(etcd.call(1, 5))
+    await asyncio.gather(first, others, asyncio.create_task(etcd.call(2, 5)))
+    assert set(etcd.received) == {0, 2}
+
+
+@in_virtual_time
+async def test_waiters_that_have_timed_out_are_forgotten_although_no_call_ends() -> None:
+    """The window stays full of calls that hang, as it does while etcd has no majority."""
+    etcd = Etcd(0, 60)
+    hanging = asyncio.gather(*(etcd.call(0, 90) for _ in range(CALLS_MAX)))
+    await asyncio.sleep(0)
+    with pytest.raises(Unavailable):
+        await etcd.call(1, 1)
+    assert not etcd.admission._waiters
+    await hanging

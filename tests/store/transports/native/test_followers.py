@@ -28,10 +28,11 @@ BALLOT = (1, "n1")
 class FakeLink:
     """A connection to the replica `node`, which records the requests."""
 
+    round_trip_s = 0.001
+
     def __init__(self, node: str, receiver: Any = None) -> None:
         self.hello = Hello(node=node, leads=True, members={it: f"{it}:1" for it in VOTERS})
         self.lost = asyncio.Event()
-        self.round_trip_s = 0.001
         self.hello_at = self.heard_at = asyncio.get_running_loop().time()
         self.requests: list[GetBallot] = []
         self.write = self.requests.append
@@ -233,3 +234,28 @@ async def test_a_follower_must_belong_to_the_own_cluster(
     await client.become_busy()
     assert client.pins == [client.followers._pin] * 2
     await client.followers.close()
+
+
+@pytest.mark.parametrize("measured_by", ["nothing", "the handshake", "a survey"])
+@in_virtual_time
+async def test_a_silent_follower_gets_more_time_if_it_is_known_to_be_far(
+    monkeypatch: pytest.MonkeyPatch, measured_by: str
+) -> None:
+    """n2 leaves a request without a report. A near follower is given up after 3 s, but a round trip
+    of 2.5 s raises that limit to more than 4 s."""
+    if measured_by == "the handshake":
+        monkeypatch.setattr(FakeLink, "round_trip_s", 2.5)
+    client = Client(monkeypatch)
+    await client.become_busy()
+    link, follower = client.links["n2"], client.followers._followers["n2", 1]
+    clock = asyncio.get_running_loop().time
+    if measured_by == "a survey":
+        follower.measure()
+        await asyncio.sleep(2.5)
+        link.report()
+    follower.measure()
+    for delay_s, is_lost in (2, False), (1.5, measured_by == "nothing"):
+        await asyncio.sleep(delay_s)
+        follower.survey(clock())
+        await asyncio.sleep(0)
+        assert link.lost.is_set() == is_lost

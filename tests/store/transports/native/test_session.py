@@ -782,3 +782,58 @@ async def test_only_a_write_with_an_unanswered_copy_is_abandoned() -> None:
     assert abandoned == [False, True, False]
     assert not answered.future.done()
     assert isinstance(unanswered.future.exception(), OutcomeUnknown)
+
+
+@pytest.mark.parametrize("event", ["new link", "restart", "unauthenticated"])
+@on_a_loop
+async def test_frames_that_will_get_no_response_leave_the_window(event: str) -> None:
+    """Four frames have waited for a second, so the session sends no fifth until they are gone."""
+    session = ClientSession(0.0)
+    for _ in range(FRAMES_MAX):
+        sent(session, A)
+    ask(session, B)
+    assert list(session.new_frames(1.0, 0)) == []
+    if event == "new link":
+        session.on_connected()
+    elif event == "restart":
+        session.restart(1.0)
+    else:
+        session.on_unauthenticated(refused(1, 2, Code.UNAUTHENTICATED), 1.0)
+    assert list(session.new_frames(1.0, 0))[-1].commands[-1] == B
+
+
+@on_a_loop
+async def test_a_call_of_the_backlog_without_a_chance_is_never_sent() -> None:
+    """Two round trips in a row have taken 1 s. A has 2 s left, and B has 18 s."""
+    session = ClientSession(0.0)
+    for now in 0.0, 1.0:
+        ask(session, C)
+        (frame,) = session.new_frames(now, 0)
+        results = [DONE] * len(frame.commands)
+        session.on_written(Written(session.id, frame.first, results), now + 1)
+    (late,) = ask(session, A, deadline=4)
+    ask(session, B, deadline=20)
+    assert [frame.commands for frame in session.new_frames(2.0, 0)] == [[B]]
+    assert type(late.future.exception()) is Overloaded
+
+
+@on_a_loop
+async def test_a_full_window_of_bytes_ends_a_frame_of_calls_but_not_of_renewals() -> None:
+    """The first frame leaves room for about 1,000 bytes, which one value of 2,000 bytes uses up."""
+    session, value = ClientSession(0.0), Put(b"k", bytes(2000))
+    sent(session, Put(b"k", bytes(WINDOW_BYTES - 1000)))
+    ask(session, value, value)
+    assert [frame.commands for frame in session.new_frames(0.0, 0)] == [[value]]
+    renewals = [m.KeepAlive(1), m.KeepAlive(1)]
+    for renewal in renewals:
+        session.submit(renewal, asyncio.get_running_loop().create_future(), 5.0)
+    assert [frame.commands for frame in session.new_frames(0.0, 0)] == [renewals]
+
+
+@on_a_loop
+async def test_leaving_sends_only_the_revocations_that_were_not_cancelled() -> None:
+    session, link = ClientSession(0.0), new_link(is_lost=False)
+    cancelled, _ = ask(session, m.Revoke(1), m.Revoke(2))
+    cancelled.future.cancel()
+    session.leave(link)
+    assert link.write.call_args.args[0].commands == [OpenSession(), m.Revoke(2)]
