@@ -44,10 +44,11 @@ PROCESSES = 2
 CLIENTS = 24
 CROWD = 400
 FAULTS = {"killed": signal.SIGKILL, "frozen": signal.SIGSTOP}
-CORES = 0.1
-"""The CPU limit of the three replicas together. Without it, the clients would be the bottleneck."""
+CORES = 0.2
+"""The CPU limit of the three replicas together. Without it, the clients would be the bottleneck.
+Quorate's replicas need about 0.07 cores when they are idle, so a limit near that starves them."""
 PERIOD_US = 20_000
-MULTIPLES = 0.5, 1, 2, 4, 8
+MULTIPLES = 1, 2, 4, 6
 NORMAL_MULTIPLE = 0.25
 SURGE_S = 10
 SETTLING_S = 4
@@ -258,7 +259,7 @@ def main() -> None:
     for row in rows:
         print(*row.values(), file=sys.stderr)
         output["rows"].append(row)
-    print(json.dumps(output | {"load": round(os.getloadavg()[1], 1)}, indent=1))
+    print(json.dumps(output, indent=1))
 
 
 if __name__ == "__main__":
