@@ -127,7 +127,14 @@ def cpu_limit(pids: list[int], cores: float) -> Iterator[None]:
 
 
 def measure_costs(rounds: int) -> Iterator[Row]:
-    """Yield the leader's CPU time for each kind of work, in microseconds."""
+    """Yield the leader's CPU time for each kind of work, and that of all replicas at rest."""
+
+    def idle_percent() -> float:
+        replicas = [psutil.Process(pid) for pid in cluster.pids]
+        for replica in replicas:
+            replica.cpu_percent()
+        time.sleep(3)
+        return sum(replica.cpu_percent() for replica in replicas)
 
     def cost_us(work: Callable[[], int]) -> float:
         before_s = sum(leader.cpu_times()[:2])
@@ -151,6 +158,7 @@ def measure_costs(rounds: int) -> Iterator[Row]:
                 "handshake_us": round(cost_us(lambda: asyncio.run(connect_often()))),
                 "frame_us": round(cost_us(lambda: sum(ask(Worker.saturate, 1, 2))) - command_us),
                 "command_us": round(command_us),
+                "idle_percent": round(idle_percent()),
             }
 
 
