@@ -208,12 +208,14 @@ class Greeter:
         connections: How many connections it has accepted.
         open: How many of those are still open.
         received: The Hellos of its clients.
+        hangs_on_relay: Whether it ignores a request for a relay, instead of closing the connection.
     """
 
     def __init__(self, world: World, name: str, **fields: Any) -> None:
         self.hello = Hello(node=name, **fields)
         self.connections = self.open = 0
         self.received: list[Hello] = []
+        self.hangs_on_relay = False
         self.host = world.host(name)
         self.host.run(self._serve, name)
 
@@ -242,7 +244,7 @@ class Greeter:
             while data := await reader.read(4096):
                 for body in frames.feed(data):
                     self.received.append(hello := msgspec.msgpack.decode(body, type=FromClient))
-                    if hello.relay:
+                    if hello.relay and not self.hangs_on_relay:
                         return
                     if hello.repeat:
                         writer.write(encode(self.hello))
@@ -631,6 +633,21 @@ async def test_a_suspected_leader_that_was_replaced_needs_no_relay_later(world: 
     other.change(leads=False, leader="n1:7001")
     search.stay()
     assert (await search.passes(1), other.was_asked_to_relay) == ("n1", False)
+
+
+@simulate(seeds=1)
+async def test_a_relay_that_hangs_ends_when_its_replica_is_named_as_the_leader(
+    world: World,
+) -> None:
+    """n2 names n1, which is down, and never responds to the request for a relay. n2 then leads."""
+    world.host("n1")
+    relay, other = Greeter(world, "n2", leader="n1:7001"), Greeter(world, "n3")
+    relay.hangs_on_relay = True
+    search = Search(*NAMES)
+    assert (await search.passes(5), relay.was_asked_to_relay) == (None, True)
+    relay.change(leads=True, leader="")
+    other.change(leader="n2:7001")
+    assert await search.passes(3) == "n2"
 
 
 def relayed_link() -> mock.Mock:

@@ -135,7 +135,10 @@ class LeaderSearch(Connector):
     def _next_replica(self, asked: set[ReplicaRecord]) -> ReplicaRecord | None:
         """Return the replica that a pass asks next, or None if the pass is over."""
         named = [self._named] if self._named else []
-        candidates = sorted(named + self._replicas.known(), key=lambda known: known.is_suspected)
+        # Relays take turns. Otherwise a client would keep returning to one whose own link to the
+        # leader carries a handshake, but loses large packets.
+        others = sorted(self._replicas.known(), key=lambda known: known.relayed_at)
+        candidates = sorted(named + others, key=lambda known: known.is_suspected)
         for replica in candidates:
             if replica not in asked and replica not in self._attempts:
                 return replica
@@ -177,20 +180,25 @@ class LeaderSearch(Connector):
         needs_relay = may_follow and not hello.problem and leader.is_unreachable(now)
         if hello.leads:
             leader = replica
-        elif needs_relay and not await link.request_relay(TIMEOUT_MAX_S):
-            link.abort()
+        elif needs_relay:
+            replica.stage = Stage.RELAYING
+            if not await link.request_relay(TIMEOUT_MAX_S):
+                link.abort()
+            replica.stage = Stage.ENDED
         leads = link.hello.leads and not link.lost.is_set()
         # A follower with another version is harmless, because it only redirects the client.
         mismatch = version_mismatch(link.hello, replica.address) if leads or needs_relay else None
         if leads and mismatch is None:
             replica.connection = None
+            if link.is_relayed:
+                replica.relayed_at = now
             return leader, link
 
         replica.complaint = str(mismatch or hello.problem)
         if not replica.complaint and leader.is_down(now):
             replica.complaint = f"the leader at {hello.leader} does not respond"
         if may_follow:
-            leader.was_named = True
+            leader.on_named()
             self._named = leader
         if leads and mismatch is not None:
             link.abort()

@@ -20,18 +20,20 @@ class Stage(enum.Enum):
     UNTRIED = enum.auto()
     DIALING = enum.auto()
     ACCEPTED = enum.auto()  # by the replica's kernel, which does so even for a frozen process
+    RELAYING = enum.auto()  # the replica has been asked for a relay to another one
     ENDED = enum.auto()
 
 
 class ReplicaRecord:
     """One address at which a client looks for the leader.
 
-    Only the first three attributes outlast a search.
+    Only the first four attributes outlast a search.
 
     Attributes:
         address: The address.
         detector: The round trips to the replica.
         needs_relay: Whether other replicas should relay to this one, if they name it as the leader.
+        relayed_at: When this replica last began to relay for the client, on the event loop's clock.
         stage: How far the latest attempt has come.
         asked_at: When that attempt began, on the event loop's clock.
         connection: The connection to a replica that did not lead, over which it is asked again.
@@ -48,6 +50,7 @@ class ReplicaRecord:
         self.address = address
         self.detector = FailureDetector()
         self.needs_relay = False
+        self.relayed_at = -math.inf
         self.connection: ReplicaConnection | None = None
         self.reset()
 
@@ -74,6 +77,14 @@ class ReplicaRecord:
         """Record that the replica has sent a Hello."""
         self.stage, self.failure, self.has_timed_out = Stage.ENDED, None, False
         self.detector.add_sample(link.round_trip_s, link.hello_at)
+
+    def on_named(self) -> None:
+        """Record that another replica has named this one as the leader."""
+        self.was_named = True
+        # The relay would lead to a former leader. If this replica's host has restarted since the
+        # request, nothing would end the wait, and the client could not ask it again for 10 s.
+        if self.stage is Stage.RELAYING and self.connection is not None:
+            self.connection.abort()
 
     def on_failed(self, error: Exception) -> None:
         """Record that an attempt has failed."""
