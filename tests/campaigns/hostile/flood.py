@@ -28,7 +28,7 @@ from campaigns.hostile.payloads import HANDSHAKE, Attack, Wire
 from quorate import Client, LocalCluster
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.transports.native.admin import status
-from support.waiting import HANG_S
+from support.waiting import HANG_S, wait_until
 
 CPU_SHARE_MAX = 0.35
 """The most of one core for a leader that unauthenticated clients flood. That includes its ordinary
@@ -114,6 +114,7 @@ def flood(attacker: Attacker, corpus: Corpus, seconds: float, lock_ttl_s: float)
     with Client(cluster.connection_string, timeout=HANG_S) as client:
         lock = client.lock("report", ttl=lock_ttl_s)
         lock.acquire()
+        wait_until(lambda: len(set(ballots(cluster))) == 1)  # a follower may have joined late
         ballots_before = ballots(cluster)
         peaks = list(map(peak_mib, pids))
         for pid in pids:

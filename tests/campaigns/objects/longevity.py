@@ -96,7 +96,7 @@ async def migration(where: str, records: int, *, is_killed: bool) -> dict[str, A
                 await ledger.call(Ledger.deposit, number)
             except quorate.IncompatibleVersion:
                 return False
-            except (quorate.Unavailable, quorate.OutcomeUnknown) as error:
+            except (quorate.Overloaded, quorate.Unavailable, quorate.OutcomeUnknown) as error:
                 failures.append(error)
             else:
                 return True

@@ -26,7 +26,7 @@ from campaigns.objects.subjects import (
     Room,
     View,
 )
-from quorate import AsyncClient, ObjectNotFound, OutcomeUnknown, Unavailable, WritesLost
+from quorate import AsyncClient, ObjectNotFound, OutcomeUnknown, Overloaded, Unavailable, WritesLost
 from quorate.recipes.objects.calls import instance
 from quorate.recipes.objects.commit import turns
 from quorate.recipes.objects.commit.turns import Turns
@@ -188,7 +188,7 @@ class Program:
             record.result, record.is_overdrawn = error.args[0], True
         except WritesLost:
             raise
-        except Unavailable:
+        except (Overloaded, Unavailable):
             record.is_rejected = True
         except OutcomeUnknown:
             pass
@@ -214,7 +214,7 @@ class Program:
             return await copy.call(command, record.number, *record.arguments)
         # A tentative call takes effect at some time before its final result is known.
         call = await copy.call_tentative(command, record.number, *record.arguments)
-        with contextlib.suppress(TimeoutError, Unavailable):
+        with contextlib.suppress(TimeoutError, Overloaded, Unavailable):
             return (await copy.wait_committed(call.number, wait=timeout_s)).result()
         return None
 
@@ -258,7 +258,7 @@ class _QueueUser:
             record.returned = self._program.now()
         except WritesLost:
             raise
-        except Unavailable:
+        except (Overloaded, Unavailable):
             record.is_rejected = True
         except OutcomeUnknown:
             pass
@@ -302,7 +302,7 @@ class _RoomVisitor:
             record.is_rejected = record.result is None
         except WritesLost:
             raise
-        except (ObjectNotFound, Unavailable) as error:
+        except (ObjectNotFound, Overloaded, Unavailable) as error:
             record.is_rejected, is_missing = True, isinstance(error, ObjectNotFound)
         except OutcomeUnknown:
             pass

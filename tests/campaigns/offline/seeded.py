@@ -94,7 +94,9 @@ async def program(world: World, name: str, judge: Judge, finished: set[str]) -> 
             "writes", kind, offline_directory=world.host(name).directory / "calls"
         )
         while world.now < FAULTS_S + 1:
-            with contextlib.suppress(quorate.Unavailable, quorate.OutcomeUnknown):
+            with contextlib.suppress(
+                quorate.Overloaded, quorate.Unavailable, quorate.OutcomeUnknown
+            ):
                 judge.read(name, await writes.read_tentative(Writes.dots))
                 dot = next(judge.stamps), name
                 await writes.call_tentative(kind.add, dot)
