@@ -17,6 +17,7 @@ import multiprocessing
 import os
 import random
 import select
+import statistics
 import struct
 import subprocess
 import sys
@@ -215,13 +216,15 @@ def run_trial(fault: Fault, system: System) -> dict[str, Any]:
 
 def main() -> dict[str, Any]:
     """Run all trials."""
-    rows: list[dict[str, Any]] = []
+    rows, loads = [], []
     for _, fault in itertools.product(range(ROUNDS), Fault):
         with ThreadPoolExecutor(len(System)) as threads:
             rows += threads.map(partial(run_trial, fault), System)
+        loads.append(os.getloadavg()[0])
         print(*rows[-len(System) :], sep="\n", file=sys.stderr)
     version = subprocess.check_output([ETCD, "--version"], text=True).split()[2]
-    return {"machine": describe_machine(), "etcd": version, "rows": rows}
+    load = round(statistics.mean(loads), 1)
+    return {"machine": describe_machine(), "load": load, "etcd": version, "rows": rows}
 
 
 if __name__ == "__main__":
