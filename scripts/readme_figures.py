@@ -8,6 +8,7 @@ from typing import Any
 import jinja2
 
 from docsite import ROOT
+from docsite.markup import span, table
 from docsite.measurements import clusters
 from docsite.object_jobs import Result
 from docsite.results import load_result
@@ -57,40 +58,46 @@ def _faults() -> dict[str, Any]:
 
 def _violations(campaigns: list[Result]) -> str:
     failures = sum(len(campaign["failures"]) for campaign in campaigns)
-    return f"{failures} violations in {sum(campaign['seeds'] for campaign in campaigns):,} runs"
+    runs, operations, seconds = (
+        sum(campaign[key] for campaign in campaigns)
+        for key in ("seeds", "operations", "virtual_seconds")
+    )
+    work = f"{operations:,} operations, {seconds / 60:,.0f} minutes"
+    return f"{failures} violations in {runs:,} runs ({work})"
 
 
 def _speed() -> dict[str, Any]:
-    return {
-        "clusters": clusters(),
-        "loopback": clusters("-loopback"),
-        "update": _lead_of_one_update(),
-        "redis": _lead_of_redis(),
+    return {"clusters": clusters(), "failures": _failures()}
+
+
+def _failures() -> str:
+    """Tabulate what callers see when things go wrong, for each system that was measured."""
+    comparison, tuned = clusters(), ("Quorate", "etcd, tuned", "ZooKeeper, tuned", "NATS")
+    pauses_s, doubled = comparison.pauses_s, comparison.totals("doubled")
+    slow_disk = [row for row in _rows("slow-leader") if "fsync" in row["fault"]]
+    multiple = max(row["multiple"] for row in _rows("overload-surge"))
+    write_ms, overloaded = [], []
+    for system in "Quorate", "etcd":
+        write_ms.append(span(row["late_ms"] for row in slow_disk if system in row["system"]))
+        surges = _rows("overload-surge", system=system, multiple=multiple)
+        useful, lost = (span(row[key] for row in surges) for key in ("useful", "locks_lost"))
+        overloaded.append(f"{useful}; {lost}")
+    pages = "docs/measurements"
+    rows = {
+        f"[The leader is killed]({pages}/objects.md#when-the-leader-fails): pause, s": [
+            pauses_s["killed"][system] for system in tuned
+        ],
+        "It falls silent: pause, s": [pauses_s["silent"][system] for system in tuned],
+        f"Changes applied twice in these {2 * comparison.faults['rounds']} failures": [
+            doubled[system] for system in tuned
+        ],
+        f"[Its disk is slow]({pages}/service-under-faults.md#compared-with-etcd): "
+        "a write 10 s later, ms": write_ms,
+        f"[{multiple:g}-fold overload]({pages}/overload.md): writes per s; locks lost": overloaded,
     }
-
-
-def _lead_of_one_update() -> str:
-    """Give the range of factors by which one UPDATE is faster, over all round trips and loads."""
-    rows = _rows("objects-lookups") + _rows("objects-network")
-    changes = [row for row in rows if row["mix"].startswith("change")]
-    ours = [row["per_s"] for row in changes if row["store"] == "PostgreSQL"]
-    theirs = [row["per_s"] for row in changes if row["system"] == "one UPDATE"]
-    return _range_of_ratios(theirs, ours)
-
-
-def _lead_of_redis() -> str:
-    """Give the range of factors by which Redis is faster than a counter in a replicated object."""
-    theirs, ours = (
-        [row["calls_per_s"] for row in _rows("objects", "redis", system=system)]
-        for system in ("Redis with fsync", "MutableMapping")
-    )
-    return _range_of_ratios(theirs, ours)
-
-
-def _range_of_ratios(rates: list[float], others: list[float]) -> str:
-    """Divide two systems' rates, which a benchmark has measured under the same series of loads."""
-    ratios = [rate / other for rate, other in zip(rates, others, strict=True)]
-    return " to ".join(f"{ratio:.{int(ratio < 10)}f}" for ratio in (min(ratios), max(ratios)))
+    headings = "", *(system.removesuffix(", tuned") for system in tuned)
+    padded = ([title, *cells, "–", "–"][: len(headings)] for title, cells in rows.items())
+    return table(headings, padded)
 
 
 def _rows(name: str, part: str = "rows", **wanted: object) -> list[Result]:

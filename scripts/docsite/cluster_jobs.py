@@ -13,11 +13,15 @@ OURS = "Quorate"
 PROCESSES = {1: "One process", 12: "Twelve processes"}
 MIXES = "change any record", "change the same record", "95 % up-to-date reads"
 """The mixes that all systems run."""
+MACHINE, UPDATE = "state machine", "one UPDATE"
+"""These send the change to the data, instead of reading the data first. They are compared only with
+each other and with Quorate's object."""
 FAULTS = {"killed": "the leader is killed", "silent": "the leader falls silent"}
 NOTES = (
     "Bars show medians, and lines show the range of all runs. Each panel has its own scale.",
     "All systems wait for the disk, and only Quorate uses TLS. Django's database has no failover.",
     "The reads of ZooKeeper and NATS are not linearizable. Tuned systems have short timeouts.",
+    "For each change, etcd, ZooKeeper and NATS make two requests, Django four, and Quorate one.",
     "The delay costs CPU time for each packet, which favours a system that sends few packets.",
 )
 
@@ -28,8 +32,8 @@ class ClusterComparison:
     def __init__(self, rates: Result, faults: Result) -> None:
         self.rates, self.faults = rates, faults
         self._per_s = _panels(rates, "load", "per_s", decimals=0)
-        self._pauses_s = _panels(faults, "fault", "pause_s", decimals=2)
-        self._systems = rates["systems"]
+        self.pauses_s = _panels(faults, "fault", "pause_s", decimals=2)
+        self._systems = [system for system in rates["systems"] if system not in (MACHINE, UPDATE)]
 
     @property
     def round_trip(self) -> str:
@@ -51,55 +55,57 @@ class ClusterComparison:
         rows = [(load, *map(verdict, self._ratios(load))) for load in loads]
         return table(("processes × operations", *peers), rows)
 
+    def machine_table(self) -> str:
+        """Tabulate the state machine beside the object, and beside its counterpart in SQL."""
+        rows = []
+        for load in (f"{processes} × {mix}" for processes in PROCESSES for mix in MIXES):
+            ours, machine, update = (self._per_s[load][name] for name in (OURS, MACHINE, UPDATE))
+            ratios = (median(machine.values) / median(other.values) for other in (ours, update))
+            rows.append((load, ours, machine, update, *map(verdict, ratios)))
+        against = f"{MACHINE} against the object", f"against {UPDATE}"
+        return table(("processes × operations", "object", MACHINE, UPDATE, *against), rows)
+
     def fault_table(self) -> str:
         """Tabulate the pauses, and the sums of exceptions and of changes that counted twice."""
-        errors, doubled = self._totals("errors"), self._totals("doubled")
+        errors, doubled = self.totals("errors"), self.totals("doubled")
         rows = [
-            (name, *(self._pauses_s[fault][name] for fault in FAULTS), errors[name], doubled[name])
-            for name in self._pauses_s["killed"]
+            (name, *(self.pauses_s[fault][name] for fault in FAULTS), errors[name], doubled[name])
+            for name in self.pauses_s["killed"]
         ]
         pauses = (f"pause if {fault}, s" for fault in FAULTS)
         return table(("", *pauses, "exceptions", "changes applied twice"), rows)
 
-    def against_fastest(self, *processes: int) -> str:
+    def against_fastest(self, processes: int) -> str:
         """Give the range, over all mixes, of Quorate's rate divided by the highest other rate."""
-        ratios = [min(self._ratios(f"{count} × {mix}")) for count in processes for mix in MIXES]
+        ratios = [min(self._ratios(f"{processes} × {mix}")) for mix in MIXES]
         return f"{min(ratios):.2f} to {max(ratios):.2f}"
 
-    def pause(self, fault: str) -> str:
-        """Give Quorate's median and longest pause."""
-        pauses_s = self._pauses_s[fault][OURS].values
-        return f"{median(pauses_s):.2f} s (at most {max(pauses_s):.2f} s)"
-
-    def best_other_pause(self, fault: str) -> str:
-        """Give the shortest median pause of any other system."""
-        others = (bar for system, bar in self._pauses_s[fault].items() if system != OURS)
-        return f"{min(median(bar.values) for bar in others):.2f} s"
+    def totals(self, quantity: str) -> dict[str, int]:
+        """Sum a count over all faults of each system."""
+        totals: dict[str, int] = defaultdict(int)
+        for row in self.faults["rows"]:
+            totals[row["system"]] += row[quantity]
+        return totals
 
     def chart(self) -> str:
         """Draw the rates, and the pauses of callers when the leader fails."""
         rows = {
             f"{heading}: operations per second (longer is better)": {
-                mix: self._per_s[f"{processes} × {mix}"] for mix in MIXES
+                mix: {name: self._per_s[f"{processes} × {mix}"][name] for name in self._systems}
+                for mix in MIXES
             }
             for processes, heading in PROCESSES.items()
         }
         pauses = f"Pause of callers in seconds, {self.faults['rounds']} runs (shorter is better)"
-        rows[pauses] = {heading: self._pauses_s[fault] for fault, heading in FAULTS.items()}
+        rows[pauses] = {heading: self.pauses_s[fault] for fault, heading in FAULTS.items()}
         title = f"Three replicas, with a round trip of {self.round_trip} on every link"
         return notice("benchmarks/results") + bar_chart(title, rows, OURS, NOTES)
 
     def _ratios(self, load: str) -> list[float]:
         """Divide Quorate's median rate by that of each peer."""
         medians = {system: median(bar.values) for system, bar in self._per_s[load].items()}
-        return [medians[OURS] / rate for system, rate in medians.items() if system != OURS]
-
-    def _totals(self, quantity: str) -> dict[str, int]:
-        """Sum a count over all faults of each system."""
-        totals: dict[str, int] = defaultdict(int)
-        for row in self.faults["rows"]:
-            totals[row["system"]] += row[quantity]
-        return totals
+        peers = set(self._systems) - {OURS}
+        return [medians[OURS] / rate for system, rate in medians.items() if system in peers]
 
 
 def _panels(result: Result, group: str, quantity: str, decimals: int) -> dict[str, Panel]:

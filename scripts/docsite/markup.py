@@ -58,6 +58,12 @@ def table(headings: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
     return "".join(f"| {' | '.join(line)} |\n" for line in (headings, alignments, *cells))
 
 
+def span(values: Iterable[float], format: str = ",.0f") -> str:
+    """The lowest and the highest value, or only one if they look the same."""
+    ordered = sorted(values)
+    return " to ".join(dict.fromkeys(f"{ordered[index]:{format}}" for index in (0, -1)))
+
+
 def block(text: str, language: str = "text") -> str:
     """A block of code or preformatted text."""
     return f"```{language}\n{text.rstrip()}\n```\n"

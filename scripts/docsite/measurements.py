@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import enum
 import json
+import math
 import statistics
 from collections import Counter, defaultdict
 from collections.abc import Callable
@@ -13,9 +15,9 @@ from typing import Any
 
 import msgspec
 
-from docsite import RESULTS, object_jobs
+from docsite import RESULTS, object_jobs, overload
 from docsite.cluster_jobs import ClusterComparison
-from docsite.markup import block, printed, table
+from docsite.markup import block, printed, span, table
 from docsite.results import load_result, page_with_origins
 from quorate.protocols import find
 
@@ -53,8 +55,9 @@ def pages() -> dict[str, str]:
             _faults()
             | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders())
             | _sections(embedded=_embedded_faults(), volumes=_wrong_volumes())
-            | _sections(deposed=_deposed_leaders())
+            | _sections(deposed=_deposed_leaders(), slow=_slow_leader())
         ),
+        "overload": overload.parts,
         "databases": lambda: _atomic_commit() | _sections(outbox=_outbox()),
         "byzantine": _byzantine,
         "workbench": lambda: _campaigns() | _studies(),
@@ -69,12 +72,20 @@ def charts() -> dict[str, str]:
     return {
         "measurements/objects-network.svg": object_jobs.network_chart(*results),
         "measurements/clusters.svg": clusters().chart(),
+        "measurements/overload.svg": overload.chart(),
     }
 
 
-def clusters(suffix: str = "") -> ClusterComparison:
-    """Load the comparison with other clusters: over a network, or else with "-loopback"."""
-    rates, faults = (load_result(f"clusters-{part}{suffix}") for part in ("rates", "faults"))
+class Network(enum.Enum):
+    """A setting in which the clusters were compared, with the suffix of its results."""
+
+    DELAYED = ""
+    LOOPBACK = "-loopback"
+
+
+def clusters(network: Network = Network.DELAYED) -> ClusterComparison:
+    """Load the comparison with other clusters."""
+    rates, faults = (load_result(f"clusters-{part}{network.value}") for part in ("rates", "faults"))
     return ClusterComparison(rates, faults)
 
 
@@ -223,7 +234,13 @@ def _reads() -> Parts:
             rates, costs = (_by_way(rounds, figure) for figure in ("per_s", "replica_us"))
             ratio = f"{statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})"
             rows.append((f"{found['round_trip_ms']:.2f} ms", processes, rates, ratio, costs))
-    header = "round trip", "processes", "reads per s, leader → client", "ratio", "replicas' CPU µs"
+    header = (
+        "round trip",
+        "connections",
+        "reads per s, leader → client",
+        "ratio",
+        "replicas' CPU µs",
+    )
     frozen_ms = [slowest for found in settings for slowest in found["frozen_ms"]]
     return {
         "table": table(header, rows),
@@ -822,15 +839,50 @@ def _recovery() -> Parts:
     }
 
 
+def _slow_leader() -> Parts:
+    paxos, pbft = load_result("lasting-faults"), load_result("lasting-faults-pbft")
+    calm, real = load_result("calm-leader"), load_result("slow-leader")
+    trials = defaultdict(list)
+    for row in real["rows"]:
+        trials[row["fault"], row["system"]].append(row)
+
+    def column(rows: list[dict[str, Any]], key: str, format: str = ",.0f") -> str:
+        values = (math.inf if row[key] is None else row[key] for row in rows)
+        return span(values, format).replace("inf", "no write")
+
+    times = {"before": "before_ms", "first 10 s": "early_ms", "next 15 s": "late_ms"}
+    return {
+        "seeds": paxos["seeds"],
+        "stalled": len(paxos["failures"]),
+        "rated": paxos["rated"],
+        "fast": 1 - len(paxos["slow"]) / paxos["rated"],
+        "pbft_seeds": pbft["seeds"],
+        "pbft_stalled": len(pbft["failures"]),
+        "calm": _table_of(calm["rows"], {name: name for name in calm["rows"][0]}),
+        "real": table(
+            ("fault of the leader", "", *(f"{when} (ms)" for when in times), "longest gap (s)"),
+            [
+                (*names, *(column(rows, k) for k in times.values()), column(rows, "gap_s", ".1f"))
+                for names, rows in trials.items()
+            ],
+        ),
+        "rounds": len(real["rows"]) // len(trials),
+        "etcd": real["etcd"],
+        "load": real["load"],
+    }
+
+
 def _liars() -> Parts:
     found = load_result("liars")
     [row] = found["rows"]
     events = ("view changes", "state transfers", "leases", "locks", "fast reads")
-    counts = (row["seeds"], *(row["done"].get(name, 0) for name in events), len(row["failures"]))
+    totals = row["seeds"], row["operations"], row["virtual_seconds"]
+    counts = (*totals, *(row["done"].get(name, 0) for name in events), len(row["failures"]))
+    headings = "seeds", "operations", "simulated seconds", *events, "violations"
     return {
         "liars": len(row["lied"]),
         "lied": sum(row["lied"].values()) / row["seeds"],
-        "liar_seeds": table(("seeds", *events, "violations"), [counts]),
+        "liar_seeds": table(headings, [counts]),
         "liar_guards": table(
             ("guard removed", "property violated", "seeds"),
             [(each["guard"], each["broken"], each["seeds"]) for each in found["guards"]],
@@ -1038,7 +1090,7 @@ def _objects() -> Parts:
         "searches": object_jobs.comparison(load_result("objects-searches")),
         "network": object_jobs.over_network(load_result("objects-network")),
         "clusters": clusters(),
-        "loopback": clusters("-loopback"),
+        "loopback": clusters(Network.LOOPBACK),
         "tally": object_jobs.tally,
         "fixed": object_jobs.fixed_load(load_result("objects-fixed-load")),
         "methods": object_jobs.method_costs(load_result("objects-methods")),
