@@ -120,13 +120,13 @@ class PendingReads:
     def _take_reads(self, room: int, now: float) -> list[PendingRead]:
         """Remove the reads for a frame from the backlog, and fail those that come too late."""
         unsent, latency = self.unsent, self._window.latency
-        while unsent and (
-            unsent[0].future.done()
-            or latency.has_no_chance(
-                unsent[0].deadline, unsent[0].timeout_s, unsent[-1].deadline, now
-            )
-        ):
-            unsent.popleft().fail(no_chance_error())
+        while unsent:
+            oldest = unsent[0]
+            if latency.has_no_chance(oldest.deadline, oldest.timeout_s, unsent[-1].deadline, now):
+                oldest.fail(no_chance_error())
+            if not oldest.future.done():
+                break
+            unsent.popleft()
         return [unsent.popleft() for _ in range(min(room, len(unsent)))]
 
     def _send_query(
