@@ -206,15 +206,18 @@ def fail_leader(setup: Setup, fault: str, cluster: Cluster) -> Row:
     """Let the leader of a new cluster fail, while one caller for each replica writes."""
 
     def inject() -> None:
-        os.kill(leader, FAULTS[fault])
+        # A new cluster may change its leader while the callers start. If the leader were looked up
+        # before that, the fault would hit a follower, and the run would report almost no pause.
+        leader.value = cluster.pids[retry(cluster.find_leader)]
+        os.kill(leader.value, FAULTS[fault])
         has_failed.set()
 
-    has_failed = multiprocessing.get_context("fork").Event()
-    leader = cluster.pids[retry(cluster.find_leader)]
+    context = multiprocessing.get_context("fork")
+    has_failed, leader = context.Event(), context.Value("i")
     addresses = list(map(cluster.address_from, REPLICAS))
     reports = run_callers(setup, addresses, partial(write_through_fault, inject, has_failed))
     with contextlib.suppress(ProcessLookupError):
-        os.kill(leader, signal.SIGKILL)  # a frozen replica would ignore the request to stop
+        os.kill(leader.value, signal.SIGKILL)  # a frozen replica would ignore a request to stop
 
     durations_s = [duration for report in reports for duration in report.durations_s]
     errors = [error for report in reports for error in report.errors]
