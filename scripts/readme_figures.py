@@ -8,6 +8,7 @@ from typing import Any
 import jinja2
 
 from docsite import ROOT
+from docsite.cluster_jobs import ClusterComparison
 from docsite.markup import span, table
 from docsite.measurements import clusters
 from docsite.object_jobs import Result
@@ -67,12 +68,13 @@ def _violations(campaigns: list[Result]) -> str:
 
 
 def _speed() -> dict[str, Any]:
-    return {"clusters": clusters(), "failures": _failures()}
+    comparison = clusters()
+    return {"clusters": comparison, "failures": _failures(comparison)}
 
 
-def _failures() -> str:
+def _failures(comparison: ClusterComparison) -> str:
     """Tabulate what callers see when things go wrong, for each system that was measured."""
-    comparison, tuned = clusters(), ("Quorate", "etcd, tuned", "ZooKeeper, tuned", "NATS")
+    tuned = "Quorate", "etcd, tuned", "ZooKeeper, tuned", "NATS"
     pauses_s, doubled = comparison.pauses_s, comparison.totals("doubled")
     slow_disk = [row for row in _rows("slow-leader") if "fsync" in row["fault"]]
     multiple = max(row["multiple"] for row in _rows("overload-surge"))
@@ -82,6 +84,8 @@ def _failures() -> str:
         surges = _rows("overload-surge", system=system, multiple=multiple)
         useful, lost = (span(row[key] for row in surges) for key in ("useful", "locks_lost"))
         overloaded.append(f"{useful}; {lost}")
+    for cells in write_ms, overloaded:
+        cells += "–", "–"  # ZooKeeper and NATS were not measured
     pages = "docs/measurements"
     rows = {
         f"[The leader is killed]({pages}/objects.md#when-the-leader-fails): pause, s": [
@@ -96,8 +100,7 @@ def _failures() -> str:
         f"[{multiple:g}-fold overload]({pages}/overload.md): writes per s; locks lost": overloaded,
     }
     headings = "", *(system.removesuffix(", tuned") for system in tuned)
-    padded = ([title, *cells, "–", "–"][: len(headings)] for title, cells in rows.items())
-    return table(headings, padded)
+    return table(headings, ([title, *cells] for title, cells in rows.items()))
 
 
 def _rows(name: str, part: str = "rows", **wanted: object) -> list[Result]:
