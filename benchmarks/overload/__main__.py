@@ -10,7 +10,6 @@ parts: `make bench PART=overload`.
 from __future__ import annotations
 
 import argparse
-import asyncio
 import contextlib
 import json
 import os
@@ -21,11 +20,11 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager
-from functools import partial
 from itertools import product
 from pathlib import Path
 from statistics import median
 from typing import Any, NamedTuple
+from unittest import mock
 
 import psutil
 
@@ -35,15 +34,22 @@ from benchmarks.delay_proxy import loopback_round_trip_ms
 from benchmarks.machine import describe_machine
 from benchmarks.overload import callers
 from benchmarks.overload.callers import Connect, Worker, workers
-from quorate.store.api import messages
-from quorate.store.config.connection_string import ConnectionString
-from quorate.store.transports.native.admin import send_request
 
-ROUNDS = {"costs": 3, "crowd": 3, "surge": 2, "healthy": 5}
+ROUNDS = {"costs": 2, "crowd": 3, "surge": 2, "healthy": 9}
 PROCESSES = 2
 CLIENTS = 24
 CROWD = 400
 FAULTS = {"killed": signal.SIGKILL, "frozen": signal.SIGSTOP}
+CURVES = "X25519", "P-384"
+"""For the key exchange of TLS. The first is OpenSSL's default. Some systems prefer the second."""
+OPENSSL_CONF = """openssl_conf = modules
+[modules]
+ssl_conf = contexts
+[contexts]
+system_default = settings
+[settings]
+Groups = {curve}
+"""
 CORES = 0.2
 """The CPU limit of the three replicas together. Without it, the clients would be the bottleneck.
 Quorate's replicas need about 0.07 cores when they are idle, so a limit near that starves them."""
@@ -54,7 +60,6 @@ SURGE_S = 10
 SETTLING_S = 4
 """The part of a surge that does not count towards its useful rate. The queues are still filling."""
 AFTER_S = 10
-HANDSHAKES = 20 * CLIENTS
 HEALTHY_LOADS: dict[str, tuple[Any, ...]] = {
     "writes per s of 1 task": (Worker.saturate, 1, 1),
     "writes per s of 256 tasks": (Worker.saturate, 256, 1),
@@ -105,6 +110,16 @@ def with_clients(system: System, clients: int) -> Iterator[tuple[Cluster, Callab
 
 
 @contextlib.contextmanager
+def key_exchange(curve: str) -> Iterator[None]:
+    """Let the processes that are started in the block use this curve in their TLS handshakes."""
+    with tempfile.TemporaryDirectory(prefix="overload-") as directory:
+        file = Path(directory, "openssl.cnf")
+        file.write_text(OPENSSL_CONF.format(curve=curve))
+        with mock.patch.dict(os.environ, OPENSSL_CONF=str(file)):
+            yield
+
+
+@contextlib.contextmanager
 def cpu_limit(pids: list[int], cores: float) -> Iterator[None]:
     """Limit the CPU time of some processes together, as in a container."""
     root, quota_us = Path("/sys/fs/cgroup"), int(cores * PERIOD_US)
@@ -126,7 +141,7 @@ def cpu_limit(pids: list[int], cores: float) -> Iterator[None]:
         group.rmdir()
 
 
-def measure_costs(rounds: int) -> Iterator[Row]:
+def measure_costs(rounds: int, curve: str) -> Iterator[Row]:
     """Yield the leader's CPU time for each kind of work, and that of all replicas at rest."""
 
     def idle_percent() -> float:
@@ -141,21 +156,15 @@ def measure_costs(rounds: int) -> Iterator[Row]:
         count = work()
         return 1e6 * (sum(leader.cpu_times()[:2]) - before_s) / count
 
-    async def connect_often() -> int:
-        where, request = ConnectionString.parse(cluster.addresses[0]), messages.GetBallot(1)
-        connect = partial(send_request, where.endpoints[index], credentials=where.credentials)
-        for _ in range(HANDSHAKES // CLIENTS):
-            await asyncio.gather(*(connect(request, 5) for _ in range(CLIENTS)))
-        return HANDSHAKES
-
-    callers.share_tls_context()
-    with with_clients(QUORATE, CLIENTS) as (cluster, ask):
+    with key_exchange(curve), with_clients(QUORATE, CLIENTS) as (cluster, ask):
         index = cluster.find_leader()
         leader = psutil.Process(cluster.pids[index])
         for _ in range(rounds):
             command_us = cost_us(lambda: sum(ask(Worker.saturate, 64, 2)))
+            handshake_us = cost_us(lambda: sum(ask(Worker.log_in, cluster.addresses[0], index)))
             yield {
-                "handshake_us": round(cost_us(lambda: asyncio.run(connect_often()))),
+                "curve": curve,
+                "handshake_us": round(handshake_us),
                 "frame_us": round(cost_us(lambda: sum(ask(Worker.saturate, 1, 2))) - command_us),
                 "command_us": round(command_us),
                 "idle_percent": round(idle_percent()),
@@ -164,8 +173,8 @@ def measure_costs(rounds: int) -> Iterator[Row]:
 
 def measure_crowd(rounds: int) -> Iterator[Row]:
     """Let the leader fail, and let all clients write at that moment."""
-    for _, fault in product(range(rounds), FAULTS):
-        with with_clients(QUORATE, CROWD) as (cluster, ask):
+    for _, curve, fault in product(range(rounds), CURVES, FAULTS):
+        with key_exchange(curve), with_clients(QUORATE, CROWD) as (cluster, ask):
             leader = cluster.pids[cluster.find_leader()]
             failed_at = time.monotonic()
             os.kill(leader, FAULTS[fault])
@@ -173,6 +182,7 @@ def measure_crowd(rounds: int) -> Iterator[Row]:
             # By then, each lock has either been renewed through the new leader, or has expired.
             time.sleep(max(failed_at + callers.TTL_S - time.monotonic(), 0))
             yield {
+                "curve": curve,
                 "fault": fault,
                 "median_s": round(median(waits_s), 2),
                 "longest_s": round(max(waits_s), 2),
@@ -235,7 +245,8 @@ def measure_healthy(rounds: int) -> Iterator[Row]:
     for system in (QUORATE, SYSTEMS[-1]):
         with with_clients(system, 1) as (_, ask):
             ask(Worker.saturate, 16, 1, True)  # lets the client connect to the followers
-            for load, _, has_window in product(HEALTHY_LOADS, range(rounds), (True, False)):
+            for load, turn in product(HEALTHY_LOADS, range(2 * rounds)):
+                has_window = turn % 4 in (0, 3)  # each setting comes first in every other round
                 ask(Worker.set_window, has_window)
                 (value,) = ask(*HEALTHY_LOADS[load])
                 yield {"system": system.name, "load": load, "window": has_window, "value": value}
@@ -252,7 +263,7 @@ def main() -> None:
     options.rounds = options.rounds or ROUNDS[options.part]
     output: Row = {"machine": describe_machine(), "rounds": options.rounds, "rows": []}
     if options.part == "costs":
-        rows = measure_costs(options.rounds)
+        rows = (row for curve in CURVES for row in measure_costs(options.rounds, curve))
     elif options.part == "healthy":
         output["round_trip_ms"] = round(loopback_round_trip_ms(), 1)
         rows = measure_healthy(options.rounds)

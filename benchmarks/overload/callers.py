@@ -20,14 +20,18 @@ from unittest import mock
 
 import quorate
 from benchmarks import clusters  # noqa: F401 (it makes the clients of peers importable)
+from quorate.store.api import messages
+from quorate.store.config.connection_string import ConnectionString
 from quorate.store.transports.backlog import Window
 from quorate.store.transports.native import tls_verification
+from quorate.store.transports.native.admin import send_request
 
 TIMEOUT_S = 1.0
 ATTEMPTS = 3
 TTL_S = 10
 """The default of Quorate's locks."""
 SETUP_TIMEOUT_S = 60.0
+LOGIN_ROUNDS = 20
 VALUE = b"x" * 100
 
 
@@ -98,6 +102,15 @@ class Worker:
         """Connect clients, one after another."""
         for index in range(count):
             self._callers.append(await connect(address, f"{os.getpid()}-{index}"))
+
+    async def log_in(self, address: str, replica: int) -> int:
+        """Let each client open and close connections to one replica. Returns their number."""
+        where, request = ConnectionString.parse(address), messages.GetBallot(1)
+        connect = functools.partial(send_request, credentials=where.credentials)
+        for _ in range(LOGIN_ROUNDS):
+            logins = (connect(where.endpoints[replica], request, 5) for _ in self._callers)
+            await asyncio.gather(*logins)
+        return LOGIN_ROUNDS * len(self._callers)
 
     async def saturate(self, tasks: int, seconds: float, reads: bool = False) -> int:
         """Let each client keep this many calls in flight. Returns how many succeeded in time."""
@@ -184,11 +197,6 @@ class Worker:
         return sum(not caller.is_held() for caller in self._callers)
 
 
-def share_tls_context() -> None:
-    """Load the certificates only once. Real clients would each do so on a machine of their own."""
-    tls_verification.client_context = functools.cache(tls_verification.client_context)
-
-
 def _serve(pipe: Connection) -> None:
     async def serve() -> None:
         worker = Worker()
@@ -197,7 +205,8 @@ def _serve(pipe: Connection) -> None:
             pipe.send(await method(worker, *arguments))
 
     logging.disable()
-    share_tls_context()
+    # The certificates are loaded only once. Real clients would each do so on their own machine.
+    tls_verification.client_context = functools.cache(tls_verification.client_context)
     asyncio.run(serve())
 
 

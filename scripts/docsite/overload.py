@@ -36,7 +36,14 @@ def parts() -> dict[str, object]:
         load_result(f"overload-{name}") for name in ("costs", "crowd", "surge", "simulated")
     )
     return {
-        "costs": {name: _column(costs["rows"], name) for name in costs["rows"][0]},
+        "costs": {
+            name: _column(costs["rows"], name)
+            for name in ("frame_us", "command_us", "idle_percent")
+        },
+        "handshake_ms": {
+            curve: span((row["handshake_us"] / 1000 for row in runs), ".1f")
+            for (curve,), runs in _grouped(costs["rows"], "curve").items()
+        },
         "surge": surge | {"table": _surges(surge), "generator": _generator(surge["rows"])},
         "crowd": crowd | {"table": _crowds(crowd["rows"])},
         "simulated_surges": _simulated_surges(simulated["surges"]),
@@ -69,15 +76,16 @@ def _generator(rows: Sequence[Row]) -> dict[str, str]:
 
 def _crowds(rows: Sequence[Row]) -> str:
     return table(
-        ("the leader is", "median client, s", "last client, s", "locks lost"),
+        ("curve", "the leader is", "median client, s", "last client, s", "locks lost"),
         (
             (
+                curve,
                 fault,
                 _column(runs, "median_s", ".1f"),
                 _column(runs, "longest_s", ".1f"),
                 _column(runs, "locks_lost"),
             )
-            for (fault,), runs in _grouped(rows, "fault").items()
+            for (curve, fault), runs in _grouped(rows, "curve", "fault").items()
         ),
     )
 
