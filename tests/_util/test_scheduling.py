@@ -193,6 +193,46 @@ async def test_only_a_waiting_handshake_notices_that_its_client_has_left(port: P
 
 
 @on_port
+async def test_later_input_that_looks_like_a_handshake_is_not_read_to_its_end(port: Port) -> None:
+    """Any request may begin with that byte. At the end of its connection, it would be dropped."""
+    begun, logged_in = Client(port).send(1), Client(port, account="alice")
+    begun.meter.charge(1)
+    logged_in.meter.charge(1)
+    for client in begun, logged_in:
+        client.meter.data_received(bytes([HANDSHAKE_RECORD]))
+        client.socket.pause_reading.assert_called_once()
+
+
+@on_port
+async def test_a_protocol_that_pauses_stops_the_reads_of_a_waiting_handshake(port: Port) -> None:
+    """The first client waits for nothing, and the second would otherwise keep reading."""
+    exhaust_budget(port)
+    idle, handshake = Client(port), Client(port)
+    handshake.meter.data_received(bytes([HANDSHAKE_RECORD]))
+    for client in idle, handshake:
+        client.meter.pause_reading()
+        client.socket.pause_reading.assert_called_once()
+
+
+@on_port
+async def test_each_waiting_connection_of_an_account_is_served_unless_it_closes(port: Port) -> None:
+    """Both accounts wait for their budget. Bob's only connection closes in the meantime, and Alice
+    sends on a third connection after her first two have had their turns."""
+    first, second, third = (Client(port, account="alice") for _ in range(3))
+    closing = Client(port, account="bob")
+    for client in first, closing:
+        client.meter.charge(0.1)
+    for client in first, second, closing:
+        client.send(1)
+    closing.meter.connection_lost(None)
+    await asyncio.sleep(1)
+    third.meter.charge(0.1)
+    third.send(1)
+    await asyncio.sleep(1)
+    assert [client.served for client in (first, second, third, closing)] == [1, 1, 1, 0]
+
+
+@on_port
 async def test_hosts_whose_connections_have_closed_are_forgotten(port: Port) -> None:
     """A flood from ever new addresses must not fill the memory, nor drop a waiting connection."""
     exhaust_budget(port)

@@ -101,6 +101,26 @@ def test_a_backup_is_of_one_revision_while_writes_go_on(leader_dies: bool) -> No
 
 
 @simulate(seeds=1)
+async def test_a_backup_begins_again_at_the_successor_of_a_frozen_leader(world: World) -> None:
+    """The leader freezes after the first part. It gets the longest timeout, which is 10 s."""
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        for key in KEYS:
+            await client.put(key, "value")
+    leader = world.host((await status(ENDPOINTS[0])).leader)
+    tasks_before = asyncio.all_tasks()
+    with mock.patch.object(cursor, "CHUNK_ITEMS", 1):
+        admin, began_at = admin_of(find_target(ENDPOINTS)), world.now
+        saving = asyncio.create_task(admin.backup(backup_path(world), 30))
+        while not any(backup_path(world).parent.iterdir()):
+            await asyncio.sleep(0.001)
+        leader.pause()
+        assert (await saving).revision == len(KEYS)
+    assert 10 < world.now - began_at < 11
+    assert asyncio.all_tasks() <= tasks_before
+
+
+@simulate(seeds=1)
 async def test_a_deposed_leader_makes_no_stale_backup(world: World) -> None:
     start_replicas(world)
     await until("n1", lambda it: it.leader != "")

@@ -78,11 +78,12 @@ def with_pair(
 
 async def say(a: Transport, inbox: Inbox, text: str) -> None:
     """Send one message from a to b, and wait for it."""
-    count = len(inbox.items)
+    count, bytes_before = len(inbox.items), a.sent_bytes
     a.send("b", "a", "b", Put(1, text.encode()))
     a.flush()
     await inbox.until(count + 1)
     assert inbox.items[-1] == ("a", ("a", "b", Put(1, text.encode())))
+    assert a.sent_bytes > bytes_before + len(text)
 
 
 async def rejected(transport: Transport, reason: str) -> None:

@@ -71,6 +71,25 @@ def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
     assert [each.abort.called for each in transports] == [False, False, True]
 
 
+@simulate(seeds=1)
+async def test_a_partial_frame_is_acknowledged_only_after_a_login_and_not_each_time(
+    world: World,
+) -> None:
+    """A stranger could otherwise make the replica send a message for each byte that it sends."""
+    transport = mock.Mock(get_extra_info=lambda _: None, get_write_buffer_size=lambda: 0)
+    connection = NativeConnection(fake_handler(), Connections(10, 256 << 20, OperatorEvents()))
+    connection.connection_made(transport)
+    with mock.patch.object(connection, "send") as send:
+        connection.partial_record_received()
+        assert not send.called
+
+        connection.data_received(messages.encode(messages.Hello()))
+        send.reset_mock()
+        for part in (1 << 20).to_bytes(4), b"a", b"b":
+            connection.data_received(part)
+        send.assert_called_once_with(messages.Receiving())
+
+
 def test_no_responses_are_encoded_for_a_client_that_was_disconnected() -> None:
     """A thousand short writes in one entry of the log may each repeat a result of megabytes."""
     transport = mock.Mock()

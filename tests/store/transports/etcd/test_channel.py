@@ -1,4 +1,4 @@
-"""How long the channel waits for the response to a call."""
+"""How long the channel waits for the response to a call, and when it keeps its member."""
 
 from __future__ import annotations
 
@@ -68,3 +68,83 @@ async def test_a_write_to_a_silent_member_waits_while_other_calls_move_on(
             with pytest.raises(quorate.OutcomeUnknown):
                 await write
             assert earliest_s - 0.01 < world.now - began_at < latest_s
+
+
+def client_of_members() -> quorate.AsyncClient:
+    return quorate.AsyncClient("etcd://" + ",".join(f"{name}:{ETCD_PORT}" for name in NAMES))
+
+
+def channel_of(client: quorate.AsyncClient) -> Channel:
+    return transport_of(client)._keys.channel
+
+
+@simulate(seeds=1)
+async def test_a_member_that_responds_again_keeps_its_connection(world: World) -> None:
+    """The member is paused for 3 s, so the client suspects it, but can reach no other. Once that
+    member has responded, the search must end, and must not explain any later timeout."""
+    start_service(world, etcd=True)
+    with reserving_nothing():
+        async with client_of_members() as client:
+            await client.put("key", "first")
+            channel = channel_of(client)
+            connection = channel.connection
+            member = connection.endpoint.partition(":")[0]
+            world.partition(["scenario"], set(NAMES) - {member})
+            world.host(member).pause()
+            write = asyncio.ensure_future(client.put("key", "second", timeout=10))
+            await asyncio.sleep(3)
+            assert "etcd at" in channel.timeout_message
+
+            world.host(member).resume()
+            await write
+            world.heal()
+            await asyncio.sleep(10)
+            assert channel.connection is connection
+            assert "etcd at" not in channel.timeout_message
+
+
+@simulate(seeds=1)
+async def test_a_long_download_is_neither_repeated_nor_taken_for_silence(world: World) -> None:
+    """100 kB take 12.5 s, and an attempt without any response would get about 1 s."""
+    start_service(world, etcd=True)
+    with reserving_nothing():
+        async with client_of_members() as client:
+            await client.put("key", bytes(100_000))
+            connection = channel_of(client).connection
+            for name in NAMES:
+                world.link("scenario", name).delay(0.005, 0.005, bytes_per_s=8_000)
+            assert await client.get("key", timeout=14)
+            assert channel_of(client).connection is connection
+
+
+@simulate(seeds=1)
+async def test_a_client_that_closes_during_a_search_leaves_no_task(world: World) -> None:
+    """No member is reachable, so all attempts to connect are still waiting after 1 s."""
+    start_service(world, etcd=True)
+    world.partition(["scenario"], NAMES)
+    tasks_before = asyncio.all_tasks()
+    async with client_of_members() as client:
+        with pytest.raises(quorate.Unavailable, match="etcd at"):
+            await client.get("key", timeout=1)
+    assert asyncio.all_tasks() == tasks_before
+
+
+@simulate(seeds=1)
+async def test_only_renewals_and_revocations_pass_a_full_window(world: World) -> None:
+    """The window admits nothing any more. The lease must outlive its 3 s, and then be revoked."""
+    start_service(world, etcd=True)
+    with reserving_nothing():
+        async with client_of_members() as client, client_of_members() as observer:
+            lease = client.lease(3)
+            await lease.grant()
+            await client.put("key", "value", lease=lease)
+            full = mock.AsyncMock(side_effect=quorate.Overloaded("the window is full"))
+            with mock.patch.object(transport_of(client)._admission, "run", full):
+                with pytest.raises(quorate.Overloaded):
+                    await client.put("other", "value")
+                for _ in range(10):
+                    await asyncio.sleep(1)
+                    await lease.keep_alive()
+                assert await observer.get("key")
+                await lease.revoke()
+            assert await observer.get("key") is None

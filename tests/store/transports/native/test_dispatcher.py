@@ -22,6 +22,7 @@ from quorate.store.api.messages import (
 )
 from quorate.store.api.results import RangeResult
 from quorate.store.state.state_machine import StateMachine
+from quorate.store.transports.failure_detector import PING_S
 from quorate.store.transports.native import session
 from quorate.store.transports.native.admin import status
 from support.client.scripted import ScriptedClient, ScriptedReplica
@@ -246,6 +247,84 @@ def test_a_response_that_arrived_while_the_event_loop_was_blocked_counts() -> No
             assert await call == 1
 
     asyncio.run(body())
+
+
+async def next_write(replica: ScriptedReplica) -> messages.Write:
+    """Return the next frame with commands, and ignore the pings before it."""
+    while not isinstance(message := await replica.asked.get(), messages.Write):
+        pass
+    return message
+
+
+@simulate(seeds=1)
+async def test_rejected_writes_are_resent_in_order_and_soon_again_after_a_success(
+    world: World,
+) -> None:
+    """The leader rejects two frames in reverse order, five times. The delay grows to its limit of
+    0.5 s. After a result, a rejected write waits only for the first delay, 0.05 s with jitter."""
+    clock = asyncio.get_running_loop().time
+    async with ScriptedClient() as client, asyncio.TaskGroup() as tasks:
+        tasks.create_task(client.put("a", ""))
+        replica = await client.next_replica()
+        first = await next_write(replica)
+        tasks.create_task(client.put("b", ""))
+        await next_write(replica)
+        for _ in range(5):
+            replica.answer(ErrorResponse(RequestKind.WRITE, 3, Code.OVERLOADED, count=1))
+            replica.answer(ErrorResponse(RequestKind.WRITE, 1, Code.OVERLOADED, count=2))
+            resent = await next_write(replica)
+            assert resent.commands == [OpenSession(), Put(b"a", b""), Put(b"b", b"")]
+
+        replica.answer(Written(first.session, 1, applied(0, 1)))
+        replica.answer(ErrorResponse(RequestKind.WRITE, 3, Code.OVERLOADED, count=1))
+        rejected_at = clock()
+        await next_write(replica)
+        assert clock() - rejected_at < 0.1
+        replica.answer(Written(first.session, 3, applied(2)))
+
+
+@simulate(seeds=1)
+async def test_a_frame_expires_by_the_latest_reading_of_the_replicas_clock(world: World) -> None:
+    """The link is 100 s old when the replica says that its clock shows 7 s. A write with a timeout
+    of 2 s must then expire at 9 s, and not 100 s later."""
+    async with ScriptedClient() as client:
+        waiting = asyncio.create_task(client.get("a", timeout=200))
+        replica = await client.next_replica()
+        await asyncio.sleep(100)
+        replica.answer(messages.Pong(7_000))
+        write = asyncio.create_task(client.put("a", "", timeout=2))
+        assert (await next_write(replica)).expires_ms == pytest.approx(9_000, abs=10)
+        waiting.cancel()
+        write.cancel()
+
+
+@simulate(seeds=1)
+async def test_a_pong_that_a_paused_program_reads_late_is_no_round_trip(world: World) -> None:
+    """The program is paused for 20 s just after a ping. If that counted as a round trip, the
+    client would then wait for 10 s before it suspected a silent leader."""
+    app = world.host("app")
+
+    async def work() -> float:
+        loop = asyncio.get_running_loop()
+        async with ScriptedClient() as client:
+            read = asyncio.create_task(client.get("key"))
+            replica = await client.next_replica()
+            while await replica.asked.get() != messages.Ping():
+                pass
+            loop.call_later(0.1, replica.answer, messages.Pong(0))
+            pinged.append(True)
+            await asyncio.sleep(1)
+            read.cancel()
+            return core_of(client).target.connector().detector.timeout_s(loop.time())
+
+    pinged: list[bool] = []
+    working = app.run(work)
+    while not pinged:
+        await asyncio.sleep(0.01)
+    app.pause()
+    await asyncio.sleep(20)
+    app.resume()
+    assert await working == PING_S
 
 
 def test_a_permanent_rejection_fails_only_the_rejected_call() -> None:

@@ -9,7 +9,7 @@ import pytest
 
 from quorate import AsyncClient, Unavailable
 from quorate.client.async_client import core_of
-from quorate.store.api.messages import Get
+from quorate.store.api.messages import Get, Ping, Pong
 from quorate.store.transports.pbft.client_auth import ClientAuth
 from quorate.store.transports.pbft.inspector import Inspector
 from quorate.store.transports.pbft.quorum_connection import PbftConnector, QuorumConnection
@@ -53,6 +53,37 @@ def test_a_timeout_names_the_missing_replicas_only_if_the_others_are_too_few() -
         world.host("n3").crash()
         with pytest.raises(Unavailable, match=r"no response from \w3 \S+ or \w4 "):
             await client.get("k", timeout=1)
+
+    beside_cluster(work)
+
+
+def test_a_timeout_names_the_lack_of_a_quorum_if_replicas_are_paused() -> None:
+    """Paused replicas stay connected. After 0.3 s the operation is merely slow, and after 1 s it
+    has waited for longer than STUCK_S."""
+
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await client.put("k", "v")
+        for name in "n3", "n4":
+            world.host(name).pause()
+        with pytest.raises(Unavailable, match="the store has not responded"):
+            await client.get("k", timeout=0.3)
+        with pytest.raises(Unavailable, match="no quorum of replicas has responded"):
+            await client.get("k", timeout=0.7)
+
+    beside_cluster(work)
+
+
+def test_a_ping_gets_its_pong_without_an_operation() -> None:
+    """The dispatcher pings each second. An ordered ping would cost a round of PBFT each time."""
+
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        connector, receiver = PbftConnector(cluster.members), mock.Mock()
+        link = await connector.connect(receiver)
+        link.write(Ping())
+        assert not link.is_busy
+        await asyncio.sleep(0)
+        assert type(receiver.call_args.args[1]) is Pong
+        await connector.close()
 
     beside_cluster(work)
 
