@@ -404,3 +404,17 @@ def test_a_node_that_the_host_rejects_neither_delivers_nor_displaces_its_namesak
         assert (len(inbox.items), b.counts["links opened"]) == (2, 1)
 
     with_pair(main)
+
+
+def test_the_system_closes_a_connection_to_a_peer_whose_host_is_gone() -> None:
+    """Keepalive covers an idle connection, and Linux's user timeout one with unsent data."""
+
+    async def main(a: Transport, b: Transport, *_: object) -> None:
+        for transport in a, b:
+            (connection,) = transport._pool._all
+            option = connection._socket.get_extra_info("socket").getsockopt
+            assert option(socket.SOL_SOCKET, socket.SO_KEEPALIVE)
+            if hasattr(socket, "TCP_USER_TIMEOUT"):
+                assert option(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT) >= FAST.silence_ms
+
+    with_pair(main)

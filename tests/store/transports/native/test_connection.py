@@ -1,4 +1,4 @@
-"""Connecting to a replica by the name of its host."""
+"""Connecting to a replica by the name of its host, and the messages that set up a connection."""
 
 from __future__ import annotations
 
@@ -12,11 +12,17 @@ import pytest
 
 from quorate._util import name_cache
 from quorate.client.async_client import AsyncClient
+from quorate.store.api import messages
 from quorate.store.api.errors import Unavailable
+from quorate.store.config.connection_string import Credentials
 from quorate.store.transports.native.admin import status
+from quorate.store.transports.native.connection import ReplicaConnection
 from support.simulator import World, simulate
 from support.simulator.loop import Loop
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
+from support.virtual_time import in_virtual_time
+
+TOKEN = "qrt_" + "1" * 64
 
 
 @simulate(seeds=1)
@@ -99,3 +105,59 @@ async def test_the_address_of_a_host_that_has_moved_is_looked_up_again(world: Wo
         start_replicas(world)
         await asyncio.sleep(1)
         assert (await status("n1")).node == "n1"
+
+
+def link_to_follower(version: int = messages.VERSION) -> tuple[ReplicaConnection, mock.Mock]:
+    """Return a connection without TLS on which a follower has named n2, and its socket."""
+    transport = mock.Mock(is_closing=bool, get_extra_info=lambda _: ("127.0.0.1", 1))
+    link = ReplicaConnection(mock.Mock(), Credentials(token=TOKEN), ("n1", 7001))
+    link.connection_made(transport)
+    link.data_received(messages.encode(messages.Hello(version, cluster="c", leader="n2:7001")))
+    link.verify(None)
+    transport.reset_mock()
+    return link, transport
+
+
+@pytest.mark.parametrize(
+    ("cluster", "leads", "is_trusted"), [("c", True, True), ("c", False, False), ("d", True, False)]
+)
+@in_virtual_time
+async def test_the_token_passes_a_relay_only_to_the_leader_of_the_same_cluster(
+    cluster: str, leads: bool, is_trusted: bool
+) -> None:
+    link, transport = link_to_follower()
+    relaying = asyncio.create_task(link.request_relay(1))
+    await asyncio.sleep(0.1)
+    for hello in messages.Hello(relay=True), messages.Hello(cluster=cluster, leads=leads):
+        link.data_received(messages.encode(hello))
+    assert await relaying == is_trusted
+    sent = b"".join(call.args[0] for call in transport.write.call_args_list)
+    assert (TOKEN.encode() in sent) == is_trusted
+
+
+@in_virtual_time
+async def test_a_repeated_hello_measures_the_round_trip_or_ends_the_connection() -> None:
+    """The first response takes 0.7 s. The second one never comes, and must not be awaited later."""
+    link, transport = link_to_follower()
+    asyncio.get_running_loop().call_later(0.7, link.data_received, messages.encode(link.hello))
+    assert await link.refresh_hello(1)
+    assert link.round_trip_s == pytest.approx(0.7, abs=0.01)
+    assert not await link.refresh_hello(1)
+    transport.abort.assert_called_once()
+
+
+@in_virtual_time
+async def test_a_replica_with_another_version_is_sent_no_request() -> None:
+    link, transport = link_to_follower(messages.VERSION + 1)
+    assert not await link.refresh_hello(1)
+    assert not transport.write.called
+
+
+@in_virtual_time
+async def test_an_upload_explains_a_timeout_only_until_its_response_or_its_links_end() -> None:
+    link, _ = link_to_follower()
+    for message in messages.Receiving(), messages.Pong(0), messages.Receiving():
+        link.data_received(messages.encode(message))
+        assert link.is_uploading == (message == messages.Receiving())
+    link.abort()
+    assert not link.is_uploading
