@@ -103,6 +103,30 @@ async def test_a_member_that_responds_again_keeps_its_connection(world: World) -
             assert "etcd at" not in channel.timeout_message
 
 
+@pytest.mark.parametrize(
+    ("has_written", "earliest_s", "latest_s"), [(True, 0.9, 1.4), (False, 1.5, 2.3)]
+)
+@simulate(seeds=1)
+async def test_a_watch_leaves_a_silent_member_sooner_just_after_a_write(
+    world: World, has_written: bool, earliest_s: float, latest_s: float
+) -> None:
+    """A call of an object waits for the watch to deliver its own write, so the member is probed
+    after 0.25 s of silence, and otherwise after 1 s. The probe then gets 0.75 s."""
+    start_service(world, etcd=True)
+    with reserving_nothing():
+        async with client_of_members() as client, client.watch("key") as changes:
+            await anext(changes)
+            await asyncio.sleep(5)
+            await (client.put("key", "value") if has_written else client.get("key"))
+            channel, began_at = channel_of(client), world.now
+            connection = channel.connection
+            world.link("scenario", connection.endpoint.partition(":")[0]).drop_connections()
+            while channel.connection is connection:
+                await asyncio.sleep(0.01)
+            assert earliest_s < world.now - began_at < latest_s
+            assert channel.connection.endpoint != connection.endpoint
+
+
 @simulate(seeds=1)
 async def test_a_long_download_is_neither_repeated_nor_taken_for_silence(world: World) -> None:
     """100 kB take 12.5 s, and an attempt without any response would get about 1 s."""

@@ -209,6 +209,7 @@ class Greeter:
         open: How many of those are still open.
         received: The Hellos of its clients.
         hangs_on_relay: Whether it ignores a request for a relay, instead of closing the connection.
+        relayed_hello: The leader's Hello, if this replica accepts such requests.
     """
 
     def __init__(self, world: World, name: str, **fields: Any) -> None:
@@ -216,6 +217,7 @@ class Greeter:
         self.connections = self.open = 0
         self.received: list[Hello] = []
         self.hangs_on_relay = False
+        self.relayed_hello: Hello | None = None
         self.host = world.host(name)
         self.host.run(self._serve, name)
 
@@ -244,7 +246,9 @@ class Greeter:
             while data := await reader.read(4096):
                 for body in frames.feed(data):
                     self.received.append(hello := msgspec.msgpack.decode(body, type=FromClient))
-                    if hello.relay and not self.hangs_on_relay:
+                    if hello.relay and self.relayed_hello:
+                        writer.write(encode(Hello(relay=True)) + encode(self.relayed_hello))
+                    elif hello.relay and not self.hangs_on_relay:
                         return
                     if hello.repeat:
                         writer.write(encode(self.hello))
@@ -648,6 +652,31 @@ async def test_a_relay_that_hangs_ends_when_its_replica_is_named_as_the_leader(
     relay.change(leads=True, leader="")
     other.change(leader="n2:7001")
     assert await search.passes(3) == "n2"
+
+
+@simulate(seeds=1)
+async def test_a_named_replica_that_does_not_lead_yet_keeps_its_connection(world: World) -> None:
+    """n2 names n1 for five passes, before n1 is ready to serve."""
+    leader, _ = Greeter(world, "n1"), Greeter(world, "n2", leader="n1:7001")
+    search = Search("n1", "n2")
+    assert await search.passes(5) is None
+    leader.change(leads=True)
+    assert (await search.passes(1), leader.connections) == ("n1", 1)
+
+
+@simulate(seeds=1)
+async def test_the_next_search_prefers_the_replica_that_has_not_relayed_yet(world: World) -> None:
+    """The client cannot reach n1. Both followers can relay, and each search ends with one relay."""
+    world.host("n1")
+    followers = [Greeter(world, name, leader="n1:7001") for name in ("n2", "n3")]
+    for follower in followers:
+        follower.relayed_hello = Hello(node="n1", leads=True)
+    search, relays = Search(*NAMES), []
+    for _ in range(3):
+        assert await search.passes(5) == "n1"
+        relays.append(search._link._address[0])
+    assert relays[1] != relays[2]
+    await search.close()
 
 
 def relayed_link() -> mock.Mock:
