@@ -78,13 +78,13 @@ def _failures(comparison: ClusterComparison) -> str:
     pauses_s, doubled = comparison.pauses_s, comparison.totals("doubled")
     slow_disk = [row for row in _rows("slow-leader") if "fsync" in row["fault"]]
     multiple = max(row["multiple"] for row in _rows("overload-surge"))
-    write_ms, overloaded = [], []
+    write_ms, useful, locks_lost = [], [], []
     for system in "Quorate", "etcd":
         write_ms.append(span(row["late_ms"] for row in slow_disk if system in row["system"]))
         surges = _rows("overload-surge", system=system, multiple=multiple)
-        useful, lost = (span(row[key] for row in surges) for key in ("useful", "locks_lost"))
-        overloaded.append(f"{useful}; {lost}")
-    for cells in write_ms, overloaded:
+        useful.append(span(row["useful"] for row in surges))
+        locks_lost.append(span(row["locks_lost"] for row in surges))
+    for cells in write_ms, useful, locks_lost:
         cells += "–", "–"  # ZooKeeper and NATS were not measured
     pages = "docs/measurements"
     rows = {
@@ -97,7 +97,8 @@ def _failures(comparison: ClusterComparison) -> str:
         ],
         f"[Its disk is slow]({pages}/service-under-faults.md#compared-with-etcd): "
         "a write 10 s later, ms": write_ms,
-        f"[{multiple:g}-fold overload]({pages}/overload.md): writes per s; locks lost": overloaded,
+        f"[{multiple:g}-fold overload]({pages}/overload.md): writes per s": useful,
+        "Locks lost in it": locks_lost,
     }
     headings = "", *(system.removesuffix(", tuned") for system in tuned)
     return table(headings, ([title, *cells] for title, cells in rows.items()))

@@ -49,7 +49,7 @@ def parts() -> dict[str, object]:
         "simulated_surges": _simulated_surges(simulated["surges"]),
         "simulated_crowds": _simulated_crowds(simulated["crowds"]),
         "healthy": _healthy(),
-        "healthy_rounds": load_result("overload-healthy-1ms")["rounds"],
+        "healthy_rounds": {ms: load_result(f"overload-healthy-{ms}ms")["rounds"] for ms in (1, 20)},
     }
 
 
