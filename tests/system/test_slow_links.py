@@ -284,6 +284,24 @@ async def test_a_part_of_a_response_ends_a_suspicion(world: World) -> None:
         assert not links
 
 
+@pytest.mark.parametrize(("calm_s", "timeout_s"), [(1, 11), (31, 0.7)])
+@simulate(seeds=1)
+async def test_a_partition_delays_a_failover_only_for_half_a_minute(
+    world: World, calm_s: float, timeout_s: float
+) -> None:
+    """A ping waits out a partition of 6 s, and counts as a round trip. The leader then gets the
+    longest timeout, 10 s, until the client forgets that measurement after 30 s."""
+    endpoints = start_cluster(world)
+    async with AsyncClient(endpoints, timeout=60) as client:
+        await client.put("key", "value")
+        world.partition(["scenario"], NAMES)
+        asyncio.get_running_loop().call_later(6, world.heal)
+        await client.put("key", "value")
+        await asyncio.sleep(calm_s)
+        world.host((await leader_report(endpoints)).node).pause()
+        await client.put("key", "value", timeout=timeout_s)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("interval_s", [0.2, 7, 60])
 @simulate(seeds=1)
