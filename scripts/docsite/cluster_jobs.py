@@ -13,6 +13,7 @@ OURS = "Quorate"
 PROCESSES = {1: "One process", 12: "Twelve processes"}
 MIXES = "change any record", "change the same record", "95 % up-to-date reads"
 """The mixes that all systems run."""
+LOADS = [f"{processes} × {mix}" for processes in PROCESSES for mix in MIXES]
 MACHINE, UPDATE = "state machine", "one UPDATE"
 """These send the change to the data, instead of reading the data first. They are compared only with
 each other and with Quorate's object."""
@@ -51,14 +52,13 @@ class ClusterComparison:
     def verdict_table(self) -> str:
         """Tabulate how Quorate compares, under each load that the peers have run too."""
         peers = (f"against {system}" for system in self._systems if system != OURS)
-        loads = (f"{processes} × {mix}" for processes in PROCESSES for mix in MIXES)
-        rows = [(load, *map(verdict, self._ratios(load))) for load in loads]
+        rows = [(load, *map(verdict, self._ratios(load))) for load in LOADS]
         return table(("processes × operations", *peers), rows)
 
     def machine_table(self) -> str:
         """Tabulate the state machine beside the object, and beside its counterpart in SQL."""
         rows = []
-        for load in (f"{processes} × {mix}" for processes in PROCESSES for mix in MIXES):
+        for load in LOADS:
             ours, machine, update = (self._per_s[load][name] for name in (OURS, MACHINE, UPDATE))
             ratios = (median(machine.values) / median(other.values) for other in (ours, update))
             rows.append((load, ours, machine, update, *map(verdict, ratios)))

@@ -17,6 +17,12 @@ from support.simulator import World, simulate, start_service
 from support.store.transports.etcd.tools import transport_of
 from support.system.simulated import ETCD_PORT, NAMES, reserving_nothing
 
+URL = "etcd://" + ",".join(f"{name}:{ETCD_PORT}" for name in NAMES)
+
+
+def channel_of(client: quorate.AsyncClient) -> Channel:
+    return transport_of(client)._keys.channel
+
 
 @simulate(seeds=1)
 async def test_a_slow_member_gets_more_time_until_it_is_fast_or_replaced(world: World) -> None:
@@ -55,11 +61,10 @@ async def test_a_write_to_a_silent_member_waits_while_other_calls_move_on(
     """The write cannot be resent, and a member that is only slow would still respond. So the write
     waits for its timeout, or for 15 s after the client has found another member."""
     start_service(world, etcd=True)
-    url = "etcd://" + ",".join(f"{name}:{ETCD_PORT}" for name in NAMES)
     with reserving_nothing():
-        async with quorate.AsyncClient(url, timeout=timeout_s) as client:
+        async with quorate.AsyncClient(URL, timeout=timeout_s) as client:
             await client.put("key", "first")
-            member = transport_of(client)._keys.channel.connection.endpoint.partition(":")[0]
+            member = channel_of(client).connection.endpoint.partition(":")[0]
             world.host(member).pause()
             began_at = world.now
             write = asyncio.ensure_future(client.put("key", "second"))
@@ -70,21 +75,13 @@ async def test_a_write_to_a_silent_member_waits_while_other_calls_move_on(
             assert earliest_s - 0.01 < world.now - began_at < latest_s
 
 
-def client_of_members() -> quorate.AsyncClient:
-    return quorate.AsyncClient("etcd://" + ",".join(f"{name}:{ETCD_PORT}" for name in NAMES))
-
-
-def channel_of(client: quorate.AsyncClient) -> Channel:
-    return transport_of(client)._keys.channel
-
-
 @simulate(seeds=1)
 async def test_a_member_that_responds_again_keeps_its_connection(world: World) -> None:
     """The member is paused for 3 s, so the client suspects it, but can reach no other. Once that
     member has responded, the search must end, and must not explain any later timeout."""
     start_service(world, etcd=True)
     with reserving_nothing():
-        async with client_of_members() as client:
+        async with quorate.AsyncClient(URL) as client:
             await client.put("key", "first")
             channel = channel_of(client)
             connection = channel.connection
@@ -114,7 +111,7 @@ async def test_a_watch_leaves_a_silent_member_sooner_just_after_a_write(
     after 0.25 s of silence, and otherwise after 1 s. The probe then gets 0.75 s."""
     start_service(world, etcd=True)
     with reserving_nothing():
-        async with client_of_members() as client, client.watch("key") as changes:
+        async with quorate.AsyncClient(URL) as client, client.watch("key") as changes:
             await anext(changes)
             await asyncio.sleep(5)
             await (client.put("key", "value") if has_written else client.get("key"))
@@ -132,7 +129,7 @@ async def test_a_long_download_is_neither_repeated_nor_taken_for_silence(world: 
     """100 kB take 12.5 s, and an attempt without any response would get about 1 s."""
     start_service(world, etcd=True)
     with reserving_nothing():
-        async with client_of_members() as client:
+        async with quorate.AsyncClient(URL) as client:
             await client.put("key", bytes(100_000))
             connection = channel_of(client).connection
             for name in NAMES:
@@ -147,7 +144,7 @@ async def test_a_client_that_closes_during_a_search_leaves_no_task(world: World)
     start_service(world, etcd=True)
     world.partition(["scenario"], NAMES)
     tasks_before = asyncio.all_tasks()
-    async with client_of_members() as client:
+    async with quorate.AsyncClient(URL) as client:
         with pytest.raises(quorate.Unavailable, match="etcd at"):
             await client.get("key", timeout=1)
     assert asyncio.all_tasks() == tasks_before
@@ -158,7 +155,7 @@ async def test_only_renewals_and_revocations_pass_a_full_window(world: World) ->
     """The window admits nothing any more. The lease must outlive its 3 s, and then be revoked."""
     start_service(world, etcd=True)
     with reserving_nothing():
-        async with client_of_members() as client, client_of_members() as observer:
+        async with quorate.AsyncClient(URL) as client, quorate.AsyncClient(URL) as observer:
             lease = client.lease(3)
             await lease.grant()
             await client.put("key", "value", lease=lease)
