@@ -85,16 +85,7 @@ def _etcd_leader(cluster: Cluster) -> str:
 
 
 QUORATE = System("Quorate", servers.quorate, callers.quorate_caller, lambda at: at.addresses[0])
-SYSTEMS = (
-    QUORATE,
-    System("etcd", servers.etcd, callers.grpc_caller, _etcd_leader),
-    System(
-        "etcd with Quorate's client",
-        servers.etcd,
-        callers.quorate_caller,
-        lambda cluster: f"etcd://{_etcd_leader(cluster)}",
-    ),
-)
+SYSTEMS = QUORATE, System("etcd", servers.etcd, callers.grpc_caller, _etcd_leader)
 
 
 @contextlib.contextmanager
@@ -242,14 +233,13 @@ def measure_surges(rounds: int, systems: list[System], multiples: list[float]) -
 
 def measure_healthy(rounds: int) -> Iterator[Row]:
     """Yield the figures of one client with and without its window, in alternating rounds."""
-    for system in (QUORATE, SYSTEMS[-1]):
-        with with_clients(system, 1) as (_, ask):
-            ask(Worker.saturate, 16, 1, True)  # lets the client connect to the followers
-            for load, turn in product(HEALTHY_LOADS, range(2 * rounds)):
-                has_window = turn % 4 in (0, 3)  # each setting comes first in every other round
-                ask(Worker.set_window, has_window)
-                (value,) = ask(*HEALTHY_LOADS[load])
-                yield {"system": system.name, "load": load, "window": has_window, "value": value}
+    with with_clients(QUORATE, 1) as (_, ask):
+        ask(Worker.saturate, 16, 1, True)  # lets the client connect to the followers
+        for load, turn in product(HEALTHY_LOADS, range(2 * rounds)):
+            has_window = turn % 4 in (0, 3)  # each setting comes first in every other round
+            ask(Worker.set_window, has_window)
+            (value,) = ask(*HEALTHY_LOADS[load])
+            yield {"load": load, "window": has_window, "value": value}
 
 
 def main() -> None:

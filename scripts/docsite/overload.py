@@ -135,17 +135,16 @@ def _healthy() -> str:
     rows = [
         (
             f"{delay_ms} ms",
-            system,
             load,
             cell(runs, has_window=False),
             cell(runs, has_window=True),
         )
         for delay_ms in (1, 20)
-        for (system, load), runs in _grouped(
-            load_result(f"overload-healthy-{delay_ms}ms")["rows"], "system", "load"
+        for (load,), runs in _grouped(
+            load_result(f"overload-healthy-{delay_ms}ms")["rows"], "load"
         ).items()
     ]
-    return table(("round trip", "system", "figure", "without the window", "with it"), rows)
+    return table(("round trip", "figure", "without the window", "with it"), rows)
 
 
 def chart() -> str:

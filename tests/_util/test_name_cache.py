@@ -9,17 +9,18 @@ from typing import Any
 
 import pytest
 
-from quorate._util.name_cache import is_confirmed, remember, resolve
+from quorate._util.name_cache import is_confirmed, remember, resolve, wait_for_lookup
 from support.simulator.loop import Loop
 from support.virtual_time import in_virtual_time
 
 
 class NameServer:
-    """Responds with `ip` after `delay_s`, or with an error if `ip` is empty."""
+    """Responds with `ip` after `delay_s`, or with the error `errno` if `ip` is empty."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         self.ip = "10.0.0.1"
         self.delay_s = 0.001
+        self.errno = socket.EAI_AGAIN
         self.queries = 0
         monkeypatch.setattr(Loop, "getaddrinfo", self._respond)
 
@@ -27,7 +28,7 @@ class NameServer:
         self.queries += 1
         await asyncio.sleep(self.delay_s)
         if not self.ip:
-            raise socket.gaierror(socket.EAI_AGAIN, "Temporary failure in name resolution")
+            raise socket.gaierror(self.errno, "the lookup has failed")
         return [(0, 0, 0, "", (self.ip, 0, 0, 2 if self.ip.startswith("fe80") else 0))]
 
 
@@ -46,6 +47,21 @@ async def test_the_last_address_serves_during_an_outage_but_a_new_one_wins(
     assert (is_confirmed("db", "fe80::1"), is_confirmed("db", "10.0.0.1")) == (True, False)
 
 
+@pytest.mark.parametrize("errno", [socket.EAI_NONAME, socket.EAI_NODATA])
+@in_virtual_time
+async def test_a_withdrawn_address_is_forgotten(
+    monkeypatch: pytest.MonkeyPatch, errno: int
+) -> None:
+    """DNS says that the host has no address. A later outage must not bring the old one back."""
+    server = NameServer(monkeypatch)
+    await resolve("db")
+    server.ip = ""
+    for error in errno, socket.EAI_AGAIN:
+        server.errno = error
+        with pytest.raises(socket.gaierror):
+            await resolve("db")
+
+
 @in_virtual_time
 async def test_a_slow_lookup_delays_only_a_host_without_an_address(
     monkeypatch: pytest.MonkeyPatch,
@@ -58,7 +74,9 @@ async def test_a_slow_lookup_delays_only_a_host_without_an_address(
     assert [await resolve("db"), await resolve("db")] == [["10.0.0.1"]] * 2
     assert clock() - began_at < 0.3
     assert (server.queries, is_confirmed("db", "10.0.0.1")) == (2, False)
-    await asyncio.sleep(5)
+    for _ in range(2):  # the second time, no lookup is running
+        await wait_for_lookup("db")
+        assert is_confirmed("db", "10.0.0.2")
     assert await resolve("db") == ["10.0.0.2"]
 
 

@@ -37,7 +37,6 @@ from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Limits, load_config
 from quorate.store.transports.native import tls_verification
 from quorate.store.transports.native.admin import status
-from support.recipes.simulated_stores import standing_in_for_etcd
 from support.simulator import Host, World, run_seed, start_service
 from support.simulator.service import MEMORY_BYTES
 from support.system import costs, simulated_pbft
@@ -83,10 +82,9 @@ class Store(enum.StrEnum):
     PAXOS = "Paxos"
     SINGLE = "one replica"
     PBFT = "PBFT"
-    ETCD_API = "one replica, through etcd's API"
 
 
-SLOWDOWNS = {Store.PAXOS: 30, Store.SINGLE: 30, Store.PBFT: 15, Store.ETCD_API: 500}
+SLOWDOWNS = {Store.PAXOS: 30, Store.SINGLE: 30, Store.PBFT: 15}
 """With these, a store serves between 50 and 200 single writes a second, which keeps runs short."""
 
 
@@ -217,11 +215,7 @@ async def surge(
     timeout_s: float = TIMEOUT_S,
 ) -> Surge:
     """Measure the capacity, offer a multiple of it, and then return to a normal load."""
-    with standing_in_for_etcd() if store is Store.ETCD_API else contextlib.nullcontext():
-        return await _surge(world, job, multiple, store, timeout_s)
 
-
-async def _surge(world: World, job: Job, multiple: float, store: Store, timeout_s: float) -> Surge:
     async def connect(name: str) -> tuple[Call, quorate.AsyncLock]:
         client = quorate.AsyncClient(where, timeout=timeout_s)
         await (lock := client.lock(name)).acquire()
@@ -244,10 +238,9 @@ async def _surge(world: World, job: Job, multiple: float, store: Store, timeout_
 
     cluster = start_pbft(world, check_invariants=False) if store is Store.PBFT else None
     names = simulated_pbft.NAMES if cluster else NAMES[: 3 if store is Store.PAXOS else 1]
-    is_etcd = store is Store.ETCD_API
     if cluster is None:
-        endpoints = start_service(world, names, etcd=is_etcd, check_invariants=False)
-    where = cluster.members if cluster else "etcd://n1:7301" if is_etcd else endpoints
+        endpoints = start_service(world, names, check_invariants=False)
+    where = cluster.members if cluster else endpoints
     hosts = _start_client_hosts(world, CLIENTS)
     _set_round_trip(world, [*names, *(host.name for host in hosts)], names, 0.001)
     async with quorate.AsyncClient(where, timeout=30) as observer:

@@ -22,7 +22,6 @@ from support.system.failover import Failure
         *itertools.product([Job.PUTS, Job.OBJECT], [2, 10], [Store.PAXOS]),
         (Job.GETS, 10, Store.PAXOS),
         (Job.PUTS, 10, Store.PBFT),
-        (Job.PUTS, 4, Store.ETCD_API),
     ],
 )
 @simulate(seeds=1)

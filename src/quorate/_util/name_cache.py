@@ -15,13 +15,15 @@ LOOKUP_ERRORS = OSError, UnicodeError, RuntimeError
 """A malformed name raises UnicodeError, and RuntimeError means that no thread could be started."""
 LOOKUP_WAIT_S = 0.1
 """For how long a connection waits for a lookup, if the host's addresses are known already."""
+_WITHDRAWN = socket.EAI_NONAME, getattr(socket, "EAI_NODATA", socket.EAI_NONAME)
+"""The errors with which DNS says that a name does not exist, or has no address."""
 
 
 class _Host:
     """What is known about one host name.
 
     Attributes:
-        ips: The result of the latest lookup that has succeeded.
+        ips: The result of the latest lookup that has succeeded, unless DNS has withdrawn it.
         is_confirmed: Whether the latest lookup has succeeded. It is False during a lookup.
         lookup: The lookup that is running, if there is one.
     """
@@ -33,14 +35,20 @@ class _Host:
 
     def on_lookup_ended(self, lookup: asyncio.Task[None]) -> None:
         self.lookup = None  # a task would keep its event loop in `_hosts` forever
-        self.is_confirmed = not (lookup.cancelled() or lookup.exception())
+        if lookup.cancelled():
+            return
+        error = lookup.exception()
+        self.is_confirmed = error is None
+        # The address of a deleted host is soon given to another, which must not get our calls.
+        if isinstance(error, socket.gaierror) and error.errno in _WITHDRAWN:
+            self.ips = []
 
 
 _hosts = WeakKeyDictionary[asyncio.AbstractEventLoop, dict[str, _Host]]()
 
 
 async def resolve(name: str) -> list[str]:
-    """Return the IP addresses of a host. Raises one of LOOKUP_ERRORS if it has never had any.
+    """Return the IP addresses of a host. Raises one of LOOKUP_ERRORS if none is known.
 
     Each call asks the name servers, so that a new address replaces the old one. A lookup keeps
     running if its caller stops waiting, and the next call then has its result.
@@ -63,6 +71,12 @@ async def remember(name: str) -> None:
     if not (_is_numeric(name) or _host(name).ips):
         with contextlib.suppress(*LOOKUP_ERRORS):
             await _look_up(name)
+
+
+async def wait_for_lookup(name: str) -> None:
+    """Wait for the end of the lookup that `resolve` has left running, if there is one."""
+    if (lookup := _host(name).lookup) is not None:
+        await asyncio.wait([lookup])
 
 
 def is_confirmed(name: str, ip: str) -> bool:

@@ -223,10 +223,9 @@ PARTS = {
     ),
     # How a client keeps its backlog while the store responds late.
     "backlog": Part(
-        ("store/transports/backlog.py", "store/transports/etcd/admission.py"),
+        ("store/transports/backlog.py",),
         (
             "store/transports/test_backlog.py",
-            "store/transports/etcd/test_admission.py",
             "store/transports/native/test_session.py",
             "system/test_overload.py",
         ),

@@ -10,9 +10,12 @@ import pytest
 import quorate
 from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
+from quorate.store.transports.etcd import transport
 from quorate.store.transports.etcd.channel import Channel
 from quorate.store.transports.etcd.url import EtcdUrl
 from quorate.store.transports.failure_detector import MEMORY_S, FailureDetector
+from support.recipes.bank import Bank
+from support.recipes.simulated_stores import standing_in_for_etcd
 from support.simulator import World, simulate, start_service
 from support.store.transports.etcd.tools import transport_of
 from support.system.simulated import ETCD_PORT, NAMES, reserving_nothing
@@ -22,6 +25,11 @@ URL = "etcd://" + ",".join(f"{name}:{ETCD_PORT}" for name in NAMES)
 
 def channel_of(client: quorate.AsyncClient) -> Channel:
     return transport_of(client)._keys.channel
+
+
+def silence_connection(world: World, client: quorate.AsyncClient) -> None:
+    member = channel_of(client).connection.endpoint.partition(":")[0]
+    world.link("scenario", member).drop_connections()
 
 
 @simulate(seeds=1)
@@ -91,12 +99,14 @@ async def test_a_member_that_responds_again_keeps_its_connection(world: World) -
             write = asyncio.ensure_future(client.put("key", "second", timeout=10))
             await asyncio.sleep(3)
             assert "etcd at" in channel.timeout_message
+            assert not transport_of(client).is_connected
 
             world.host(member).resume()
             await write
             world.heal()
             await asyncio.sleep(10)
             assert channel.connection is connection
+            assert transport_of(client).is_connected
             assert "etcd at" not in channel.timeout_message
 
 
@@ -117,7 +127,7 @@ async def test_a_watch_leaves_a_silent_member_sooner_just_after_a_write(
             await (client.put("key", "value") if has_written else client.get("key"))
             channel, began_at = channel_of(client), world.now
             connection = channel.connection
-            world.link("scenario", connection.endpoint.partition(":")[0]).drop_connections()
+            silence_connection(world, client)
             while channel.connection is connection:
                 await asyncio.sleep(0.01)
             assert earliest_s < world.now - began_at < latest_s
@@ -151,21 +161,79 @@ async def test_a_client_that_closes_during_a_search_leaves_no_task(world: World)
 
 
 @simulate(seeds=1)
-async def test_only_renewals_and_revocations_pass_a_full_window(world: World) -> None:
-    """The window admits nothing any more. The lease must outlive its 3 s, and then be revoked."""
+async def test_only_renewals_and_revocations_pass_the_limit_on_calls(world: World) -> None:
+    """The limit is 2, and two writes wait for a silent member for 15 s. A third write is never
+    sent. The lease must outlive its 5 s on the next member, and then be revoked. Once the two
+    writes have failed, their places are free, and a read that has waited gets one."""
     start_service(world, etcd=True)
-    with reserving_nothing():
-        async with quorate.AsyncClient(URL) as client, quorate.AsyncClient(URL) as observer:
-            lease = client.lease(3)
-            await lease.grant()
-            await client.put("key", "value", lease=lease)
-            full = mock.AsyncMock(side_effect=quorate.Overloaded("the window is full"))
-            with mock.patch.object(transport_of(client)._admission, "run", full):
-                with pytest.raises(quorate.Overloaded):
-                    await client.put("other", "value")
-                for _ in range(10):
-                    await asyncio.sleep(1)
-                    await lease.keep_alive()
-                assert await observer.get("key")
-                await lease.revoke()
-            assert await observer.get("key") is None
+    with reserving_nothing(), mock.patch.object(transport, "CALLS_MAX", 2):
+        async with quorate.AsyncClient(URL, timeout=30) as client:
+            await (lease := client.lease(5)).grant()
+            silence_connection(world, client)
+            writes = [asyncio.ensure_future(client.put("key", "value")) for _ in range(2)]
+            await asyncio.sleep(0.1)
+            with pytest.raises(quorate.Unavailable):
+                await client.put("third", "value", timeout=2)
+            for _ in range(6):
+                await lease.keep_alive()
+                await asyncio.sleep(1)
+            assert await lease.revoke()
+            assert not any(write.done() for write in writes)
+            assert await client.get("third") is None
+            errors = await asyncio.gather(*writes, return_exceptions=True)
+            assert set(map(type, errors)) == {quorate.OutcomeUnknown}
+
+
+@simulate(seeds=1)
+async def test_writes_to_a_silent_member_block_no_other_call(world: World) -> None:
+    """Ten writes wait for 5 s. Three reads need only the 1 s in which the client moves on."""
+    start_service(world, etcd=True)
+    async with quorate.AsyncClient(URL) as client:
+        await client.put("key", "value")
+        silence_connection(world, client)
+        writes = [asyncio.ensure_future(client.put("key", "value")) for _ in range(10)]
+        began_at = world.now
+        for _ in range(3):
+            await client.get("key")
+        assert world.now - began_at < 2
+        await asyncio.gather(*writes, return_exceptions=True)
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_distant_idle_etcd_is_not_throttled(world: World) -> None:
+    """A round trip takes 0.1 s. A write with a TTL takes four, which is no sign of load. With 15
+    such writes per second, each read still takes one round trip."""
+    start_service(world, ["n1"], etcd=True)
+    world.link("scenario", "n1").delay(0.049, 0.05)
+    async with quorate.AsyncClient(f"etcd://n1:{ETCD_PORT}") as client:
+        await client.put("key", "value")
+        async with asyncio.TaskGroup() as calls:
+            for number in range(75):
+                calls.create_task(client.put(f"session{number % 10}", "value", ttl=60))
+                read = calls.create_task(client.get("key", timeout=0.15))
+                await asyncio.sleep(1 / 15)
+        assert read.result()
+
+
+@simulate(seeds=1)
+async def test_a_suspected_member_gets_no_new_write(world: World) -> None:
+    """The network has been silent for 3 s, which the object's watch has revealed. Each kind of
+    write then has a certain outcome, and has had no effect when the network is back."""
+    start_service(world, ["n1"], etcd=True)
+    with standing_in_for_etcd():
+        async with (
+            quorate.AsyncClient(f"etcd://n1:{ETCD_PORT}", timeout=2) as client,
+            client.replicated("bank", Bank) as bank,
+        ):
+            await bank.call(Bank.deposit, "ada", 1)
+            await (lease := client.lease(60)).grant()
+            world.host("scenario").isolate()
+            await asyncio.sleep(3)
+            for call in bank.call(Bank.deposit, "ada", 1), client.put("key", ""), lease.revoke():
+                with pytest.raises(quorate.Unavailable):
+                    await call
+            world.heal()
+            await asyncio.sleep(5)
+            assert await bank.read(Bank.balance, "ada") == 1
+            assert await lease.revoke()

@@ -53,7 +53,11 @@ BACKOFF_FIRST_S = 0.02
 BACKOFF_MAX_S = 0.25
 FRESH_S = 1.0
 """A member that has been silent for this long must respond to a probe before it is sent a write.
-A write to a dead member would have an unknown outcome, whereas a probe can be retried."""
+A write to a dead member would have an unknown outcome, whereas a probe can be retried. A member
+that is suspected has always been silent for this long."""
+REDIAL_S = 1.0
+"""For how long the only address may be silent before the client dials it again. The delay doubles
+with each attempt that is pending."""
 
 _PROBE = schema.RangeRequest(key=b"health", count_only=True)
 """A read that needs a quorum. An HTTP/2 ping does not, and etcd disconnects frequent pingers."""
@@ -69,7 +73,6 @@ class Login:
     def __init__(self, url: EtcdUrl) -> None:
         self.token = ""
         self._url = url
-        self._lock = asyncio.Lock()
 
     @property
     def has_password(self) -> bool:
@@ -81,7 +84,7 @@ class Login:
 
         Raises Unauthenticated, and GrpcError or NotSent in an outage.
         """
-        async with self._lock:
+        async with connection.login_lock:
             if self.token != rejected:
                 return
             request = schema.AuthenticateRequest(name=self._url.user, password=self._url.password)
@@ -123,6 +126,8 @@ class Channel:
         self._login = Login(url)
         self._endpoints = random.sample(url.endpoints, len(url.endpoints))  # in the order to try
         self._attempts = Attempts[GrpcConnection](lambda unused: unused.abort("it is not needed"))
+        self._search_advanced_at = -math.inf  # when an attempt last began, or got a response
+        self._cluster_id: int | None = None
         self._tls_errors: dict[str, TlsError] = {}
         self._lookups = TaskSet()
         self._connections: list[GrpcConnection] = []  # only the last may accept calls
@@ -139,6 +144,11 @@ class Channel:
         if self._connections and self._connections[-1].accepts_calls:
             return self._connections[-1]
         return None
+
+    @property
+    def is_connected(self) -> bool:
+        """Whether there is a connection to a member that is not suspected."""
+        return self.connection is not None and not self.connection.is_suspected
 
     @property
     def token(self) -> str:
@@ -212,8 +222,11 @@ class Channel:
         # Suppose that a compare-and-set commits and the member crashes before responding. A retry
         # would fail its comparison, and report that the write had not happened.
         while is_repeatable or not is_in_doubt:
+            # A suspected member gets no new write, even an idempotent one. If the outage lasts, a
+            # write that was never sent can end with Unavailable instead of an unknown outcome.
+            must_wait = not (self.is_connected or is_in_doubt) and _writes(method, request)
             try:
-                connection = await self.connect(deadline, verified=not is_repeatable)
+                connection = await self.connect(deadline, verified=must_wait or not is_repeatable)
             except RequestFailed:
                 if is_in_doubt and _writes(method, request):
                     break
@@ -347,6 +360,11 @@ class Channel:
             self._attempts.start(endpoint, self._try_member(endpoint))
             if (connection := await self._attempts.wait(STAGGER_S)) is not None:
                 return connection
+        # A single address may be a load balancer's, which has given the pending attempts to a
+        # frozen member. A further connection may reach another member.
+        redial_at = self._search_advanced_at + REDIAL_S * 2 ** (len(self._attempts) - 1)
+        if len(self._endpoints) == 1 and self._loop.time() >= redial_at:
+            self._attempts.start(object(), self._try_member(self._endpoints[0]))
         retry_at = self._loop.time() + random.uniform(BACKOFF_FIRST_S, BACKOFF_MAX_S)
         if (connection := await self._attempts.wait(retry_at - self._loop.time())) is None:
             await asyncio.sleep(retry_at - self._loop.time())
@@ -357,6 +375,7 @@ class Channel:
         if not self._problem:
             self._note(endpoint, "no response")
         self._tls_errors.pop(endpoint, None)
+        self._search_advanced_at = self._loop.time()
         try:
             return await self._open(endpoint)
         except TimeoutError:
@@ -381,10 +400,13 @@ class Channel:
             began_at = self._loop.time()
             async with lenient_timeout(TIMEOUT_MAX_S):
                 response = await self._exchange(connection, method, request)
-            connection.detector.add_sample(self._loop.time() - began_at, self._loop.time())
+            now = self._search_advanced_at = self._loop.time()
+            connection.detector.add_sample(now - began_at, now)
+            self._cluster_id = response.header.cluster_id
             return response
 
         try:
+            await self._verify_address(connection)
             if self._login.has_password and not self._login.token:
                 # Log in first. Without a token, etcd would act as the certificate's user.
                 await asyncio.wait_for(self._login.renew(connection, ""), TIMEOUT_MAX_S)
@@ -396,6 +418,27 @@ class Channel:
         if not connection.accepts_calls:
             raise NotSent("the server ended the connection before the first call")
         return connection
+
+    async def _verify_address(self, connection: GrpcConnection) -> None:
+        """Raise NotSent unless TLS, DNS or the cluster id shows that this is the right server."""
+        # While DNS is slow or down, the client dials the last known address, which may now belong
+        # to another cluster. The client would take that cluster for a restored copy of its own, and
+        # acquire locks there that other programs hold here. Any server can claim a cluster id, and
+        # etcd may require a login to tell it, so a password or a token always waits for DNS.
+        host, _ = address(connection.endpoint)
+        if self._url.uses_tls or name_cache.is_confirmed(host, connection.ip):
+            return
+        if not self._login.has_password:
+            with contextlib.suppress(RequestFailed):  # another cluster's error must fail no call
+                async with lenient_timeout(TIMEOUT_MAX_S):
+                    status = await self._exchange(connection, Method.STATUS, schema.StatusRequest())
+                if status.header.cluster_id == self._cluster_id:
+                    return
+        problem = f"DNS has not confirmed the last known address, {connection.ip}"
+        self._note(connection.endpoint, problem)
+        await name_cache.wait_for_lookup(host)
+        if not name_cache.is_confirmed(host, connection.ip):
+            raise NotSent(problem)
 
     async def _classify(self, endpoint: str, exchange: Exchange) -> None:
         """Set `has_grpc_proxy` if the endpoint is such a proxy.
@@ -457,6 +500,7 @@ class Channel:
                 if not connection.accepts_calls:
                     return
                 if search is None:
+                    connection.is_suspected = True
                     self._note(connection.endpoint, "timed out")
                 search = self._begin_search()
                 await asyncio.wait([probing, search], return_when=asyncio.FIRST_COMPLETED)

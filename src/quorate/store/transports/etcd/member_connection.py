@@ -134,15 +134,20 @@ class GrpcConnection(tls.ProgressProtocol):
 
     Attributes:
         endpoint: The member's address.
+        ip: The IP address that the connection has reached.
         heard_at: When the member last sent something, on the event loop's clock.
         downloading_at: When a part of a response last arrived, but not its end.
         detector: The time that the member takes for idempotent calls.
         accepts_calls: False once the connection is draining, retired or closed.
+        is_suspected: Whether a probe has timed out, and nothing has arrived since.
+        login_lock: Held during a login on this connection. A silent member delays no other login.
     """
 
     def __init__(self, endpoint: str, uses_tls: bool) -> None:
         self.endpoint = endpoint
         self.accepts_calls = True
+        self.is_suspected = False
+        self.login_lock = asyncio.Lock()
         self._loop = asyncio.get_running_loop()
         self.heard_at = self.downloading_at = self._loop.time()
         self.detector = FailureDetector()
@@ -292,7 +297,7 @@ class GrpcConnection(tls.ProgressProtocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
-        self._ip = (transport.get_extra_info("peername") or ("",))[0]
+        self.ip = (transport.get_extra_info("peername") or ("",))[0]
         self._http.initiate_connection()
         self._http.update_settings({h2.settings.SettingCodes.INITIAL_WINDOW_SIZE: WINDOW_BYTES})
         self._http.increment_flow_control_window(WINDOW_BYTES)
@@ -308,9 +313,11 @@ class GrpcConnection(tls.ProgressProtocol):
 
     def partial_record_received(self) -> None:
         self.heard_at = self.downloading_at = self._loop.time()
+        self.is_suspected = False
 
     def data_received(self, data: bytes) -> None:
         self.heard_at = self._loop.time()
+        self.is_suspected = False
         self._has_responded = True
         try:
             if not (events := self._http.receive_data(data)):
@@ -330,7 +337,7 @@ class GrpcConnection(tls.ProgressProtocol):
         why = f"the TLS handshake with etcd at {self.endpoint} failed: {tls.describe(error)}"
         host, _ = address(self.endpoint)
         # While DNS is down, the client dials the last known address, which may have a new owner.
-        is_lasting = name_cache.is_confirmed(host, self._ip)
+        is_lasting = name_cache.is_confirmed(host, self.ip)
         for stream in self._streams.values():
             stream.fail(TlsError(why) if is_lasting else NotSent(why))
 
