@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from statistics import median
 
 from docsite.bar_chart import Bar, Panel, bar_chart
 from docsite.markup import notice, table
 from docsite.object_jobs import Result, verdict
+from docsite.results import grouped
 
 OURS = "Quorate"
 PROCESSES = {1: "One process", 12: "Twelve processes"}
@@ -82,10 +82,8 @@ class ClusterComparison:
 
     def totals(self, quantity: str) -> dict[str, int]:
         """Sum a count over all faults of each system."""
-        totals: dict[str, int] = defaultdict(int)
-        for row in self.faults["rows"]:
-            totals[row["system"]] += row[quantity]
-        return totals
+        by_system = grouped(self.faults["rows"], "system")
+        return {system: sum(row[quantity] for row in rows) for system, rows in by_system.items()}
 
     def chart(self) -> str:
         """Draw the rates, and the pauses of callers when the leader fails."""
@@ -110,11 +108,12 @@ class ClusterComparison:
 
 def _panels(result: Result, group: str, quantity: str, decimals: int) -> dict[str, Panel]:
     """Collect the values of all rounds. Each group lists its systems in the same order."""
-    values: dict[str, dict[str, list[float]]] = defaultdict(lambda: defaultdict(list))
-    for row in result["rows"]:
-        values[row[group]][row["system"]].append(row[quantity])
-    systems = result["systems"]
+    rounds = grouped(result["rows"], group, "system")
     return {
-        name: {system: Bar(found[system], decimals) for system in systems if system in found}
-        for name, found in values.items()
+        name: {
+            system: Bar([row[quantity] for row in rounds[name, system]], decimals)
+            for system in result["systems"]
+            if (name, system) in rounds
+        }
+        for name in grouped(result["rows"], group)
     }

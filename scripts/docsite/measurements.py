@@ -18,7 +18,7 @@ import msgspec
 from docsite import RESULTS, object_jobs, overload
 from docsite.cluster_jobs import ClusterComparison
 from docsite.markup import block, printed, span, table
-from docsite.results import load_result, page_with_origins
+from docsite.results import grouped, load_result, page_with_origins
 from quorate.protocols import find
 
 STUDIES = "quorate.workbench.studies"
@@ -842,9 +842,7 @@ def _recovery() -> Parts:
 def _slow_leader() -> Parts:
     paxos, pbft = load_result("lasting-faults"), load_result("lasting-faults-pbft")
     calm, real = load_result("calm-leader"), load_result("slow-leader")
-    trials = defaultdict(list)
-    for row in real["rows"]:
-        trials[row["fault"], row["system"]].append(row)
+    trials = grouped(real["rows"], "fault", "system")
 
     def column(rows: list[dict[str, Any]], key: str, format: str = ",.0f") -> str:
         values = (math.inf if row[key] is None else row[key] for row in rows)
@@ -999,12 +997,8 @@ def _object_rates(rows: list[dict[str, Any]], load: Callable[..., str]) -> dict[
     """Group the rates by the label of their system, and then by the label of their load."""
     rates: dict[str, dict[str, float]] = defaultdict(dict)
     for row in rows:
-        rates[_object_system(row)][load(row)] = row["calls_per_s"]
+        rates[object_jobs.system_of(row)][load(row)] = row["calls_per_s"]
     return rates
-
-
-def _object_system(row: dict[str, Any]) -> str:
-    return f"{row['system']} on {row['store']}" if row["store"] else str(row["system"])
 
 
 def _object_items(row: dict[str, Any]) -> str:
@@ -1020,7 +1014,7 @@ def _object_comparison(
     lines: list[tuple[object, ...]] = [
         (system, *(round(rate[each]) for each in loads)) for system, rate in rates.items()
     ]
-    ours = dict.fromkeys(_object_system(row) for row in rows if row["store"])
+    ours = dict.fromkeys(object_jobs.system_of(row) for row in rows if row["store"])
     for (label, systems), system in product(peers.items(), ours):
         ratios = (rates[system][it] / max(rates[peer][it] for peer in systems) for it in loads)
         lines.append((f"**{system} ÷ {label}**", *(f"**{ratio:.2f}**" for ratio in ratios)))

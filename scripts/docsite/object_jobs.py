@@ -8,6 +8,7 @@ from typing import Any
 
 from docsite.bar_chart import Bar, bar_chart
 from docsite.markup import notice, table
+from docsite.results import grouped
 
 Result = dict[str, Any]
 
@@ -27,7 +28,7 @@ def comparison(result: Result) -> Result:
     ours: dict[str, None] = {}
     peers: dict[str, None] = {}
     for row in result["rows"]:
-        system = _system_of(row)
+        system = system_of(row)
         if row["store"]:
             ours[system] = None
         else:
@@ -82,7 +83,7 @@ def network_chart(lookups: Result, network: Result) -> str:
     for round_trip_ms, compared in over_network(network)["by_round_trip"].items():
         columns[f"{round_trip_ms} ms round trip"] = compared
 
-    systems = dict.fromkeys(map(_system_of, network["rows"]))
+    systems = dict.fromkeys(map(system_of, network["rows"]))
     rows = {
         heading: {
             column: {system: Bar([compared["best_rates"][load][system]]) for system in systems}
@@ -101,7 +102,7 @@ def fixed_load(result: Result) -> Result:
         loads: dict[str, dict[str, float]] = defaultdict(dict)
         for row in sorted(result["rows"], key=lambda row: row["mix"]):
             if row[quantity] is not None:
-                loads[f"{row['processes']} × {row['mix']}"][_system_of(row)] = row[quantity]
+                loads[f"{row['processes']} × {row['mix']}"][system_of(row)] = row[quantity]
         rows = [
             (
                 load,
@@ -112,7 +113,7 @@ def fixed_load(result: Result) -> Result:
         ]
         return table(("workers × operations", *systems, f"{ON_POSTGRES} against Django"), rows)
 
-    systems = dict.fromkeys(map(_system_of, result["rows"]))
+    systems = dict.fromkeys(map(system_of, result["rows"]))
     return result | {
         "cpu": tabulate("cpu_ms", 1, "{:.1f} × as much".format),
         "latency": tabulate("median_ms", 1, lambda ratio: verdict(1 / ratio)),
@@ -120,7 +121,7 @@ def fixed_load(result: Result) -> Result:
     }
 
 
-def _system_of(row: Result) -> str:
+def system_of(row: Result) -> str:
     return f"{row['system']} on {row['store']}" if row["store"] else str(row["system"])
 
 
@@ -135,9 +136,7 @@ def verdict(ratio: float) -> str:
 
 def method_costs(result: Result) -> Result:
     """Add a table for each number of records to a result of benchmarks/methods.py."""
-    by_size: dict[int, list[Result]] = defaultdict(list)
-    for row in result["rows"]:
-        by_size[row["records"]].append(row)
+    by_size = grouped(result["rows"], "records")
     return result | {"tables": "\n".join(map(_cost_table, by_size.values()))}
 
 

@@ -2,28 +2,17 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from statistics import mean, median
-from typing import Any
 
 from docsite.diagrams import ACCENTS, standalone, svg_picture, svg_text
 from docsite.markup import span, table
-from docsite.results import load_result
-
-Row = dict[str, Any]
+from docsite.results import Row, grouped, load_result
 
 # The plot's area, in pixels.
 LEFT, RIGHT, TOP, BOTTOM = 60, 480, 50, 300
 WIDTH = 720
 LINE_HEIGHT = 18
-
-
-def _grouped(rows: Iterable[Row], *fields: str) -> dict[tuple[Any, ...], list[Row]]:
-    groups = defaultdict(list)
-    for row in rows:
-        groups[tuple(row[field] for field in fields)].append(row)
-    return groups
 
 
 def _column(rows: Sequence[Row], field: str, format: str = ",.0f") -> str:
@@ -42,7 +31,7 @@ def parts() -> dict[str, object]:
         },
         "handshake_ms": {
             curve: span((row["handshake_us"] / 1000 for row in runs), ".1f")
-            for (curve,), runs in _grouped(costs["rows"], "curve").items()
+            for curve, runs in grouped(costs["rows"], "curve").items()
         },
         "surge": surge | {"table": _surges(surge), "generator": _generator(surge["rows"])},
         "crowd": crowd | {"table": _crowds(crowd["rows"])},
@@ -54,7 +43,7 @@ def parts() -> dict[str, object]:
 
 
 def _surges(result: Row) -> str:
-    groups = _grouped(result["rows"], "system", "multiple")
+    groups = grouped(result["rows"], "system", "multiple")
     systems = list(dict.fromkeys(system for system, _ in groups))
     headings = "system", "load", "offered per s", "useful per s", "locks lost", "last error, s"
     rows = [
@@ -85,7 +74,7 @@ def _crowds(rows: Sequence[Row]) -> str:
                 _column(runs, "longest_s", ".1f"),
                 _column(runs, "locks_lost"),
             )
-            for (curve, fault), runs in _grouped(rows, "curve", "fault").items()
+            for (curve, fault), runs in grouped(rows, "curve", "fault").items()
         ),
     )
 
@@ -140,7 +129,7 @@ def _healthy() -> str:
             cell(runs, has_window=True),
         )
         for delay_ms in (1, 20)
-        for (load,), runs in _grouped(
+        for load, runs in grouped(
             load_result(f"overload-healthy-{delay_ms}ms")["rows"], "load"
         ).items()
     ]
@@ -168,9 +157,9 @@ def chart() -> str:
         *(svg_text(LEFT - 8, y(tick) + 4, str(tick), anchor="end") for tick in range(y_max + 1)),
         svg_text(x(x_max / 2), BOTTOM + 2 * LINE_HEIGHT, "offered load, without retries"),
     ]
-    for colour, ((system,), runs) in zip(ACCENTS, _grouped(rows, "system").items(), strict=False):
+    for colour, (system, runs) in zip(ACCENTS, grouped(rows, "system").items(), strict=False):
         line = []
-        for group in _grouped(runs, "multiple").values():
+        for group in grouped(runs, "multiple").values():
             dots = [
                 (x(row["offered"] / row["capacity"]), y(row["useful"] / row["capacity"]))
                 for row in group

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextvars import ContextVar
+from operator import itemgetter
 from typing import Any
 
 from benchmarks.recording import Source
 from docsite import RESULTS
 from docsite.markup import fill, relative, table
+
+Row = dict[str, Any]
 
 COMMIT_TEXTS = {
     Source.EXACT: "`{}`",
@@ -36,6 +39,14 @@ def load_result(name: str) -> dict[str, Any]:
         raise ValueError(f"{name}.json must name its commit; write it with benchmarks/recording.py")
     _page_origins.get({})[name] = found.pop("origin")
     return found
+
+
+def grouped(rows: Iterable[Row], *fields: str) -> dict[Any, list[Row]]:
+    """Group rows by the value of a field, or by a tuple of several, in the order of the rows."""
+    groups: dict[Any, list[Row]] = {}
+    for row in rows:
+        groups.setdefault(itemgetter(*fields)(row), []).append(row)
+    return groups
 
 
 def page_with_origins(page: str, load_parts: Callable[[], dict[str, object]]) -> str:
