@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shlex
 
@@ -22,7 +23,7 @@ from quorate.workbench.mutants.paxos import paxos
 from quorate.workbench.playground.links import run_in
 from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
 from quorate.workbench.studies.lecture.claim import Claim, Example
-from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY
+from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY, SYSTEMS
 from support.paths import ROOT
 
 
@@ -178,6 +179,24 @@ def test_the_name_of_a_protocol_selects_its_claims(capsys: pytest.CaptureFixture
     out = capsys.readouterr().out
     assert "Coordination and consensus\n  ✓ mutual-exclusion\n" in out
     assert out.count("✓") == 1
+
+
+def test_the_name_of_a_system_selects_its_claims(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Each row of the table works as it is printed, and in lower case with hyphens. FLP's slide has
+    four claims. "consensus" is also the name of a claim, and must still select only that one."""
+
+    def selected(name: str) -> list[str]:
+        assert run(["lecture", name, "--json"]) == 0
+        return [row["name"] for row in json.loads(capsys.readouterr().out)]
+
+    monkeypatch.setattr(Claim, "findings", lambda claim: ())
+    for title, system in SYSTEMS.items():
+        assert system.introduction in selected(title)
+        assert system.introduction in selected(title.lower().replace(" ", "-"))
+    assert len(selected("flp")) == 4
+    assert selected("consensus") == ["consensus"]
 
 
 def test_the_bare_command_lists_the_systems_of_the_readme(

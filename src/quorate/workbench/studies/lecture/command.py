@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from collections.abc import Iterator
 from itertools import count
@@ -24,8 +25,8 @@ def lecture_command(
         str | None,
         Argument(
             metavar="CLAIM",
-            help="Name a claim to show its runs, or a protocol to check the claims about it. Pass "
-            "cap to run the CAP experiment.",
+            help="Name a claim to show its runs. Name a protocol or a system, such as flp, to "
+            "check the claims about it. Pass cap to run the CAP experiment.",
         ),
     ] = None,
     listed: Annotated[bool, Option("--list", help="List the claims without running them.")] = False,
@@ -52,7 +53,7 @@ def lecture_command(
     if claim is None and not run_all:
         return _list_systems(json)
 
-    about = tuple(candidate for candidate in claims() if claim in (None, *candidate.protocols))
+    about = claims() if claim is None else _claims_about(claim)
     chosen = about or (find_claim(claim or ""),)
     with terminal.ticker() as tick:
         rows = list(_run(chosen, bool(about), tick, json))
@@ -65,6 +66,21 @@ def lecture_command(
         print()
         terminal.say(f"{what}. To see the runs of one: quorate lecture CLAIM")
     return 1 if failed else 0
+
+
+def _claims_about(name: str) -> tuple[Claim, ...]:
+    """Return the claims about a protocol or a system, or none if `name` is that of a claim."""
+    if any(claim.name == name for claim in claims()):
+        return ()
+    if about := tuple(claim for claim in claims() if name in claim.protocols):
+        return about
+    systems = {_words(title): system.subjects for title, system in SYSTEMS.items()}
+    subjects = systems.get(_words(name), set())
+    return tuple(claim for claim in claims() if subjects & {claim.section, *claim.protocols})
+
+
+def _words(name: str) -> tuple[str, ...]:
+    return tuple(re.split("[-_ ]", name.lower()))
 
 
 def _run(
@@ -88,7 +104,7 @@ def _run(
 
 
 def _list_systems(json: bool) -> int:
-    commands = {system: f"quorate lecture {claim}" for system, claim in SYSTEMS.items()}
+    commands = {name: f"quorate lecture {system.introduction}" for name, system in SYSTEMS.items()}
     if json:
         terminal.print_json([{"system": name, "command": text} for name, text in commands.items()])
         return 0

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 CHAPTERS: dict[str, tuple[str, ...]] = {
     "Nodes, messages and networks": (
         "The Players",
@@ -94,22 +96,34 @@ CHAPTERS: dict[str, tuple[str, ...]] = {
 
 HEADINGS = tuple(heading for headings in CHAPTERS.values() for heading in headings)
 
+
+class System(NamedTuple):
+    """One of the lecture's main systems.
+
+    Attributes:
+        introduction: The claim that introduces the system.
+        subjects: The protocols and the headings whose claims are about the system.
+    """
+
+    introduction: str
+    subjects: set[str]
+
+
 SYSTEMS = {
-    "Replicated state machines": "a-log-of-decisions",
-    "Consensus": "consensus",
-    "Paxos": "the-point-of-no-return",
-    "Leases": "leases-and-fencing",
-    "Failure detectors": "pings-and-heartbeats",
-    "Group communication": "survivors-agree-on-the-new-view",
-    "CAP and Bayou": "choose-two",
-    "Two-phase commit": "2pc-blocks",
-    "Three-phase commit": "3pc-breaks-when-partitioned",
-    "Two generals": "two-generals",
-    "FLP": "an-undeciding-schedule",
-    "Byzantine generals": "four-generals",
-    "PBFT": "accept-commit-reply",
+    "Replicated state machines": System("a-log-of-decisions", {"multi_paxos"}),
+    "Consensus": System("consensus", {"flooding_consensus"}),
+    "Paxos": System("the-point-of-no-return", {"paxos"}),
+    "Leases": System("leases-and-fencing", {"lease", "master_lease"}),
+    "Failure detectors": System("pings-and-heartbeats", {"failure_detector", "heartbeat"}),
+    "Group communication": System("survivors-agree-on-the-new-view", {"views"}),
+    "CAP and Bayou": System("choose-two", {*CHAPTERS["Consistent, available, partitioned"]}),
+    "Two-phase commit": System("2pc-blocks", {"two_phase_commit"}),
+    "Three-phase commit": System("3pc-breaks-when-partitioned", {"three_phase_commit"}),
+    "Two generals": System("two-generals", {"Two Generals in practice"}),
+    "FLP": System("an-undeciding-schedule", {"Fischer-Lynch-Patterson (1985)"}),
+    "Byzantine generals": System("four-generals", {"byzantine_generals"}),
+    "PBFT": System("accept-commit-reply", {"pbft"}),
 }
-"""The lecture's main systems, each with the claim that introduces it."""
 
 
 def chapter_of(heading: str) -> str:
