@@ -7,7 +7,7 @@ from typing import Any
 
 import jinja2
 
-from docsite import ROOT
+from docsite import ROOT, object_jobs
 from docsite.cluster_jobs import ClusterComparison
 from docsite.markup import span, table
 from docsite.measurements import clusters
@@ -69,41 +69,39 @@ def _violations(campaigns: list[Result]) -> str:
 
 def _speed() -> dict[str, Any]:
     comparison = clusters()
-    return {"clusters": comparison, "failures": _failures(comparison)}
+    crowd = load_result("overload-crowd")
+    lookups = object_jobs.comparison(load_result("objects-lookups"))
+    changes_per_s = lookups["best_rates"]["1 × change any record"]
+    return {
+        "clusters": comparison,
+        "failures": _failures(comparison),
+        "sqlite_ratio": round(changes_per_s["SQLite"] / changes_per_s["Quorate on a folder"]),
+        "crowd": f"{crowd['clients']:,}",
+        "crowd_s": span((row["longest_s"] for row in crowd["rows"]), ".1f"),
+    }
 
 
 def _failures(comparison: ClusterComparison) -> str:
     """Tabulate what callers see when things go wrong, for each system that was measured."""
     tuned = "Quorate", "etcd, tuned", "ZooKeeper, tuned", "NATS"
-    pauses_s, doubled = comparison.pauses_s, comparison.totals("doubled")
+    pauses_s = comparison.pauses_s
     slow_disk = [row for row in _rows("slow-leader") if "fsync" in row["fault"]]
-    multiple = max(row["multiple"] for row in _rows("overload-surge"))
-    write_ms, useful, locks_lost = [], [], []
-    for system in "Quorate", "etcd":
-        write_ms.append(span(row["late_ms"] for row in slow_disk if system in row["system"]))
-        surges = _rows("overload-surge", system=system, multiple=multiple)
-        useful.append(span(row["useful"] for row in surges))
-        locks_lost.append(span(row["locks_lost"] for row in surges))
-    for cells in write_ms, useful, locks_lost:
-        cells += "–", "–"  # ZooKeeper and NATS were not measured
+    write_ms = [
+        span(row["late_ms"] for row in slow_disk if system in row["system"])
+        for system in ("Quorate", "etcd")
+    ]
     pages = "docs/measurements"
     rows = {
         f"[The leader is killed]({pages}/objects.md#when-the-leader-fails): pause, s": [
             pauses_s["killed"][system] for system in tuned
         ],
         "It falls silent: pause, s": [pauses_s["silent"][system] for system in tuned],
-        f"Changes applied twice in these {2 * comparison.faults['rounds']} failures": [
-            doubled[system] for system in tuned
-        ],
         f"[Its disk is slow]({pages}/service-under-faults.md#compared-with-etcd): "
-        "a write 10 s later, ms": write_ms,
-        f"[{multiple:g}-fold overload]({pages}/overload.md): writes per s": useful,
-        "Locks lost in it": locks_lost,
+        "a write 10 s later, ms": [*write_ms, "–", "–"],
     }
     headings = "", *(system.removesuffix(", tuned") for system in tuned)
     return table(headings, ([title, *cells] for title, cells in rows.items()))
 
 
-def _rows(name: str, part: str = "rows", **wanted: object) -> list[Result]:
-    """Return the recorded rows of a benchmark that have the wanted values."""
-    return [row for row in load_result(name)[part] if wanted.items() <= row.items()]
+def _rows(name: str, part: str = "rows") -> list[Result]:
+    return list(load_result(name)[part])
