@@ -10,7 +10,7 @@ from unittest import mock
 import pytest
 
 from quorate.runtime import group_commit
-from quorate.runtime.group_commit import MEMORY_S, SAMPLES, GroupCommit
+from quorate.runtime.group_commit import MEMORY_S, SAMPLES_MAX, SAMPLES_MIN, WINDOW_S, GroupCommit
 
 
 class Disk:
@@ -45,12 +45,32 @@ def test_the_usual_duration_ignores_a_hiccup_but_not_a_sync_that_hangs(
 
     async def scenario() -> None:
         disk = Disk(monkeypatch)
-        await disk.sync(SAMPLES, 0.1)
+        await disk.sync(SAMPLES_MIN, 0.1)
         await disk.sync(1, 0.9)
         assert (disk.seen_while_running_s, disk.commit.usual_s) == pytest.approx((0.1, 0.1))
+        await disk.sync(SAMPLES_MAX, 0.1)
         await disk.sync(1, 5)
         assert (disk.seen_while_running_s, disk.commit.usual_s) == pytest.approx((5, 0.1))
         disk.now += MEMORY_S + 1
+        assert disk.commit.usual_s == 0
+
+    asyncio.run(scenario())
+
+
+def test_stalls_count_until_they_have_aged(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Every fourth of 16 syncs takes 0.3 s, and the others take no time. The longest is left out.
+    After the window, only the latest eight count, and a new sync does not keep them from aging."""
+
+    async def scenario() -> None:
+        disk = Disk(monkeypatch)
+        for _ in range(4):
+            await disk.sync(3, 0)
+            await disk.sync(1, 0.3)
+        assert disk.commit.usual_s == pytest.approx(3 * 0.3 / 15)
+        disk.now += WINDOW_S
+        assert disk.commit.usual_s == pytest.approx(0.3 / 7)
+        disk.now += MEMORY_S
+        await disk.sync(1, 0)
         assert disk.commit.usual_s == 0
 
     asyncio.run(scenario())
@@ -72,11 +92,11 @@ def test_a_busy_event_loop_does_not_make_the_disk_seem_slow(
 
         with mock.patch.object(loop, "run_in_executor", notice_late):
             late_s = 0.5
-            await disk.sync(SAMPLES, 0.1)
+            await disk.sync(SAMPLES_MIN, 0.1)
             assert disk.commit.usual_s == pytest.approx(0.1)
             late_s = 0
             await disk.sync(100, 0.001)
-            await disk.sync(SAMPLES, 0.0005)
+            await disk.sync(SAMPLES_MAX, 0.0005)
             assert disk.commit.usual_s == pytest.approx(0.0005)
 
     asyncio.run(scenario())

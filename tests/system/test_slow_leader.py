@@ -46,6 +46,15 @@ async def busy_cluster(world: World) -> AsyncIterator[tuple[Writer, str]]:
     writing.cancel()
 
 
+async def write(world: World, client: AsyncClient, count: int, rest_s: float = 0.3) -> float:
+    """Make some writes, with a rest after each. Returns the mean time of a write."""
+    began = world.now
+    for _ in range(count):
+        await client.put("key", "value")
+        await asyncio.sleep(rest_s)
+    return (world.now - began) / count - rest_s
+
+
 async def leader() -> str:
     return (await leader_report(ENDPOINTS)).node
 
@@ -58,9 +67,9 @@ def slow_disk(world: World, name: str, sync_s: float = 0.15) -> None:
     world.host(name).disk.slow(sync_s, sync_s)
 
 
-def slow_links(world: World, name: str) -> None:
+def slow_links(world: World, name: str, delay_s: float = 0.05) -> None:
     for other in others(name):
-        world.link(name, other).delay(0.05, 0.05)
+        world.link(name, other).delay(delay_s, delay_s)
 
 
 def lossy_links(world: World, name: str) -> None:
@@ -199,6 +208,139 @@ async def test_one_long_hiccup_does_not_make_a_replica_slow(world: World) -> Non
         follower.resume()
         await asyncio.sleep(1)
         assert (await leader_report(ENDPOINTS)).round_trips_s[follower.name] < 0.005
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "fault", [slow_disk, partial(slow_links, delay_s=0.1)], ids=["disk", "links"]
+)
+@simulate(seeds=1)
+async def test_a_hiccup_does_not_move_the_leader_of_a_quiet_cluster(
+    world: World, fault: Callable[[World, str], None]
+) -> None:
+    """The fault lasts for twelve writes, or about 2 s. No later write shows that it has ended."""
+    async with AsyncClient(start_cluster(world)) as client:
+        await write(world, client, 10)
+        fault(world, first := await leader())
+        await write(world, client, 12, rest_s=0)
+        world.heal()
+        world.host(first).disk.slow()
+        await asyncio.sleep(2 * NOTICED_S)
+        assert await leader() == first
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_slow_disk_moves_the_leader_of_a_quiet_cluster(world: World) -> None:
+    """There is a write every 4 s. Three of them raise the estimate, and ten confirm it."""
+    async with AsyncClient(start_cluster(world)) as client:
+        await write(world, client, 10)
+        slow_disk(world, first := await leader())
+        await write(world, client, 13, rest_s=4)
+        assert await leader() != first
+
+
+# Disks that stall now and then.
+
+
+async def write_with_stalls(world: World, client: AsyncClient, name: str, stalls: int) -> float:
+    """Stall a replica's disk for 250 ms in every fourth write. Returns the mean time of a write."""
+    total_s = 0.0
+    for _ in range(stalls):
+        slow_disk(world, name, 0.25)
+        total_s += await write(world, client, 1)
+        slow_disk(world, name, 0.0003)
+        total_s += 3 * await write(world, client, 3)
+    return total_s / (4 * stalls)
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_leader_whose_disk_stalls_now_and_then_hands_over(world: World) -> None:
+    """The leader's median fsync is the best of all, but writes take over 60 ms on average."""
+    async with AsyncClient(start_cluster(world)) as client:
+        await write(world, client, 10)
+        await write_with_stalls(world, client, first := await leader(), 15)
+        assert await write_with_stalls(world, client, first, 2) < 0.02
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_replica_whose_disk_stalls_now_and_then_is_no_successor(world: World) -> None:
+    """With that follower as the leader, writes would take over 60 ms, instead of the 43 ms now."""
+    async with AsyncClient(start_cluster(world)) as client:
+        await write(world, client, 10)
+        sick, healthy = others(first := await leader())
+        slow_disk(world, healthy, 0.003)
+        slow_disk(world, first, 0.04)
+        await write_with_stalls(world, client, sick, 15)
+        assert await write_with_stalls(world, client, sick, 2) < 0.05
+
+
+# Five replicas.
+
+
+def start_regions(world: World) -> list[str]:
+    """Start n1 and n2 near the caller. n3 and n4 are 70 ms away, and 60 ms from n5."""
+    endpoints = start_cluster(world, 5)
+    near, far = ["scenario", "n1", "n2"], ["n3", "n4"]
+    for one, other in itertools.product(near, [*far, "n5"]):
+        world.link(one, other).delay(0.033, 0.037)
+    for name in far:
+        world.link(name, "n5").delay(0.028, 0.032)
+    return endpoints
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_stopping_leader_prefers_its_own_region(world: World) -> None:
+    """A round is 10 ms shorter at n3 than at n2, but a write would take 131 ms instead of 71 ms."""
+    async with AsyncClient(endpoints := start_regions(world)) as client:
+        await write(world, client, 10)
+        if (await leader_report(endpoints)).node != "n1":
+            await reconfigure(endpoints, Reconfigure(MemberAction.LEAD, "n1"))
+        await write(world, client, 5)
+        world.host("n1").terminate()
+        await asyncio.sleep(1)
+        assert (await leader_report(endpoints)).node == "n2"
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_doctor_tells_a_degraded_link_from_distance(world: World) -> None:
+    """Round trips of 1, 60 and 70 ms are normal here. Then one rises from 70 to 200 ms."""
+    connection = ConnectionString(tuple(start_regions(world)))
+    await asyncio.sleep(NOTICED_S)
+    assert (await examine_replicas(connection)).findings == []
+    world.link("n1", "n5").delay(0.1, 0.1)
+    await asyncio.sleep(NOTICED_S)
+    (finding,) = (await examine_replicas(connection)).findings
+    assert "n1 and n5" in finding.problem
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_replica_that_is_catching_up_is_not_asked_to_lead(world: World) -> None:
+    """The replica with the fastest disk has missed 15 MB, which it fetches at 500 kB/s. Asking
+    that replica in vain would delay the handover by another 9 s."""
+    async with AsyncClient(endpoints := start_cluster(world, 5), timeout=30) as client:
+        await write(world, client, 10)
+        first = (await leader_report(endpoints)).node
+        late = world.host(others(first)[0])
+        late.restart_s = None
+        late.crash()
+        for number in range(150):
+            await client.put(f"large {number}", bytes(100_000))
+        for name in sorted({*NAMES, "n4", "n5"} - {late.name}):
+            slow_disk(world, name, 0.01)
+            world.link(name, late.name).delay(0.0002, 0.0003, bytes_per_s=500_000)
+        late.restart()
+        await asyncio.sleep(2)
+        slow_disk(world, first)
+        with recorded_handovers() as handovers:
+            await write(world, client, 30)
+        assert len(handovers) == 1
+        assert (await leader_report(endpoints)).node != first
 
 
 # A wrong MTU.

@@ -6,17 +6,19 @@ import asyncio
 import time
 from collections import deque
 from collections.abc import Callable
-from statistics import median_low
+from statistics import fmean
 
 from quorate.kernel import Emit, NodeId, Send
 from quorate.runtime.wal import Work
 
 SLOW_S = 0.002
 """Syncs that take longer than this on average run in a thread, which costs about 0.1 ms each."""
-SAMPLES = 7
-"""The usual duration of a sync is the median of this many, which ignores a hiccup."""
+WINDOW_S = 6.0
+SAMPLES_MAX = 64
+"""The usual duration of a sync comes from the syncs of the last WINDOW_S, up to this many."""
+SAMPLES_MIN = 8
 MEMORY_S = 60.0
-"""For how long after the latest sync that duration says anything about the disk."""
+"""A quiet node has few syncs, so each of the latest SAMPLES_MIN counts for this long."""
 HUNG_S = 1.0
 """After this long, a sync that is still running counts instead of the earlier ones."""
 
@@ -51,8 +53,8 @@ class GroupCommit:
         self._average_s = 0.0  # the duration of recent syncs
         self._began: float | None = None  # of the running sync
         self._in_thread_s = 0.0  # how long the latest sync took in its thread, if it had one
-        self._work_s = deque([0.0], SAMPLES)  # of recent syncs, without waits for the event loop
-        self._ended_at = 0.0
+        # The end and the duration of each sync, without waits for the event loop; the latest first.
+        self._samples = deque[tuple[float, float]](maxlen=SAMPLES_MAX)
         self._pausing = False
         self._closed = False
 
@@ -64,11 +66,15 @@ class GroupCommit:
     @property
     def usual_s(self) -> float:
         """How long the disk currently takes for a sync; 0 if it has not synced recently."""
-        is_recent = time.perf_counter() < self._ended_at + MEMORY_S
-        running_s = self.running_s
-        return max(
-            median_low(self._work_s) if is_recent else 0.0, running_s if running_s > HUNG_S else 0.0
+        now, running_s = time.perf_counter(), self.running_s
+        recent_s = sorted(
+            work_s
+            for index, (ended_at, work_s) in enumerate(self._samples)
+            if now - ended_at < (MEMORY_S if index < SAMPLES_MIN else WINDOW_S)
         )
+        # A median would miss a disk that stalls on every fourth sync. The mean leaves out the
+        # longest sync, because a single hiccup does not make a disk slow.
+        return max(fmean(recent_s[:-1] or [0.0]), running_s if running_s > HUNG_S else 0.0)
 
     def hold(self, role: NodeId, effect: Send | Emit) -> bool:
         """Queue an effect if it must wait for a sync. Returns whether it was queued."""
@@ -112,9 +118,9 @@ class GroupCommit:
         self._in_thread_s = time.perf_counter() - began
 
     def _ended(self, began: float, error: BaseException | None) -> None:
-        self._ended_at = time.perf_counter()
-        took_s = self._ended_at - began
-        self._work_s.append(self._in_thread_s or took_s)
+        now = time.perf_counter()
+        took_s = now - began
+        self._samples.appendleft((now, self._in_thread_s or took_s))
         self._in_thread_s = 0.0
         self._began = None
         self._average_s += (took_s - self._average_s) / 8

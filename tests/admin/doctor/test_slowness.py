@@ -22,3 +22,11 @@ def test_neither_end_is_blamed_for_the_only_link() -> None:
     """While n3 is down, nothing shows whether the host of n1 or that of n2 is the cause."""
     (finding,) = diagnose_slowness([report("n1", round_trips_s={"n2": 0.8})])
     assert finding.problem == "the link between n1 and n2 is slow: a round trip takes 800 ms"
+
+
+def test_a_link_is_slow_if_either_end_has_known_it_faster() -> None:
+    """A round trip takes 100 ms. n2 has restarted during the fault, but n1 remembers 1 ms."""
+    first = report("n1", round_trips_s={"n2": 0.1}, baselines_s={"n2": 0.001})
+    second = report("n2", round_trips_s={"n1": 0.1}, baselines_s={"n1": 0.1})
+    assert len(list(diagnose_slowness([first, second]))) == 1
+    assert list(diagnose_slowness([second])) == []

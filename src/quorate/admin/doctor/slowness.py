@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from quorate.admin.doctor.findings import Finding, FindingCode
@@ -11,14 +12,14 @@ SLOW_SYNC_S = 0.05
 """Even a rotating disk takes less than this for an fsync."""
 HUNG_SYNC_S = 1.0
 """From here on, a replica is of no use to a majority, so the finding is more than a warning."""
-LINK_FACTOR = 3
+LINK_FACTOR = 2
 LINK_MARGIN_S = 0.02
-"""A link is slow if its round trip is LINK_FACTOR times that of the fastest, plus this margin."""
+"""A link is slow if its round trip is LINK_FACTOR times its baseline, plus this margin."""
 SLOW_ROUND_TRIP_S = 0.5
-"""No distance on Earth explains such a round trip, so it is slow even if all links are alike."""
+"""No distance on Earth explains such a round trip, so it is slow whatever the baseline is."""
 LINK_ADVICE = (
-    "unless the distance explains this, check the network for loss and congestion, and check "
-    "whether a host is overloaded or keeps stalling"
+    "check the network for loss and congestion, and check whether a host is overloaded or keeps "
+    "stalling"
 )
 
 
@@ -39,14 +40,16 @@ def diagnose_slowness(reports: Sequence[Report]) -> Iterator[Finding]:
 
 
 def _slow_links(reports: Sequence[Report]) -> Iterator[str]:
-    links_s = {
-        frozenset((report.node, peer)): trip_s
-        for report in reports
-        for peer, trip_s in report.round_trips_s.items()
-    }
-    fastest_s = min(links_s.values(), default=0.0)
-    limit_s = min(LINK_FACTOR * fastest_s + LINK_MARGIN_S, SLOW_ROUND_TRIP_S)
-    slow = {link for link, trip_s in links_s.items() if trip_s > limit_s}
+    links_s: dict[frozenset[str], float] = {}
+    limits_s = defaultdict[frozenset[str], float](lambda: SLOW_ROUND_TRIP_S)
+    for report in reports:
+        for peer, trip_s in report.round_trips_s.items():
+            links_s[frozenset((report.node, peer))] = trip_s
+        # The lower baseline of the two ends counts, because one may have started during the fault.
+        for peer, baseline_s in report.baselines_s.items():
+            link = frozenset((report.node, peer))
+            limits_s[link] = min(limits_s[link], LINK_FACTOR * baseline_s + LINK_MARGIN_S)
+    slow = {link for link, trip_s in links_s.items() if trip_s > limits_s[link]}
     unexplained = set(slow)
     for node in sorted({node for link in slow for node in link}):
         own = {link for link in links_s if node in link}

@@ -80,6 +80,7 @@ def sanitized(report: Report, members: Members) -> Report:
         users_near_quota=list(map(printable, report.users_near_quota[:ENTRIES_MAX])),
         sync_s=_seconds(report.sync_s),
         round_trips_s={},  # only Paxos replicas measure them
+        baselines_s={},
         max_skew=members.clocks.max_skew,
         sent={printable(kind): count for kind, count in islice(report.sent.items(), ENTRIES_MAX)},
         checkpoints={

@@ -9,6 +9,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from quorate.protocols.paxos.reconfigurable_paxos.replica import BEHIND_MAX
 from quorate.store.api.store_format import FORMAT
 from quorate.store.replication.paxos.member_probe import HealthPing, HealthPong
 from quorate.store.replication.paxos.peer_survey import PADDING, SILENT_ROUNDS, SURVEY, PeerSurvey
@@ -23,7 +24,7 @@ class Survey(PeerSurvey):
 
     def __init__(self) -> None:
         self.node = fake_node()
-        self.node.actor = SimpleNamespace(others=PEERS, leader="n2")
+        self.node.actor = SimpleNamespace(others=PEERS, leader="n2", decided=0)
         self.node.transport.peers, self.node.transport.linked = set(PEERS), set(PEERS)
         self.may_lead = True
         self._began = asyncio.Event()
@@ -44,6 +45,15 @@ class Survey(PeerSurvey):
 
     def hear_from(self, peer: str, padding: bytes = b"") -> None:
         self.on_message(peer, HealthPong(SURVEY, FORMAT, sent_at=time.monotonic(), padding=padding))
+
+    async def measure(self, *trips_s: float) -> tuple[float, float]:
+        """Let n2 respond after each of these times. Returns its usual round trip and baseline."""
+        for trip_s in trips_s:
+            await self.next_round()
+            sent_at = time.monotonic()
+            await asyncio.sleep(trip_s)
+            self.on_message("n2", HealthPong(SURVEY, FORMAT, sent_at=sent_at))
+        return round(self.round_trips_s()["n2"], 2), round(self.baselines_s()["n2"], 2)
 
 
 @in_virtual_time
@@ -89,6 +99,33 @@ async def test_a_replica_that_cannot_lead_reports_an_infinite_round(
     survey.on_message("n2", HealthPing(SURVEY))
     ((_, response),) = survey.node.told
     assert math.isfinite(response.round_s) == (may_lead and not is_full)
+
+
+@in_virtual_time
+async def test_a_voter_that_is_catching_up_cannot_lead() -> None:
+    """n2 lacks as many slots as a candidate may, and n3 one more. n1 tells its own position."""
+    survey = Survey()
+    survey.node.actor.decided = BEHIND_MAX + 1
+    survey.on_message("n2", HealthPong(SURVEY, FORMAT, decided=1))
+    survey.on_message("n3", HealthPong(SURVEY, FORMAT, decided=0))
+    assert list(survey.rounds_s()) == ["n2"]
+    survey.on_message("n2", HealthPing(SURVEY))
+    assert [response.decided for _, response in survey.node.told] == [BEHIND_MAX + 1]
+
+
+@in_virtual_time
+async def test_a_baseline_only_falls_until_its_member_is_removed() -> None:
+    """One lucky ping of 10 ms is no baseline. The link then takes 300 ms for a whole window of 16
+    pings, and counts as recovered after five of 50 ms. At last, n2 is added again, 200 ms away."""
+    survey = Survey()
+    assert (await survey.measure(0.01, 0.07, 0.07))[1] == 0.07
+    assert await survey.measure(*[0.3] * 16) == (0.3, 0.07)
+    assert await survey.measure(*[0.05] * 5) == (0.05, 0.07)
+    assert await survey.measure(*[0.05] * 5) == (0.05, 0.05)
+    survey.node.transport.peers.remove("n2")
+    await survey.next_round()
+    survey.node.transport.peers.add("n2")
+    assert await survey.measure(*[0.2] * 3) == (0.2, 0.2)
 
 
 @in_virtual_time

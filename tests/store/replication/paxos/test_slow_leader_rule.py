@@ -32,7 +32,7 @@ class Leader(SlowLeader):
     """The rule at n1, whose round is slow, while that of n2 would be fast."""
 
     def __init__(self) -> None:
-        node = fake_node()
+        node = self.node = fake_node()
         node.actor = SimpleNamespace(me="n1")
         self.survey, self.handover = mock.Mock(), mock.Mock(successor=min)
         self.set_rounds(SLOW_S, FAST_S)
@@ -74,6 +74,45 @@ async def test_a_fast_check_takes_back_two_slow_ones_and_an_election_all() -> No
     assert await leader.checks_until_offer(2) is None
     leader.set_rounds(SLOW_S, FAST_S)
     assert await leader.checks_until_offer() == SLOW_CHECKS - (9 - 2 * 2)
+
+
+@in_virtual_time
+async def test_a_slow_disk_counts_only_when_a_new_fsync_confirms_it() -> None:
+    """The disk explains the whole round. Each of six slow fsyncs counts once, although a fast one
+    and 20 checks follow it. An fsync that hangs then supplies the other four checks."""
+    leader = Leader()
+    leader.node.usual_sync_s = leader.node.running_sync_s = SLOW_S
+    for _ in range(6):
+        leader.on_sync(SLOW_S)
+        leader.on_sync(FAST_S)
+        assert await leader.checks_until_offer(20) is None
+    leader.node.running_sync_s = 1.0
+    assert await leader.checks_until_offer() == SLOW_CHECKS - 6
+
+
+@pytest.mark.parametrize(("fast_checks", "remaining"), [(8, 1), (12, SLOW_CHECKS)])
+@in_virtual_time
+async def test_separate_hiccups_of_a_disk_do_not_add_up(fast_checks: int, remaining: int) -> None:
+    """After nine slow checks, the disk is fast for 4 or 6 s, but its estimate remains high."""
+    leader = Leader()
+    leader.node.usual_sync_s, leader.node.running_sync_s = SLOW_S, 1.0
+    assert await leader.checks_until_offer(9) is None
+    leader.node.running_sync_s = 0.0
+    for _ in range(fast_checks):
+        leader.on_sync(FAST_S)
+        assert await leader.checks_until_offer(1) is None
+    leader.node.running_sync_s = 1.0
+    assert await leader.checks_until_offer() == remaining
+
+
+@pytest.mark.parametrize(("near_s", "successor"), [(0.07, "n2"), (0.15, "n3")])
+@in_virtual_time
+async def test_a_near_successor_must_halve_the_round(near_s: float, successor: str) -> None:
+    """The round of 200 ms is much slower only than the 55 ms of n3, but the handover prefers n2."""
+    leader = Leader()
+    leader.survey.rounds_s.return_value = {"n2": near_s, "n3": 0.055}
+    await leader.checks_until_offer()
+    assert leader.handover.offer.call_args.args[0] == successor
 
 
 @in_virtual_time

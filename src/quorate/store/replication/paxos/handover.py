@@ -66,14 +66,18 @@ class Handover:
     def successor(self, candidates: Iterable[NodeId]) -> NodeId:
         """Return the candidate that should take over, or "" if there is none.
 
-        That is the fastest of those that respond and can lead. One that was asked in vain waits for
-        the others, because it may lack too much of the log, for example after its own restart.
+        Of those that respond and can lead, that is the fastest for a client near this replica. One
+        that was asked in vain waits for the others.
         """
         # Two voters that need each other's votes have the same round. The one with the faster disk
         # is the better leader, because heartbeats and reads also wait for the leader's fsyncs.
-        voters = self._survey.voters()
+        #
+        # Clients are more likely to be near this leader than anywhere else. A round that is 10 ms
+        # shorter does not help them if the successor is 70 ms away.
+        voters, distances_s = self._survey.voters(), self._survey.baselines_s()
         costs_s = {
-            name: round_s + voters[name].sync_s for name, round_s in self._survey.rounds_s().items()
+            name: distances_s[name] + round_s + voters[name].sync_s
+            for name, round_s in self._survey.rounds_s().items()
         }
 
         def rank(name: NodeId) -> tuple[bool, int, float, NodeId]:

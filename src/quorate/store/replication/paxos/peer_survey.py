@@ -13,12 +13,13 @@ import random
 import time
 from collections import defaultdict, deque
 from collections.abc import Callable
-from statistics import fmean
+from statistics import fmean, median
 
 from msgspec.structs import replace
 
 from quorate.kernel import NodeId
 from quorate.protocols.paxos.reconfigurable_paxos import Replica
+from quorate.protocols.paxos.reconfigurable_paxos.replica import BEHIND_MAX
 from quorate.runtime import Node
 from quorate.store.replication.paxos.member_probe import HealthPing, HealthPong
 
@@ -29,6 +30,10 @@ INTERVAL_S = (0.4, 0.5)
 SAMPLES = 16
 OUTLIERS = 2
 """The usual round trip is the mean of the latest SAMPLES, without the OUTLIERS longest."""
+RECOVERY_SAMPLES = 5
+"""After this many prompt responses in a row, the earlier delays of a link no longer count."""
+BASELINE_SAMPLES = 3
+"""The median of fewer round trips is only a provisional baseline."""
 SILENT_ROUNDS = 4
 """After how many pings without a response a replica's figures no longer count."""
 PADDING = bytes(10_000)
@@ -36,9 +41,14 @@ PADDING = bytes(10_000)
 
 
 class _RoundTrips:
-    """The recent round trips to one replica."""
+    """The recent round trips to one replica.
+
+    Attributes:
+        baseline_s: The lowest median that the round trips have had, which stands for the distance.
+    """
 
     def __init__(self) -> None:
+        self.baseline_s = 0.0
         self._samples_s = deque[float](maxlen=SAMPLES)
         self._sampled_at = -math.inf
 
@@ -47,11 +57,16 @@ class _RoundTrips:
         if sent_at > self._sampled_at:
             self._sampled_at = time.monotonic()
             self._samples_s.append(self._sampled_at - sent_at)
+            median_s = median(self._samples_s)
+            if median_s < self.baseline_s or len(self._samples_s) <= BASELINE_SAMPLES:
+                self.baseline_s = median_s
 
     def usual_s(self) -> float:
         # A median would miss a lossy link, on which most packets are prompt and the others wait
         # for 200 ms. A plain mean would move the leader after a single hiccup.
-        return fmean(sorted(self._samples_s)[:-OUTLIERS] or [0.0])
+        mean_s = fmean(sorted(self._samples_s)[:-OUTLIERS] or [0.0])
+        # Two seconds of congestion stay in that mean for longer than a slow leader waits.
+        return min(mean_s, max([*self._samples_s][-RECOVERY_SAMPLES:], default=0.0))
 
 
 class PeerSurvey:
@@ -106,6 +121,8 @@ class PeerSurvey:
         self._on_round(time.monotonic() - due_at)
         self._round += 1
         transport = self._node.transport
+        for removed in self._round_trips.keys() - transport.peers:
+            del self._round_trips[removed]  # the name may return on a machine at another distance
         for peer in sorted(transport.linked & transport.peers):
             padding = b""
             if peer in self._to_pad:
@@ -139,11 +156,14 @@ class PeerSurvey:
                 sync_s=self._node.usual_sync_s,
                 round_trip_s=self._round_trips[peer].usual_s(),
                 round_s=self.round_s() if can_lead else math.inf,
+                decided=self._replica.decided,
             )
             self._node.tell(peer, pong)
         else:
             self.awaits_padding.discard(peer)
             self._round_trips[peer].add(message.sent_at)
+            if self._replica.decided > message.decided + BEHIND_MAX:
+                message = replace(message, round_s=math.inf)  # the voters would not elect the peer
             self._responses[peer] = self._round, message
 
     def voters(self) -> dict[NodeId, HealthPong]:
@@ -167,6 +187,10 @@ class PeerSurvey:
             peer: max(self._round_trips[peer].usual_s(), response.round_trip_s)
             for peer, response in self.voters().items()
         }
+
+    def baselines_s(self) -> dict[NodeId, float]:
+        """Return the round trip that the link to each responding voter had at its best."""
+        return {peer: self._round_trips[peer].baseline_s for peer in self.voters()}
 
     def round_s(self, *, with_links: bool = True) -> float:
         """Estimate a round with this replica as the leader: its fsync, and the votes of a majority.

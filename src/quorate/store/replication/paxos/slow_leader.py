@@ -14,15 +14,19 @@ from typing import NamedTuple
 from quorate.kernel import NodeId
 from quorate.runtime import Node
 from quorate.store.replication.paxos.handover import Handover
-from quorate.store.replication.paxos.peer_survey import SAMPLES, PeerSurvey
+from quorate.store.replication.paxos.peer_survey import INTERVAL_S, SAMPLES, PeerSurvey
 
 FACTOR = 3
 MARGIN_S = 0.02
 """A round is much slower than another if it takes FACTOR times as long, plus this margin."""
+GAIN_MIN = 2
+"""A successor need not be the fastest voter, but its round must be this many times shorter."""
 SLOW_CHECKS = 10
-"""For how many rounds of pings the leader must be slow. Each other round takes back two."""
+"""For how many rounds of pings the leader must be slow. Each fast round takes back two."""
 MEMORY_S = 1800.0
 """Each handover doubles that number, unless the previous handover was this long ago."""
+RECOVERED_S = 5.0
+"""A fast fsync this long after the last slow check resets the count, so hiccups do not add up."""
 BUSY_SHARE = 0.05
 """The share of a core above which a late event loop counts as loaded, and not as stalled."""
 LAGS_PER_ROUND = 4
@@ -63,8 +67,10 @@ class SlowLeader:
         self._usage = _Usage(time.monotonic(), time.thread_time(), 0)
         self._lags_s = deque[float](maxlen=SAMPLES)  # of the event loop, as far as load caused them
         self._sent_bytes = deque[int](maxlen=SAMPLES)
+        self._longest_sync_s = 0.0  # since the previous check
         self._slow_checks = 0
         self._needed_checks = SLOW_CHECKS
+        self._slow_at = -math.inf
         self._offered_at = -math.inf
         self._predecessor: tuple[NodeId, float] = ("", 0.0)  # with its last round as the leader
         self._inherits_until = -math.inf
@@ -74,6 +80,10 @@ class SlowLeader:
         self._slow_checks = 0
         self._inherits_until = time.monotonic() + INHERITED_WITHIN_S if was_asked else -math.inf
 
+    def on_sync(self, duration_s: float) -> None:
+        """Record an fsync of this replica's log."""
+        self._longest_sync_s = max(self._longest_sync_s, duration_s)
+
     def check(self, leader: NodeId, lag_s: float) -> None:
         """Hand over if this replica has led slowly for long enough.
 
@@ -82,6 +92,7 @@ class SlowLeader:
             lag_s: By how much this call is late.
         """
         self._measure_load(lag_s)
+        new_sync_s = self._take_longest_sync_s()
         rounds_s = self._survey.rounds_s()
         if leader in rounds_s:
             self._predecessor = leader, rounds_s[leader]
@@ -89,12 +100,20 @@ class SlowLeader:
             return
 
         round_s, unloaded_s = self._survey.round_s(), self._unloaded_round_s()
-        faster = [name for name in rounds_s if _is_much_slower(unloaded_s, rounds_s[name])]
+        fastest_s = min(rounds_s.values(), default=math.inf)
+        is_slow = _is_much_slower(unloaded_s, fastest_s)
         # Without the responses of a majority, there is no figure. The protocol handles that case.
-        if not faster or math.isinf(round_s) or self._is_inherited(round_s):
+        if not is_slow or math.isinf(round_s) or self._is_inherited(round_s):
             self._slow_checks = max(self._slow_checks - 2, 0)
             return
         now = time.monotonic()
+        # In a quiet cluster, the few fsyncs of a hiccup remain the latest ones for a long time, and
+        # each check would count them again. So a slow disk counts only if a new fsync confirms it.
+        if not _is_much_slower(unloaded_s - self._node.usual_sync_s + new_sync_s, fastest_s):
+            if new_sync_s and now > self._slow_at + RECOVERED_S:
+                self._slow_checks = 0
+            return
+        self._slow_at = now
         if now > self._offered_at + MEMORY_S:
             self._needed_checks = SLOW_CHECKS
         self._slow_checks += 1
@@ -102,6 +121,7 @@ class SlowLeader:
             self._slow_checks = 0
             self._needed_checks *= 2
             self._offered_at = now
+            faster = [name for name in rounds_s if GAIN_MIN * rounds_s[name] < unloaded_s]
             successor = self._handover.successor(faster)
             self._handover.offer(
                 successor,
@@ -109,6 +129,12 @@ class SlowLeader:
                 f"{1000 * self._node.usual_sync_s:.0f} ms, and would take "
                 f"{1000 * rounds_s[successor]:.0f} ms at {successor}",
             )
+
+    def _take_longest_sync_s(self) -> float:
+        """Return the longest fsync that ended since the previous check, or ran all that time."""
+        longest_s, self._longest_sync_s = self._longest_sync_s, 0.0
+        running_s = self._node.running_sync_s
+        return running_s if running_s > max(INTERVAL_S) else longest_s
 
     def _measure_load(self, lag_s: float) -> None:
         before = self._usage
