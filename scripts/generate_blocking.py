@@ -80,7 +80,8 @@ def generate(blocking_file: Path) -> str:
             continue
         body = "" if old is None else _split(old_text, old)[1]
         if not body.startswith(CUSTOM):
-            body = f"        {_forwarding_statement(method)}\n"
+            lines = [*_early_imports(method), _forwarding_statement(method)]
+            body = "".join(f"        {line}\n" for line in lines)
         elif old is not None and (unused := _unused_parameters(method, old.body)):
             sys.exit(
                 f"{blocking_file}:{old.lineno}: the custom body of {blocking.name}.{method.name} "
@@ -123,6 +124,14 @@ def _translate(text: str) -> str:
     for pattern, replacement in TRANSLATIONS.items():
         text = re.sub(pattern, replacement, text)
     return text
+
+
+def _early_imports(method: ast.FunctionDef | ast.AsyncFunctionDef) -> Iterator[str]:
+    """Repeat a coroutine's imports, so that the caller's thread loads them; see `loop_thread`."""
+    if isinstance(method, ast.AsyncFunctionDef):
+        for node in method.body:
+            if isinstance(node, ast.ImportFrom):
+                yield f"{ast.unparse(node)}  # noqa: F401"
 
 
 def _forwarding_statement(method: ast.FunctionDef | ast.AsyncFunctionDef) -> str:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import inspect
+import re
+import threading
 from collections.abc import AsyncIterator
 from pathlib import Path
 from typing import Any
@@ -12,6 +14,8 @@ import trio
 
 import generate_blocking
 import quorate
+from support.paths import TESTS
+from support.waiting import HANG_S
 
 DIFFERENCES = {
     # Only a thread can run jobs in the background.
@@ -132,3 +136,30 @@ def test_the_asyncio_client_says_what_to_do_under_trio() -> None:
     ):
         with pytest.raises(quorate.UsageError, match=r"trio\.to_thread"):
             trio.run(call)
+
+
+@pytest.mark.slow
+def test_the_recipe_for_trio_releases_its_lock(folder: Path) -> None:
+    """The holder starts unrelated work in trio's threads, and is then cancelled."""
+    guide = (TESTS.parent / "docs/guides/one-worker-of-many.md").read_text()
+    recipe: dict[str, Any] = {"trio": trio}
+    exec(re.findall(r"(?s)async def with_lock.*?\n\n\n", guide)[0], recipe)
+
+    async def work(nursery: trio.Nursery) -> None:
+        nursery.start_soon(trio.to_thread.run_sync, done.wait)
+        seen.append(await trio.to_thread.run_sync(lock.locked))
+        nursery.cancel_scope.cancel()
+        await trio.sleep_forever()
+
+    async def main() -> None:
+        async with trio.open_nursery() as nursery:
+            try:
+                await recipe["with_lock"](lock, work, nursery)
+            finally:
+                done.set()
+
+    done, seen = threading.Event(), list[bool]()
+    with quorate.Client(folder, timeout=HANG_S) as client:
+        lock = client.lock("report")
+        trio.run(main)
+        assert [*seen, lock.locked()] == [True, False]

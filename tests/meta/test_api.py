@@ -87,7 +87,13 @@ assert typing.get_type_hints(Unavailable)["code"] is Code
 
 def test_importing_quorate_loads_nothing_else_of_it() -> None:
     loaded = {name for name in modules_after("import quorate") if name.startswith("quorate")}
-    assert loaded == {"quorate", "quorate._version", "quorate._util", "quorate._util.exports"}
+    assert loaded == {
+        "quorate",
+        "quorate._version",
+        "quorate._util",
+        "quorate._util.exports",
+        "quorate._util.final_cleanup",
+    }
 
 
 def test_the_pytest_plugin_loads_nothing_until_a_fixture_is_used() -> None:
@@ -95,7 +101,7 @@ def test_the_pytest_plugin_loads_nothing_until_a_fixture_is_used() -> None:
     loaded = modules_after("import quorate.testing.pytest_plugin")
     assert {name for name in loaded if name.startswith("quorate.")} == {
         "quorate._version", "quorate._util", "quorate._util.exports", "quorate.testing",
-        "quorate.testing.pytest_plugin",
+        "quorate.testing.pytest_plugin", "quorate._util.final_cleanup",
     }  # fmt: skip
 
 

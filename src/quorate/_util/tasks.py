@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Coroutine
+import inspect
+import sys
+from collections.abc import Callable, Coroutine
 from contextvars import Context
 from typing import Any, TypeVar
 
 from quorate.errors import UsageError
 
 T = TypeVar("T")
+F = TypeVar("F", bound=Callable[..., Coroutine[Any, Any, Any]])
 
 
 class TaskSet:
@@ -68,10 +71,19 @@ async def first_of(*waits: Coroutine[Any, Any, object]) -> None:
         task.result()
 
 
+def mark_coroutine_function(function: F) -> F:
+    """Let `unittest.mock` treat a function that returns a coroutine like an `async def`."""
+    if sys.version_info >= (3, 12):
+        inspect.markcoroutinefunction(function)
+    else:
+        vars(function)["_is_coroutine"] = vars(asyncio.coroutines)["_is_coroutine"]
+    return function
+
+
 def require_asyncio() -> None:
     """Raise UsageError unless an event loop of asyncio is running in this thread."""
     if asyncio._get_running_loop() is None:
         raise UsageError(
             "no asyncio event loop is running; under trio, use quorate.Client and call it "
-            "with `await trio.to_thread.run_sync(…)`"
+            "with `await trio.to_thread.run_sync(…)`, with a lock's whole block in one call"
         ) from None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import builtins
+import functools
 from typing import TYPE_CHECKING
 
 from quorate.recipes.jobs.status import JobStatus, RunRecord
@@ -27,7 +28,10 @@ class AsyncJobs:
     """
 
     def __init__(self, core: ClientCore) -> None:
-        self._core = core
+        # Imported on demand, so that programs without jobs start faster.
+        from quorate.recipes.jobs.control import JobControl
+
+        self._new_control = functools.partial(JobControl, core)
 
     async def list(self, *, timeout: Duration | None = None) -> builtins.list[JobStatus]:
         """List all jobs, including those that currently have no worker.
@@ -127,7 +131,4 @@ class AsyncJobs:
         await self._control(timeout).forget(name)
 
     def _control(self, timeout: Duration | None) -> JobControl:
-        # Imported on demand, so that programs without jobs start faster.
-        from quorate.recipes.jobs.control import JobControl
-
-        return JobControl(self._core, optional_seconds(timeout))
+        return self._new_control(optional_seconds(timeout))

@@ -31,18 +31,19 @@ class AsyncObjectChanges(AsyncIterator[ObjectChange[T]]):
     """
 
     def __init__(self, handle: CopyHandle[ObjectCopy]) -> None:
+        from quorate.recipes.objects.change_feed import ChangeFeed
+
+        self._new_feed = ChangeFeed
         self._handle = handle
         self._feed: ChangeFeed | None = None
         self._is_closed = False
 
     async def __anext__(self) -> ObjectChange[T]:
-        from quorate.recipes.objects.change_feed import ChangeFeed
-
         copy = None if self._is_closed else await self._copy()
         if copy is None or self._is_closed:
             raise StopAsyncIteration
         if self._feed is None or self._feed.copy is not copy:
-            self._feed = ChangeFeed(copy, has_gap=self._feed is not None)
+            self._feed = self._new_feed(copy, has_gap=self._feed is not None)
         if (change := await self._feed.next()) is None:
             raise StopAsyncIteration
         return change

@@ -337,3 +337,20 @@ def test_gevent_is_bypassed_only_if_it_has_patched_the_program(
         thread.close()
     assert loop.is_closed()
     assert greenlets.start_native_thread.called == greenlets.note_main_hub.called == is_patched
+
+
+def test_calls_raise_with_the_cause_once_the_loop_has_crashed(
+    thread: LoopThread, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A pending call may have sent a write, so only a later call is certain to have no effect."""
+
+    async def crash() -> None:
+        monkeypatch.setattr(thread.start(), "_run_once", mock.Mock(side_effect=cause))
+        await asyncio.sleep(HANG_S)
+
+    cause = OSError()
+    monkeypatch.setattr(loop_thread, "WAIT_MAX_S", 0.01)
+    for error_class in OutcomeUnknown, Unavailable:
+        with pytest.raises(error_class) as caught:
+            thread.call(crash())
+        assert caught.value.__cause__ is cause

@@ -47,7 +47,7 @@ async def triggered(client: AsyncClient, name: str) -> AsyncIterator[None]:
         yield
 
 
-def test_a_thread_has_context_and_wrappers_and_cannot_end_the_program(folder: Path) -> None:
+def test_a_thread_has_wrappers_but_no_context_and_cannot_end_the_program(folder: Path) -> None:
     client = AsyncClient(folder, timeout=60)
     seen: list[object] = []
 
@@ -58,7 +58,7 @@ def test_a_thread_has_context_and_wrappers_and_cannot_end_the_program(folder: Pa
 
     @client.cron(NEVER, attempts=1)
     def exits() -> None:
-        seen.extend([threading.current_thread(), TENANT.get()])
+        seen.extend([threading.current_thread(), TENANT.get("none")])
         sys.exit(3)
 
     async def body() -> None:
@@ -71,7 +71,7 @@ def test_a_thread_has_context_and_wrappers_and_cannot_end_the_program(folder: Pa
 
     asyncio.run(body())
     assert seen[0] is not threading.main_thread()
-    assert seen == [seen[0], seen[0], "shop"]
+    assert seen == [seen[0], seen[0], "none"]
 
 
 @pytest.mark.parametrize("asks", [False, True])
@@ -202,3 +202,24 @@ async def test_a_decorated_coroutine_can_be_cancelled_once_it_has_left_its_threa
     await asyncio.wait({call.task})
     assert isinstance(call.error, asyncio.CancelledError)
     assert not call.cancel()
+
+
+def test_only_a_coroutine_inherits_context_variables() -> None:
+    """A blocking job starts like a plain thread, and sees only what a hook sets. A coroutine keeps
+    asyncio's rule, also behind a decorator that is a plain `def`."""
+    seen = []
+
+    def blocking() -> None:
+        seen.append(TENANT.get("none"))
+
+    async def coroutine() -> None:
+        blocking()
+
+    async def body() -> None:
+        TENANT.set("shop")
+        for hooks in [], [lambda: contextlib.nullcontext(TENANT.set("hook"))]:
+            for function in blocking, coroutine, lambda: coroutine():
+                await JobInvocation(function, hooks).task
+
+    asyncio.run(body())
+    assert seen == ["none", "shop", "shop", "hook", "hook", "hook"]

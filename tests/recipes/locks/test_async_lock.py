@@ -10,6 +10,7 @@ import pickle
 import random
 import weakref
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -30,6 +31,15 @@ from support.simulator.host import Host
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 TTL_S = 1.0
+
+
+async def in_another_task(method: Any) -> Any:
+    """Call a method in a new task. In `create_task(method())`, this task would be the caller."""
+
+    async def call() -> Any:
+        return await method()
+
+    return await asyncio.create_task(call())
 
 
 @pytest.mark.slow
@@ -142,7 +152,7 @@ def test_tasks_share_a_lock_as_in_asyncio(permits: int) -> None:
             assert await client.locks() == []
             await gate.acquire()
             with pytest.raises(UsageError, match="task"):
-                await asyncio.create_task(gate.release())
+                await in_another_task(gate.release)
             assert gate.held
             await gate.release()
 
@@ -232,10 +242,11 @@ async def test_a_task_waits_for_a_lock_whose_name_it_holds_in_another_cluster(wo
 
 @simulate(seeds=1)
 async def test_acquire_times_out_as_in_threading(world: World) -> None:
+    """A task that has finished holds the lock, so each attempt waits for as long as it may."""
     async with AsyncClient(start_service(world, ["n1"])) as client:
         lock = client.lock("a")
         assert not await lock.locked()
-        assert await asyncio.create_task(lock.acquire(timeout=1e-9)), "it is free"
+        assert await in_another_task(lambda: lock.acquire(timeout=1e-9)), "it is free"
         assert await lock.locked()
         for options, wait_s in [({"blocking": False}, 0), ({"timeout": 2}, 2), ({"timeout": 9}, 9)]:
             began = world.now
@@ -387,7 +398,7 @@ async def test_a_task_whose_attempt_has_failed_does_not_see_the_holders_token(wo
 @simulate(seeds=1)
 async def test_the_object_bound_by_as_reports_on_its_block_until_it_is_reused(world: World) -> None:
     async with lock_on(scripted_core()) as view:
-        await asyncio.create_task(view.acquire())  # another permit, as of a semaphore
+        await in_another_task(view.acquire)  # another permit, as of a semaphore
     assert not await asyncio.to_thread(lambda: view.held)
     async with view:
         assert view.held
@@ -446,3 +457,31 @@ def test_a_timeout_of_minus_one_means_no_limit() -> None:
 def test_a_pickled_lock_keeps_its_wait(wait: int | None, wait_s: float) -> None:
     lock = AsyncClient("host:7001").lock("a", wait=wait)
     assert pickle.loads(pickle.dumps(lock))._spec.wait_s == wait_s
+
+
+@simulate(seeds=1)
+async def test_a_lock_belongs_to_the_task_that_calls_acquire(world: World) -> None:
+    """Other tasks run the coroutines, as `wait_for` does up to Python 3.11. With a limit of 0 s,
+    the coroutine never starts. A task that has timed out must not see or release the lock."""
+
+    async def time_out(limit_s: float) -> None:
+        with pytest.raises(TimeoutError):
+            await asyncio.wait_for(asyncio.create_task(lock.acquire()), limit_s)
+        assert (lock.held, lock.token) == (False, 0)
+        with pytest.raises(UsageError):
+            await lock.release()
+
+    async with AsyncClient(start_service(world, ["n1"])) as client:
+        lock = client.lock("a")
+        assert await asyncio.create_task(lock.acquire())
+        await asyncio.gather(time_out(0), time_out(1))
+        assert lock.held
+        await asyncio.shield(lock.release())
+        assert not await lock.locked()
+
+
+def test_a_mock_of_a_lock_can_be_awaited() -> None:
+    """`acquire` and `release` are plain functions, but users' tests replace them as coroutines."""
+    lock = mock.MagicMock(AsyncLock)
+    assert isinstance(lock.acquire, mock.AsyncMock)
+    assert isinstance(lock.release, mock.AsyncMock)

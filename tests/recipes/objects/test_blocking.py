@@ -1,20 +1,25 @@
 """What the blocking client does itself: a local read in the calling thread, and polling."""
 
+import contextvars
 import functools
+import gc
 import threading
 import traceback
+import weakref
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 import quorate
+from quorate.client.blocking.client import loop_of
 from quorate.recipes.objects.commit import document
 from quorate.testing import temporary_store
 from support.recipes.bank import Bank
-from support.waiting import HANG_S
+from support.waiting import HANG_S, wait_until
 
 
 @dataclass
@@ -157,3 +162,90 @@ def test_a_traceback_has_the_frames_of_the_user_and_few_others(client: quorate.C
             _, *frames = traceback.extract_tb(raised.tb)
             assert [frame.name for frame in frames if frame.filename == __file__] == expected
             assert len(frames) - len(expected) <= 4
+
+
+@pytest.mark.parametrize("needs_request", [False, True])
+def test_the_client_keeps_working_during_a_read(
+    client: quorate.Client, bank: Any, needs_request: bool
+) -> None:
+    """The report waits for another thread's request, which needs the loop that renews locks."""
+
+    def report(_bank: Bank) -> int:
+        assert threading.current_thread() is caller
+        with ThreadPoolExecutor(1) as pool:
+            return pool.submit(client.count, prefix="absent").result()
+
+    caller = threading.current_thread()
+    bank.read(Bank.balance, "a")
+    if needs_request:
+        client.put("unrelated", "")
+    assert bank.read(report) == 0
+
+
+def test_a_read_on_the_loop_is_rejected_even_if_it_needs_no_request(
+    client: quorate.Client, bank: Any
+) -> None:
+    """Otherwise, such a condition would pass its tests on a folder, and fail on a cluster."""
+    bank.read(Bank.balance, "b")
+    with pytest.raises(quorate.UsageError, match="deadlock"):
+        bank.wait_until(lambda _bank: bank.read(Bank.balance, "b"))
+
+
+def test_a_read_waits_for_tentative_calls(client: quorate.Client, tmp_path: Path) -> None:
+    """The store's revision has not changed yet when each read begins."""
+    with client.replicated("tentative", Bank, offline_directory=tmp_path) as bank:
+        for total in range(1, 4):
+            bank.call_tentative(Bank.deposit, "a", 1)
+            assert bank.read(Bank.balance, "a") == total
+
+
+def test_blocks_end_if_the_loop_thread_closes_their_generator(client: quorate.Client) -> None:
+    """The garbage collector does that with an abandoned stream. The TTLs outlast the test."""
+
+    def export() -> Any:
+        with (
+            client.lock("export", ttl=600),
+            client.lease(600) as lease,
+            client.join_group("exporters", "me", ttl=600),
+            client.watch(),
+            client.replicated("exported", Bank) as bank,
+            bank.changes(),
+        ):
+            yield client.put("exporting", "", lease=lease)
+
+    async def collect() -> None:
+        rows.close()
+
+    next(rows := export())
+    loop_of(client).call(collect())
+    wait_until(lambda: not (client.locks() or client.members("exporters")))
+    assert wait_until(lambda: client.get("exporting") is None)
+
+
+def test_a_copy_does_not_keep_the_context_of_its_first_caller(client: quorate.Client) -> None:
+    """A web framework keeps its request in a context variable. The copy outlives that request."""
+
+    def handle() -> Any:
+        variable.set(request := threading.Event())
+        bank.call(Bank.deposit, "a", 1)
+        return weakref.ref(request)
+
+    def is_freed() -> bool:
+        bank.call(Bank.deposit, "a", 1)
+        gc.collect()
+        return request() is None
+
+    client.put("connected", "")
+    variable, bank = contextvars.ContextVar[object]("request"), client.replicated("context", Bank)
+    request = contextvars.Context().run(handle)
+    assert wait_until(is_freed)
+
+
+def test_the_error_for_a_timeout_names_the_right_arguments(client: Any) -> None:
+    """Most methods take `timeout`, so a new user tries it here too."""
+    for each in client, quorate.AsyncClient("127.0.0.1:1"):
+        for create in each.lock, functools.partial(each.semaphore, permits=2):
+            with pytest.raises(TypeError, match=r"wait=.*ttl="):
+                create("a", timeout=1)
+        with pytest.raises(TypeError, match="wait="):
+            each.replicated("a", Bank).wait_until(bool, timeout=1)

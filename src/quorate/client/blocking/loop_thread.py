@@ -3,25 +3,34 @@
 This is an operating system thread even under gevent. A greenlet could not renew leases while
 another greenlet computes, and its running event loop would make libraries such as Django treat the
 whole process as asynchronous.
+
+Modules that are loaded on demand are imported by the caller, before it passes work to this thread.
+If this thread needed a module that the main thread was importing when a signal arrived, a call in
+the signal handler would wait forever.
 """
 
 from __future__ import annotations
 
+import _imp
 import asyncio
 import contextlib
 import functools
+import logging
 import sys
 import threading
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Iterator
 from typing import Any, Generic, NamedTuple, TypeVar
 
+from quorate._platform.signals import WAIT_MAX_S
 from quorate._util import greenlets
 from quorate._util.fork import PerProcess
 from quorate._util.threads import Event, native_mutex
 from quorate.client.async_client import AsyncClient, core_of
-from quorate.client.blocking.client_loop import new_client_loop
+from quorate.client.blocking.client_loop import failures, new_client_loop
 from quorate.errors import UsageError
-from quorate.store.api.errors import Unavailable
+from quorate.store.api.errors import OutcomeUnknown, Unavailable
+
+log = logging.getLogger("quorate")
 
 T = TypeVar("T")
 
@@ -42,16 +51,28 @@ class LoopFuture(Generic[T]):
 
     @property
     def has_ended(self) -> bool:
-        """Whether the coroutine has returned or raised."""
-        return self._ended.is_set()
+        """Whether the coroutine has returned or raised, or its event loop has failed."""
+        return self._ended.is_set() or self._loop in failures
 
     def wait(self) -> None:
         """Wait for the end of the coroutine."""
-        self._ended.wait()
+        if _imp.lock_held():
+            with _import_lock_released():
+                self._wait()
+        else:
+            self._wait()
+
+    def _wait(self) -> None:
+        while self._loop not in failures and not self._ended.wait(WAIT_MAX_S):
+            pass
 
     def result(self) -> T:
         """Wait for the coroutine, and return or raise what it does."""
-        self.wait()
+        if not self._ended.is_set():
+            self.wait()
+            if not self._ended.is_set():  # a write may have been sent before the failure
+                cause = failures[self._loop]
+                raise OutcomeUnknown(_describe_failure(cause)) from cause
         if self._task is None or self._task.cancelled():
             raise Unavailable("the client was closed", retryable=False)
         return self._task.result()
@@ -89,9 +110,32 @@ class LoopFuture(Generic[T]):
         self._ended.set()
 
 
+@contextlib.contextmanager
+def _import_lock_released() -> Iterator[None]:
+    """Let other threads import during a block, even if this thread holds the global import lock."""
+    # A signal handler may run while the main thread is searching for a module. If the handler then
+    # waits for a job, a command or a database driver that imports anything, both wait forever. For
+    # the suspended search, those imports are no different from imports by the handler itself.
+    depth = 0
+    try:
+        with contextlib.suppress(RuntimeError):  # this thread does not hold the lock any more
+            while True:
+                _imp.release_lock()
+                depth += 1
+        yield
+    finally:
+        for _ in range(depth):
+            _imp.acquire_lock()
+
+
+def _describe_failure(cause: BaseException) -> str:
+    return f"the client's background thread has failed with {cause!r}; create a new client"
+
+
 class _StartedThread(NamedTuple):
     loop: asyncio.AbstractEventLoop
     join: Callable[[], object]
+    is_closing: Event
 
 
 class LoopThread:
@@ -106,9 +150,10 @@ class LoopThread:
         self._thread = PerProcess[_StartedThread]()
         self._mutex: PerProcess[threading.RLock] = PerProcess()
 
-    def __del__(self) -> None:
-        if (thread := self._live_thread()) and not self._closed:
-            LoopFuture(_shut_down(self._client)).start(thread.loop)
+    def __del__(self, is_finalizing: Callable[[], bool] = sys.is_finalizing) -> None:
+        # At exit, as under uWSGI, the globals of this module may already be None.
+        if not is_finalizing() and (thread := self._live_thread()) and not self._closed:
+            LoopFuture(_shut_down(self._client, thread.is_closing)).start(thread.loop)
 
     @property
     def mutex(self) -> threading.RLock:
@@ -154,26 +199,36 @@ class LoopThread:
         return call
 
     def finish(self, cleanup: Coroutine[Any, Any, None]) -> None:
-        """Run a coroutine as `call` does, but let it continue if this thread is interrupted."""
-        call = LoopFuture(cleanup)
-        try:
-            self._schedule(call)
-        except (Unavailable, UsageError):
-            call.cancel()
-            raise
-        call.result()
+        """Run a coroutine as `call` does, but let it continue if this thread is interrupted.
+
+        In the loop thread itself, this only starts the coroutine.
+        """
+        # The garbage collector may close an abandoned generator in any thread, including the loop
+        # thread. If the end of its `with` block were rejected, its lease would be renewed forever.
+        call = self._start_cleanup(cleanup)
+        if not self.is_current:
+            call.result()
 
     def finish_in_background(self, cleanup: Coroutine[Any, Any, None]) -> None:
         """Start a coroutine whose outcome nobody needs, unless the client cannot be used."""
         with contextlib.suppress(Unavailable, UsageError):
-            self.submit(cleanup)
+            self._start_cleanup(cleanup)
 
-    def _schedule(self, call: LoopFuture[Any]) -> None:
+    def _start_cleanup(self, cleanup: Coroutine[Any, Any, None]) -> LoopFuture[None]:
+        call = LoopFuture(cleanup)
+        try:
+            self._schedule(call, is_cleanup=True)
+        except (Unavailable, UsageError):
+            call.cancel()
+            raise
+        return call
+
+    def _schedule(self, call: LoopFuture[Any], *, is_cleanup: bool = False) -> None:
         if sys.is_finalizing():
             raise Unavailable("cannot use the client during interpreter shutdown", retryable=False)
         with self.mutex:
             loop = self._started_loop()
-            if asyncio._get_running_loop() is loop:
+            if asyncio._get_running_loop() is loop and not is_cleanup:
                 raise UsageError(
                     "a blocking call on the client's own event loop would deadlock. A command "
                     "or a read function must not use the client. Define a job with `def` "
@@ -193,11 +248,16 @@ class LoopThread:
             greenlets.note_main_hub()
         if self._closed:
             raise Unavailable("the client is closed; create a new client", retryable=False)
-        return self._thread.get_or_create(self._start_thread).loop
+        loop = self._thread.get_or_create(self._start_thread).loop
+        if loop in failures:
+            raise Unavailable(_describe_failure(failures[loop]), retryable=False) from failures[
+                loop
+            ]
+        return loop
 
     def _start_thread(self) -> _StartedThread:
-        loop = new_client_loop()
-        return _StartedThread(loop, _start_thread(loop, self._client))
+        loop, is_closing = new_client_loop(), Event()
+        return _StartedThread(loop, _start_thread(loop, is_closing, self._client), is_closing)
 
     def close(self) -> None:
         """Close the client, and end the thread."""
@@ -209,7 +269,7 @@ class LoopThread:
         with self.mutex:
             if self._closed:
                 return
-            shutdown = LoopFuture(_shut_down(self._client))
+            shutdown = LoopFuture(_shut_down(self._client, thread.is_closing))
             try:
                 self._closed = True
                 shutdown.start(thread.loop)
@@ -219,8 +279,9 @@ class LoopThread:
                 raise
         if not self.is_current:
             shutdown.wait()
-            thread.join()
-            shutdown.result()
+            if thread.loop not in failures:
+                thread.join()
+                shutdown.result()
 
     def reopen(self) -> None:
         """After `close`, let the next call start a new thread."""
@@ -230,13 +291,16 @@ class LoopThread:
                 core_of(self._client).closed = self._closed = False
 
     def _live_thread(self) -> _StartedThread | None:
-        return None if sys.is_finalizing() else self._thread.get()
+        thread = None if sys.is_finalizing() else self._thread.get()
+        return None if thread is None or thread.loop in failures else thread
 
 
-def _start_thread(loop: asyncio.AbstractEventLoop, client: AsyncClient) -> Callable[[], object]:
+def _start_thread(
+    loop: asyncio.AbstractEventLoop, is_closing: Event, client: AsyncClient
+) -> Callable[[], object]:
     """Run an event loop in a new thread. Returns a function that joins the thread."""
     ended = Event()
-    run = functools.partial(_run, loop, ended, client)
+    run = functools.partial(_run, loop, is_closing, ended, client)
     if greenlets.is_patched():
         greenlets.start_native_thread(run)
         return ended.wait
@@ -245,7 +309,9 @@ def _start_thread(loop: asyncio.AbstractEventLoop, client: AsyncClient) -> Calla
     return thread.join
 
 
-def _run(loop: asyncio.AbstractEventLoop, ended: Event, _client: AsyncClient) -> None:
+def _run(
+    loop: asyncio.AbstractEventLoop, is_closing: Event, ended: Event, _client: AsyncClient
+) -> None:
     """Run a client's event loop.
 
     The last argument keeps the client alive until the loop stops. Otherwise, its connection could
@@ -259,12 +325,17 @@ def _run(loop: asyncio.AbstractEventLoop, ended: Event, _client: AsyncClient) ->
             with contextlib.suppress(SystemExit, KeyboardInterrupt):
                 loop.run_forever()
                 break
+        if not is_closing.is_set():
+            raise RuntimeError("a job or a command has stopped the client's event loop")
         loop.close()
+    except BaseException as error:
+        failures.setdefault(loop, error)
+        log.error("%s", _describe_failure(error), exc_info=error)
     finally:
         ended.set()
 
 
-async def _shut_down(client: AsyncClient) -> None:
+async def _shut_down(client: AsyncClient, is_closing: Event) -> None:
     """Close a client, cancel all tasks on its event loop, and stop the loop."""
     loop = asyncio.get_running_loop()
     try:
@@ -275,4 +346,5 @@ async def _shut_down(client: AsyncClient) -> None:
             task.cancel()
         await asyncio.gather(*others, return_exceptions=True)
     finally:
+        is_closing.set()
         loop.call_soon(loop.stop)  # after this coroutine has returned its result

@@ -79,7 +79,7 @@ class ChangeStream(Iterator[Change]):
         """Stop the watch. Any thread may call this, which ends the reading thread's loop."""
         self._is_closed = True
         with contextlib.suppress(Unavailable):  # the client was closed
-            self._loop.call(self._stream.aclose())
+            self._loop.finish(self._stream.aclose())
 
     def __next__(self) -> Change:
         if self._is_closed or (change := self.poll(None)) is None:

@@ -68,10 +68,11 @@ class TransactionScope:
             # After a two-phase commit, the database has committed before Django's block ends.
             if not contender.held and _has_begun(connection):
                 connection.rollback()
-                raise LockLost(
+                loss = contender.explain_loss(
                     f"lock {contender.spec.name!r} was lost before the transaction on database "
-                    f"{connection.alias!r} could commit; the transaction was rolled back"
+                    f"{connection.alias!r} could commit"
                 )
+                raise LockLost(f"{loss}; the transaction was rolled back")
 
     def end(self, connection: Any) -> None:
         """After a transaction: release the locks that no other transaction still needs."""

@@ -70,8 +70,10 @@ class JobInvocation:
         return None
 
     async def _run_in_thread(self) -> None:
+        # The context is empty, as in a plain thread. Copies of one context share its mutable
+        # values, so one job's Sentry user or decimal precision would appear in all other jobs.
+        context = contextvars.Context()
         # A daemon thread: the interpreter would wait for any other before the jobs can be stopped.
-        context = contextvars.copy_context()
         ended = asyncio.get_running_loop().run_in_executor(THREADS, context.run, self._call_wrapped)
         self.is_in_thread = True
         try:
@@ -79,6 +81,9 @@ class JobInvocation:
         finally:
             self.is_in_thread = ended.cancelled()  # as when the event loop ends before the thread
         if remainder is not None:
+            for variable, value in contextvars.copy_context().items():  # as for any coroutine
+                if variable not in context:
+                    context.run(variable.set, value)
             await asyncio.create_task(_await_within(*remainder), context=context)
 
     def _call_wrapped(self) -> tuple[contextlib.ExitStack, Awaitable[object]] | None:

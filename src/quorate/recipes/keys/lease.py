@@ -17,6 +17,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+import math
 from collections.abc import Callable
 from contextvars import Context
 from typing import ClassVar
@@ -68,9 +69,6 @@ class Renewal:
         outlasts_outages: If True, keep retrying until the store reports that the lease has expired.
             If False, also treat the lease as expired once the local deadline has passed.
         subject: What the lease is for, to name in health problems.
-
-    Attributes:
-        noticed_late: Whether the lease expired while the event loop or the process was blocked.
     """
 
     def __init__(
@@ -84,7 +82,7 @@ class Renewal:
         outlasts_outages: bool = False,
         subject: str = "a lease",
     ) -> None:
-        self.noticed_late = False
+        self._was_starved = False
         self._core = core
         self._lease_id = lease_id
         self._ttl_s = ttl_s
@@ -97,6 +95,7 @@ class Renewal:
         self._request: asyncio.Future[WriteResult] | None = None
         self._sent_at = sent_at
         self._confirmed_at = clock.Instant.now()
+        self._idle_since = clock.now()  # infinite from a renewal's sending until its success
         self._timer: asyncio.TimerHandle | None = None  # only after a slow or failed renewal
         self._batch = _Batch.join(self, ttl_s, self._deadline - RENEW_FRACTION * ttl_s)
 
@@ -113,6 +112,17 @@ class Renewal:
         """Whether the machine has slept for longer than the safety margin since the last
         renewal."""
         return self._confirmed_at.asleep_s() > (1 - SAFE_FRACTION) * self._ttl_s
+
+    @property
+    def was_starved(self) -> bool:
+        """Whether the lease expired while the event loop or the process was blocked."""
+        # A responsive event loop sends a renewal if there is time for one, and otherwise ends the
+        # lease at its deadline. Another thread may ask before the loop has resumed.
+        margin_s, remaining_s = (1 - SAFE_FRACTION) * self._ttl_s, self.remaining_s
+        was_idle = self._idle_since < self._deadline - margin_s
+        if self._is_stopped or self._core.closed:
+            return self._was_starved
+        return remaining_s <= 0 and (was_idle or remaining_s < -margin_s)
 
     def stop(self) -> None:
         """Stop renewing the lease, and stop relying on it."""
@@ -135,6 +145,7 @@ class Renewal:
         # the response were delayed by 4 s and the client counted from its arrival, the client would
         # rely on the lock for up to 4 s after the leader had granted it to the next waiter.
         self._sent_at = clock.now()
+        self._idle_since = math.inf
         try:
             self._request = self._core.write(KeepAlive(self._lease_id))
         except ServiceError as error:
@@ -171,6 +182,7 @@ class Renewal:
             return self._expire()
         self._deadline = self._sent_at + SAFE_FRACTION * self._ttl_s
         self._confirmed_at = clock.Instant.now()
+        self._idle_since = clock.now()
         if self._health is not None:
             self._health.recover()
             self._health = None
@@ -211,9 +223,7 @@ class Renewal:
     def _has_ended(self) -> bool:
         """End the lease if its deadline has passed. Returns whether it is no longer renewed."""
         if not (self._is_stopped or self._outlasts_outages) and self.remaining_s <= 0:
-            # A responsive event loop gets here at the deadline. If the safety margin has passed as
-            # well, the loop was blocked, and the error message for the user says so.
-            self.noticed_late = self.remaining_s < (SAFE_FRACTION - 1) * self._ttl_s
+            self._was_starved = self.was_starved
             self._expire()
         return self._is_stopped
 
@@ -337,10 +347,7 @@ class LeasedKey:
     @property
     def was_starved(self) -> bool:
         """Whether the lease expired while the event loop or the process was blocked."""
-        if self._renewal is None:
-            return False
-        unnoticed = self._revocation is None and not self.expired.is_set()
-        return self._renewal.noticed_late or (unnoticed and self.remaining_s < 0)
+        return self._renewal is not None and self._renewal.was_starved
 
     def explain_loss(self, message: str) -> str:
         """Add the cause to the message about a lost lock, if the cause lies in this process."""

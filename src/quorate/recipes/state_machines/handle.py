@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import weakref
 from collections.abc import Callable
+from contextvars import Context
 from typing import Generic, TypeVar
 
 from quorate._util.fork import PerProcess
@@ -46,7 +47,7 @@ class CopyHandle(Generic[C]):
             raise Unavailable(f"{self.log} is closed; open it again", retryable=False)
         copy = self.copies.get()
         if copy is None or not copy.is_current:
-            copy = self._new_copy()
+            copy = Context().run(self._new_copy)  # its tasks and callbacks outlive this request
             self.copies.set(copy)
         elif self._follows_name and copy.follower.is_deleted:
             await self._discard_deleted(copy)

@@ -12,7 +12,6 @@ from __future__ import annotations
 import abc
 import asyncio
 import contextlib
-import contextvars
 import functools
 import inspect
 import itertools
@@ -329,8 +328,7 @@ class ThreadWorkerPool(WorkerPool):
         return event.wait(timeout_s)
 
     def _start_worker(self) -> None:
-        context = contextvars.copy_context()
-        threads.start_thread(lambda: context.run(run_blocking, self._work()))
+        threads.start_thread(lambda: run_blocking(self._work()))
 
     async def _work(self) -> None:
         try:

@@ -9,6 +9,7 @@ Read `messages` first.
 - `auth_tokens`: the tokens with which clients authenticate.
 - `name_patterns` and `permitted_keys`: the names in a permission, and the keys that they cover.
 - `folder_layout`: the files through which a folder's clients find its server.
+- `published_revision`: the file that saves a read on a folder its request.
 - `attachment`: the messages between an embedded replica and the programs on its machine.
 - `pbft`: the additional messages and credentials of a PBFT cluster.
 

@@ -38,13 +38,14 @@ URL_SCHEMES: dict[str, Callable[[str, str | None], StoreTarget]] = {
 path of the file that contained it or None."""
 
 
-def find_target(where: Where | Members) -> StoreTarget:
+def find_target(where: Where | Members, directory: str = "") -> StoreTarget:
     """Return the store that `where` names. This reads local files, but opens no connection.
 
     Args:
         where: A folder, addresses, a connection string, a URL, a file that contains a connection
             string or URL, a callable that returns a PostgreSQL URL, or a cluster's configuration.
             None means $QUORATE, or else `./.quorate`.
+        directory: Where a relative path starts. By default, that is the working directory.
 
     Raises:
         UsageError: If `where` is empty or malformed, or a file cannot be read.
@@ -62,7 +63,7 @@ def find_target(where: Where | Members) -> StoreTarget:
         return _native(where, ConnectionString(tuple(where.clients().values())), where)
     if isinstance(where, str) and (target := _from_url(where.strip(STRAY_CHARACTERS), None)):
         return target
-    location = locate(where)
+    location = locate(where, directory)
     if isinstance(location, str) and (target := _from_url(read_location_file(location), location)):
         return target
     return _native(location, resolve(location), find_members(location))

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from types import MappingProxyType
 
 from quorate.store.api.errors import Unsupported
+from quorate.store.api.published_revision import StoreRevision
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Members
 from quorate.store.config.location import Where
@@ -79,6 +80,10 @@ class StoreTarget(ABC):
 
     def detach(self) -> None:  # noqa: B027
         """Undo `attach`, because the client has been closed."""
+
+    def published_revision(self) -> StoreRevision | None:
+        """Return the store's revision, if it is known without a request. Any thread may ask."""
+        return None
 
     async def clocks(self, timeout_s: float) -> list[float]:
         """Return the wall-clock time of each server that reports it, in seconds since 1970."""

@@ -50,6 +50,8 @@ class EtcdCluster(StoreTarget):
 
     def check_client(self) -> None:
         require_extra()
+        # A blocking client calls `transport` in its background thread, which should not import.
+        from quorate.store.transports.etcd import transport  # noqa: F401
 
     def transport(self) -> ClientTransport:
         from quorate.store.transports.etcd.store_id import StoreIdentity

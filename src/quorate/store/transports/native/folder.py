@@ -10,6 +10,7 @@ from quorate._platform import shell
 from quorate._platform.file_locks import DIRECTORY_LOCK_FILE
 from quorate.errors import UsageError
 from quorate.store.api import folder_layout, messages
+from quorate.store.api.published_revision import StoreRevision, read_revision
 from quorate.store.config.files import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
 from quorate.store.transports.native.folder_search import FolderSearch
 from quorate.store.transports.native.target import NativeTarget
@@ -44,6 +45,9 @@ class Folder(NativeTarget):
     def connector(self) -> FolderSearch:
         self._pin.loss_notice.cause = f"the folder {self.path} was deleted or replaced"
         return FolderSearch(self._addresses, self._pin)
+
+    def published_revision(self) -> StoreRevision | None:
+        return read_revision(self.path + os.sep + folder_layout.REVISION_FILE)
 
     def check_client(self) -> None:
         # QUORATE=/etc/quorate/connection names a file, which was not copied to hosts A and B. If

@@ -59,6 +59,8 @@ class PostgresDatabase(StoreTarget):
 
     def check_client(self) -> None:
         require_extra()
+        # A blocking client calls `transport` in its background thread, which should not import.
+        from quorate.store.transports.postgres import link, sharing  # noqa: F401
 
     def transport(self) -> Dispatcher:
         from quorate.store.transports.postgres import sharing
