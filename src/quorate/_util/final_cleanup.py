@@ -8,6 +8,7 @@ an earlier handler of the program had yet to save the data that the lock protect
 from __future__ import annotations
 
 import atexit
+import sys
 
 TYPE_CHECKING = False  # importing typing would take longer than all of `import quorate`
 if TYPE_CHECKING:
@@ -19,9 +20,16 @@ _callbacks: list[Callable[[], None]] = []
 def register(callback: Callable[[], None]) -> None:
     """Call `callback` at exit, after the callbacks that were registered before it."""
     _callbacks.append(callback)
+    # Since Python 3.13, a forked child of multiprocessing runs `atexit` handlers, but discards the
+    # inherited ones, including `_run`. The finalizers of multiprocessing run after those handlers.
+    if sys.version_info >= (3, 13) and "multiprocessing.util" in sys.modules:
+        from multiprocessing import parent_process, util
+
+        if parent_process() is not None:
+            util.Finalize(None, _run, exitpriority=-1)
 
 
 @atexit.register
 def _run() -> None:
-    for callback in _callbacks:
-        callback()
+    while _callbacks:
+        _callbacks.pop(0)()

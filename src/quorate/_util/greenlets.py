@@ -51,6 +51,13 @@ def note_main_hub() -> None:
         _main_hub = hub
 
 
+def yield_to_others() -> None:
+    """Let the other greenlets of this thread run."""
+    import gevent
+
+    gevent.sleep(0)
+
+
 def start_native_thread(function: Callable[[], object]) -> None:
     """Call a function in a new daemon thread of the operating system."""
     original("_thread", "start_new_thread")(function, ())

@@ -72,11 +72,14 @@ async def first_of(*waits: Coroutine[Any, Any, object]) -> None:
 
 
 def mark_coroutine_function(function: F) -> F:
-    """Let `unittest.mock` treat a function that returns a coroutine like an `async def`."""
+    """Let `inspect` treat a function that returns a coroutine like an `async def`."""
     if sys.version_info >= (3, 12):
         inspect.markcoroutinefunction(function)
     else:
-        vars(function)["_is_coroutine"] = vars(asyncio.coroutines)["_is_coroutine"]
+        # In Python 3.11, `inspect` looks only at this flag, which has no effect on a call. Without
+        # the flag, unittest's `addAsyncCleanup(lock.release)` would never await the release.
+        code = function.__code__
+        function.__code__ = code.replace(co_flags=code.co_flags | inspect.CO_COROUTINE)
     return function
 
 

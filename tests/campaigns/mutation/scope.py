@@ -57,6 +57,7 @@ PARTS = {
             "store/replication/paxos",
             "store/replication/test_memory_limit.py",
             "store/replication/test_*_check.py",
+            "store/api/test_published_revision.py",
             "admin/test_bootstrap.py",
             "system/test_failover.py",
             "system/test_slow_leader.py",
@@ -85,7 +86,13 @@ PARTS = {
     ),
     "recipes": Part(("recipes",), ("recipes/keys", "recipes/locks/test_*.py", "recipes/groups")),
     "objects": Part(
-        ("recipes/objects", "recipes/state_machines", "recipes/codec", "recipes/keys/consensus.py"),
+        (
+            "recipes/objects",
+            "recipes/state_machines",
+            "recipes/codec",
+            "recipes/keys/consensus.py",
+            "store/api/published_revision.py",
+        ),
         (
             "recipes/objects",
             "recipes/state_machines",
@@ -94,6 +101,7 @@ PARTS = {
             "admin/test_field_removal.py",
             "admin/test_object_check.py",
             "client/test_housekeeping.py",
+            "store/api/test_published_revision.py",
             "testing/test_frozen_time.py",
         ),
         # About 600 tests reach the main loop of a copy, and few of them observe its pacing.
@@ -112,6 +120,7 @@ PARTS = {
             "client/assignment_guard.py",
             "client/async_replicated.py",
             "client/async_state_machine.py",
+            "client/timeout_guard.py",
             "server/object_scan.py",
         ),
         (
@@ -175,6 +184,7 @@ PARTS = {
     # How the blocking client deals with interrupts and forks, and when a client reclaims space.
     "client": Part(
         (
+            "_util/final_cleanup.py",
             "client/blocking/lock.py",
             "client/blocking/loop_block.py",
             "client/blocking/loop_thread.py",

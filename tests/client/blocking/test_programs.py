@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import socket
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -122,6 +123,40 @@ def test_a_lock_is_released_between_the_exit_handlers_after_and_before_the_impor
     """
     with Program(endpoints, source) as program:
         assert program.finish() == ["after the import: True True", "before the import: False False"]
+
+
+def test_a_child_of_multiprocessing_releases_its_lock_at_exit(endpoints: str) -> None:
+    """Only the parent runs `import quorate`. The child's handler must still have the lock, whose
+    TTL outlasts the test. Before Python 3.13, such a child runs no exit handlers at all."""
+    source = """
+        import multiprocessing
+        def work():
+            atexit.register(lambda: print("held:", lock.held, flush=True))
+            lock = quorate.Client(timeout=HANG_S).lock("child", ttl=600)
+            lock.acquire()
+        child = multiprocessing.get_context("fork").Process(target=work)
+        child.start()
+        child.join()
+        print("locked:", quorate.Client(timeout=HANG_S).lock("child").locked())
+    """
+    expected = ["held: True", "locked: False"] if sys.version_info >= (3, 13) else ["locked: True"]
+    with Program(endpoints, START, source) as program:
+        assert program.finish() == expected
+
+
+def test_a_read_on_a_folder_lets_other_greenlets_run(folder: Path) -> None:
+    """After the first of five reads, none needs a request. If they did not yield, a greenlet that
+    polls would starve the greenlet whose call it is waiting for."""
+    patch = "import gevent.monkey; gevent.monkey.patch_all()"
+    source = """
+        state = client.replicated("a", dataclasses.make_dataclass("State", [("count", int, 0)]))
+        for _ in range(5):
+            other = gevent.spawn(lambda: None)
+            state.read(lambda state: state.count)
+            print(other.ready())
+    """
+    with Program(folder, patch, WITH_CLIENT, source) as program:
+        assert program.finish() == ["True"] * 5
 
 
 def test_calls_raise_after_a_daemon_has_closed_all_descriptors(endpoints: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import gc
+import inspect
 import math
 import pickle
 import random
@@ -485,3 +486,10 @@ def test_a_mock_of_a_lock_can_be_awaited() -> None:
     lock = mock.MagicMock(AsyncLock)
     assert isinstance(lock.acquire, mock.AsyncMock)
     assert isinstance(lock.release, mock.AsyncMock)
+
+
+def test_acquire_and_release_count_as_coroutine_functions() -> None:
+    """Frameworks ask this before they await a callback, as in `addAsyncCleanup(lock.release)`."""
+    lock = AsyncClient("host:7001").lock("a")
+    assert inspect.iscoroutinefunction(lock.acquire)
+    assert inspect.iscoroutinefunction(lock.release)

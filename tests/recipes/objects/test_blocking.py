@@ -1,6 +1,7 @@
 """What the blocking client does itself: a local read in the calling thread, and polling."""
 
 import contextvars
+import decimal
 import functools
 import gc
 import threading
@@ -239,6 +240,25 @@ def test_a_copy_does_not_keep_the_context_of_its_first_caller(client: quorate.Cl
     variable, bank = contextvars.ContextVar[object]("request"), client.replicated("context", Bank)
     request = contextvars.Context().run(handle)
     assert wait_until(is_freed)
+
+
+@dataclass
+class Invoice:
+    cents: int = 0
+
+    @quorate.command
+    def charge(self, cents: str) -> None:
+        self.cents += int(decimal.Decimal(cents).to_integral_value())
+
+
+def test_a_tentative_call_rounds_like_the_program(client: quorate.Client, tmp_path: Path) -> None:
+    """A background task commits the call. By default, Python would round 12.5 cents to 12."""
+    with (
+        decimal.localcontext(rounding=decimal.ROUND_HALF_UP),
+        client.replicated("invoice", Invoice, offline_directory=tmp_path) as invoice,
+    ):
+        invoice.call_tentative(Invoice.charge, "12.5")
+        assert invoice.read(lambda state: state.cents) == 13
 
 
 def test_the_error_for_a_timeout_names_the_right_arguments(client: Any) -> None:

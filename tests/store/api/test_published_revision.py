@@ -53,11 +53,18 @@ def test_a_copied_torn_or_empty_file_is_not_believed() -> None:
     """In the torn file, only the second record has received the next revision, 8."""
     with publishing(1, 7):
         assert published() == (1, 7)
-    assert read_revision(shutil.copy(REVISION_FILE, "copy")) is None
-    file = Path(REVISION_FILE)
-    for content in file.read_bytes()[:-1] + b"\x08", b"":
-        file.write_bytes(content)
-        assert published() is None
+        assert read_revision(shutil.copy(REVISION_FILE, "copy")) is None
+        file = Path(REVISION_FILE)
+        for content in file.read_bytes()[:-1] + b"\x08", b"":
+            file.write_bytes(content)
+            assert published() is None
+
+
+def test_the_file_of_a_server_that_has_ended_is_not_believed() -> None:
+    """The next server may be of an older release, and go past revision 7 without publishing."""
+    with publishing(1, 7):
+        assert published() == (1, 7)
+    assert published() is None
 
 
 @pytest.mark.parametrize("outcome", [OSError(), 0])
@@ -191,12 +198,12 @@ def test_a_restarted_server_never_shows_an_old_revision(folder: Path) -> None:
             bank = client.replicated("bank", Bank)
             for _ in range(5):
                 await bank.call(Bank.deposit, "ada", 1)
-        last = published()
+            last = published()
         assert last is not None
         with before(Watchers, "notify", lambda: seen.add(published())):
             async with served(folder) as (_, client):
                 revision = await client.put("later", "")
-                assert seen <= {last, None}
+                assert seen == {None}
                 assert published() is None
                 await client.replicated("bank", Bank).read(Bank.balance, "ada")
                 assert published() == (last.store_id, revision)

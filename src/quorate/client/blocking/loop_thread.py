@@ -249,10 +249,8 @@ class LoopThread:
         if self._closed:
             raise Unavailable("the client is closed; create a new client", retryable=False)
         loop = self._thread.get_or_create(self._start_thread).loop
-        if loop in failures:
-            raise Unavailable(_describe_failure(failures[loop]), retryable=False) from failures[
-                loop
-            ]
+        if (cause := failures.get(loop)) is not None:
+            raise Unavailable(_describe_failure(cause), retryable=False) from cause
         return loop
 
     def _start_thread(self) -> _StartedThread:

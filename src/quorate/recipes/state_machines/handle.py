@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import weakref
 from collections.abc import Callable
-from contextvars import Context
 from typing import Generic, TypeVar
 
 from quorate._util.fork import PerProcess
-from quorate.recipes.state_machines.local_copy import LocalCopy
+from quorate.recipes.state_machines.local_copy import LocalCopy, background_context
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.store.api.errors import ObjectDeleted, Unavailable
 
@@ -47,7 +46,7 @@ class CopyHandle(Generic[C]):
             raise Unavailable(f"{self.log} is closed; open it again", retryable=False)
         copy = self.copies.get()
         if copy is None or not copy.is_current:
-            copy = Context().run(self._new_copy)  # its tasks and callbacks outlive this request
+            copy = background_context().run(self._new_copy)
             self.copies.set(copy)
         elif self._follows_name and copy.follower.is_deleted:
             await self._discard_deleted(copy)

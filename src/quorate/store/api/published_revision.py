@@ -2,7 +2,7 @@
 
 The file is either unusable, or has a revision that is at least as high as any that a client has
 seen. A copy of an object that is current at the published revision is therefore up to date, even if
-the server has since died or hangs. The argument needs no clock; see ADR 21.
+the server hangs. The argument needs no clock; see ADR 21.
 """
 
 from __future__ import annotations
@@ -13,14 +13,14 @@ import struct
 from pathlib import Path
 from typing import NamedTuple
 
-from quorate._platform import files
+from quorate._platform import file_locks, files
 from quorate._util.files import open_file
 from quorate._util.interrupts import reraise_interrupt
 from quorate.errors import StorageError
 
-_RECORD = struct.Struct(">QQQ")
-"""The file's inode number, the store's id, and the revision. The file has this record twice, so
-that a reader notices if it has overlapped with a write."""
+_RECORD = struct.Struct(">QQ")
+"""The store's id and the revision. The file has this record twice, so that a reader notices if it
+has overlapped with a write."""
 
 
 class StoreRevision(NamedTuple):
@@ -40,9 +40,8 @@ class RevisionPublisher:
     def __init__(self, path: Path) -> None:
         self._path = path
         self._fd: int | None = None
-        self._inode = 0
-        # This server may accept writes before `start`. A reader that still found the previous
-        # server's revision would miss those writes.
+        # The previous server's file must not be reused. Once this server had locked that file, a
+        # reader would trust the old revision, and would miss the writes since the restart.
         self.withdraw()
 
     def start(self) -> None:
@@ -50,13 +49,13 @@ class RevisionPublisher:
         if self._fd is None:
             with contextlib.suppress(OSError):  # without the file, readers send requests
                 self._fd = open_file(self._path, os.O_WRONLY | os.O_CREAT | os.O_EXCL)
-                self._inode = _inode_of(self._fd)
+                file_locks.try_lock(self._fd)  # see `read_revision`
 
     def publish(self, store_id: int, revision: int) -> None:
         """Replace the published revision. Raises StorageError if the old one may remain."""
         if self._fd is None:
             return
-        content = 2 * _RECORD.pack(self._inode, store_id, revision)
+        content = 2 * _RECORD.pack(store_id, revision)
         try:
             is_written = files.write_at(self._fd, content, 0) == len(content)
         except OSError:  # a full disk must not prevent deletes
@@ -73,7 +72,7 @@ class RevisionPublisher:
         self.close()
 
     def close(self) -> None:
-        """Close the file. The server must not respond to writes while the file still exists."""
+        """Close and unlock the file, after which readers ignore it."""
         if self._fd is not None:
             os.close(self._fd)
             self._fd = None
@@ -86,19 +85,17 @@ def read_revision(path: str) -> StoreRevision | None:
     try:
         fd = files.open_descriptor(path, os.O_RDONLY, 0)
         try:
-            content, actual_inode = files.read_at(fd, 2 * _RECORD.size, 0), _inode_of(fd)
+            content = files.read_at(fd, 2 * _RECORD.size, 0)
+            if not content or content[: _RECORD.size] != content[_RECORD.size :]:
+                return None
+            # The file counts only while its server has it locked. If the folder is replaced by a
+            # copy of itself, or its next server is of an older release, the file still has the
+            # right store id. But its revision no longer rises, so a reader would miss later calls.
+            if file_locks.try_lock(fd, shared=True):
+                return None
         finally:
             os.close(fd)
     except OSError as error:
         reraise_interrupt(error)
         return None
-    if not content or content[: _RECORD.size] != content[_RECORD.size :]:
-        return None
-    inode, store_id, revision = _RECORD.unpack_from(content)
-    # If a folder is replaced by a copy of itself, the server goes on for a moment, and publishes to
-    # the original file. The copied file has the right store id, but its revision no longer rises.
-    return StoreRevision(store_id, revision) if inode == actual_inode else None
-
-
-def _inode_of(fd: int) -> int:
-    return os.fstat(fd).st_ino % 2**64  # Windows may use 128 bits
+    return StoreRevision(*_RECORD.unpack_from(content))
