@@ -216,6 +216,12 @@ def nightly_lasting(session: Session) -> None:
 
 
 @part
+def nightly_healthy(session: Session) -> None:
+    """After changing a timeout, a limit, or any other remedy for slowness."""
+    python(session, "-m", "benchmarks.campaigns", "healthy_stores")
+
+
+@part
 def nightly_reads(session: Session) -> None:
     """After changing how a Paxos cluster or its clients confirm reads."""
     python(session, "-m", "benchmarks.campaigns", "deposed_leaders")

@@ -1,7 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
 Usage: python -m benchmarks.campaigns [seeds] [walks] [traitors] [ablation] [simulated] [guards]
-       [jobs] [postgres_seeds] [liars] [volumes] [deposed_leaders]
+       [jobs] [postgres_seeds] [liars] [volumes] [deposed_leaders] [healthy_stores]
 
 The exit code is 1 if a seed violates a property of code from which no guard was removed.
 """
@@ -35,6 +35,7 @@ LIAR_SEEDS = os.environ.get("QUORATE_BYZANTINE_SEEDS", "0:5000")
 LIAR_SEEDS_AT_ONCE = 500
 LINES_SEEDS = 20
 DEPOSED_LEADER_SEEDS = 300
+HEALTHY_SEEDS = 500
 VOLUME_SEEDS = ("Paxos", "wrong_volumes", 200), ("PBFT", "wrong_volumes_pbft", 60)
 
 
@@ -109,6 +110,12 @@ def volumes() -> dict[str, Any]:
 def deposed_leaders() -> dict[str, Any]:
     """Seeds in which busy clients read from a leader that has been deposed without knowing."""
     row = added(in_parts("tests/campaigns/seeded_reads.py", DEPOSED_LEADER_SEEDS))
+    return {"machine": describe_machine(), **row}
+
+
+def healthy_stores() -> dict[str, Any]:
+    """Seeds of a light load on an imperfect but healthy store, in which nothing may go wrong."""
+    row = added(in_parts("tests/campaigns/seeded_healthy.py", HEALTHY_SEEDS))
     return {"machine": describe_machine(), **row}
 
 
@@ -211,6 +218,7 @@ if __name__ == "__main__":
         "liars": lambda: liars(recording),
         "volumes": volumes,
         "deposed_leaders": deposed_leaders,
+        "healthy_stores": healthy_stores,
         "traitors": traitors,
         "ablation": ablation,
     }

@@ -38,7 +38,15 @@ from benchmarks.overload.callers import Connect, Worker, workers
 ROUNDS = {"costs": 2, "crowd": 3, "surge": 2, "healthy": 9}
 PROCESSES = 2
 CLIENTS = 24
-CROWD = 400
+SETTLED_S = 15
+"""The age at which all clients have connected to all replicas."""
+CROWDS = (
+    (400, SETTLED_S, "killed"),
+    (400, SETTLED_S, "frozen"),
+    (1000, SETTLED_S, "killed"),
+    (400, 1, "killed"),
+)
+"""The number of clients, the seconds since the last of them has started, and the leader's fault."""
 FAULTS = {"killed": signal.SIGKILL, "frozen": signal.SIGSTOP}
 CURVES = "X25519", "P-384"
 """For the key exchange of TLS. The first is OpenSSL's default. Some systems prefer the second."""
@@ -163,9 +171,10 @@ def measure_costs(rounds: int, curve: str) -> Iterator[Row]:
 
 
 def measure_crowd(rounds: int) -> Iterator[Row]:
-    """Let the leader fail, and let all clients write at that moment."""
-    for _, curve, fault in product(range(rounds), CURVES, FAULTS):
-        with key_exchange(curve), with_clients(QUORATE, CROWD) as (cluster, ask):
+    """Let the leader fail, and let all clients write at that moment. TLS uses the slower curve."""
+    for _, (clients, age_s, fault) in product(range(rounds), CROWDS):
+        with key_exchange("P-384"), with_clients(QUORATE, clients) as (cluster, ask):
+            time.sleep(age_s)
             leader = cluster.pids[cluster.find_leader()]
             failed_at = time.monotonic()
             os.kill(leader, FAULTS[fault])
@@ -173,7 +182,8 @@ def measure_crowd(rounds: int) -> Iterator[Row]:
             # By then, each lock has either been renewed through the new leader, or has expired.
             time.sleep(max(failed_at + callers.TTL_S - time.monotonic(), 0))
             yield {
-                "curve": curve,
+                "clients": clients,
+                "age_s": age_s,
                 "fault": fault,
                 "median_s": round(median(waits_s), 2),
                 "longest_s": round(max(waits_s), 2),
@@ -258,7 +268,6 @@ def main() -> None:
         output["round_trip_ms"] = round(loopback_round_trip_ms(), 1)
         rows = measure_healthy(options.rounds)
     elif options.part == "crowd":
-        output["clients"] = CROWD
         rows = measure_crowd(options.rounds)
     else:
         version = servers.version_of([servers.ETCD, "--version"])

@@ -35,12 +35,13 @@ from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.config.files import Limits, Members, Replica
 from quorate.store.replication.paxos.replicator import PaxosReplicator
 from quorate.store.transports.kinds import find_target
-from quorate.store.transports.native import followers
+from quorate.store.transports.native import leader_search
 from quorate.store.transports.native.admin import send_request
 from quorate.store.transports.native.connection import ReplicaConnection, connect
 from quorate.store.transports.native.followers import BUSY_QUERIES
 from support.simulator import World, run_seed
 from support.simulator.service import MEMORY_BYTES
+from support.system.failover import without_announcements
 from support.system.workload.setting import Violated
 from support.waiting import eventually
 
@@ -138,7 +139,11 @@ async def scenario(world: World, bait: Bait | None = None) -> int:
     bait = bait or world.draw.choice(list(Bait))
     # Another store may have the cluster's name. The twin has its own, so that no reader takes it
     # for the leader, and the readers therefore must not check the names of their followers.
-    with mock.patch.object(followers, "connect", _connect_to_any_cluster):
+    # The readers also miss the successor's announcement, which would end most stale reads early.
+    with (
+        mock.patch.object(leader_search, "connect", _connect_to_any_cluster),
+        without_announcements(),
+    ):
         return await _depose(world, bait)
 
 

@@ -37,6 +37,7 @@ from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Limits, load_config
 from quorate.store.transports.native import tls_verification
 from quorate.store.transports.native.admin import status
+from quorate.store.transports.native.connection_pool import SPREAD_S
 from support.simulator import Host, World, run_seed, start_service
 from support.simulator.service import MEMORY_BYTES
 from support.system import costs, simulated_pbft
@@ -49,7 +50,8 @@ CROWDS = (
     (400, Failure.KILLED, costs.HANDSHAKE_S),
     (400, Failure.SILENT, costs.HANDSHAKE_S),
     (2000, Failure.KILLED, costs.HANDSHAKE_S),
-    (2000, Failure.KILLED, 0.002),
+    (2000, Failure.SILENT, costs.HANDSHAKE_S),
+    (5000, Failure.KILLED, costs.HANDSHAKE_S),
 )
 """The number of clients, the failure of their leader, and the cost of a handshake."""
 CLIENTS_PER_HOST = 10
@@ -60,7 +62,7 @@ NORMAL_MULTIPLE = 0.2
 SURGE_S = 10
 SETTLING_S = 4
 """The part of a surge that does not count towards its useful rate. The queues are still filling."""
-RECOVERY_S = 5
+RECOVERY_TIMEOUTS = 5
 AFTER_S = 2
 TTL_S = 10
 
@@ -110,7 +112,7 @@ class Surge(NamedTuple):
         errors: The failed attempts, by the type of their error.
         elections: The number of replicas whose ballot or view has changed.
         locks_lost: The number of clients that have lost their locks.
-        late_errors: The failed attempts of requests that began RECOVERY_S after the surge or later.
+        late_errors: The failed attempts of requests that began RECOVERY_TIMEOUTS after the surge.
         late_longest_s: The duration of the slowest such request.
         rejected_with_effect: The attempts that raised Overloaded, and yet are in the store.
     """
@@ -150,9 +152,9 @@ class _Load:
         ends_at = time.monotonic() + for_s
         return sum(await asyncio.gather(*(repeat() for _ in range(tasks))))
 
-    async def offer(self, call: Call, rate: float, multiple: float) -> None:
+    async def offer(self, call: Call, rate: float, multiple: float, recovery_s: float) -> None:
         """Offer a multiple of a rate, and then a fraction of it."""
-        phases = (multiple, SURGE_S), (NORMAL_MULTIPLE, RECOVERY_S), (NORMAL_MULTIPLE, AFTER_S)
+        phases = (multiple, SURGE_S), (NORMAL_MULTIPLE, recovery_s), (NORMAL_MULTIPLE, AFTER_S)
         ends_at = time.monotonic()
         async with asyncio.TaskGroup() as requests:
             for index, (factor, for_s) in enumerate(phases):
@@ -252,7 +254,7 @@ async def surge(
         # An object commits one batch at a time, so it needs many callers to reach its capacity.
         capacity = sum(await on_each_host(load.saturate, 4 if job is Job.OBJECT else 1, 2)) / 2
         began_at = world.now
-        await on_each_host(load.offer, capacity / CLIENTS, multiple)
+        await on_each_host(load.offer, capacity / CLIENTS, multiple, RECOVERY_TIMEOUTS * timeout_s)
 
     useful = sum(SETTLING_S <= at - began_at < SURGE_S for at in load.succeeded_at)
     held = [await host.run(_is_held, lock) for host, lock in zip(hosts, locks, strict=True)]
@@ -306,8 +308,12 @@ async def crowd(
     failure: Failure,
     handshake_s: float = costs.HANDSHAKE_S,
     round_trip_s: float = 0.001,
+    age_s: float = SPREAD_S[1] + 1,
 ) -> Crowd:
-    """Let the leader of a cluster with TLS fail, and let all clients write at that moment."""
+    """Let the leader of a cluster with TLS fail, and let all clients write at that moment.
+
+    By default, the clients are old enough to have connected to all replicas.
+    """
 
     async def join(count: int) -> list[tuple[quorate.AsyncClient, quorate.AsyncLock]]:
         members = []
@@ -332,6 +338,7 @@ async def crowd(
         async with quorate.AsyncClient(where, timeout=30) as observer:
             await observer.put("ready", "")
         members = await asyncio.gather(*(host.run(join, CLIENTS_PER_HOST) for host in hosts))
+        await asyncio.sleep(age_s)
         leader = (await status(where.endpoints[0], credentials=where.credentials)).leader
         with costs.charged(handshake_s=handshake_s):
             failed_at = world.now

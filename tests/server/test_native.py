@@ -328,11 +328,11 @@ def test_members_are_announced_only_after_the_greeting_and_never_into_a_relay() 
     handler.leader_address.return_value = "n2:7001"
     connection = NativeConnection(handler, mock.Mock())
     with mock.patch.object(connection, "send") as send:
-        connection.announce_members()
+        connection.announce(messages.Hello())
         assert send.call_count == 0
         connection.connection_made(mock.Mock())
-        connection.announce_members()
+        connection.announce(messages.Hello())
         assert send.call_count == 2
         connection._on_hello(messages.Hello(relay=True))
-        connection.announce_members()
+        connection.announce(messages.Hello())
         assert send.call_count == 2

@@ -8,9 +8,15 @@ from unittest import mock
 
 import pytest
 
+from campaigns.seeded_overload import start_pbft
 from campaigns.seeded_surges import Job, Store, crowd, surge
 from quorate import AsyncClient, Overloaded
+from quorate._util.load_monitor import LoadMonitor
+from quorate.admin.backup import back_up_from_leader
+from quorate.admin.pbft_backup import back_up_pbft
 from quorate.store.replication.paxos.replicator import PaxosReplicator
+from quorate.store.transports.backlog import Window
+from quorate.store.transports.kinds import find_target
 from support.simulator import World, simulate, start_service
 from support.system.failover import Failure
 
@@ -39,11 +45,33 @@ async def test_a_surge_passes(world: World, job: Job, multiple: int, store: Stor
 @pytest.mark.slow
 @pytest.mark.parametrize("failure", [Failure.KILLED, Failure.SILENT])
 @simulate(seeds=1)
-async def test_a_crowd_gets_back_in_after_a_failover(world: World, failure: Failure) -> None:
+async def test_a_young_crowd_gets_back_in_after_a_failover(world: World, failure: Failure) -> None:
     """100 clients with handshakes of 20 ms stand for 400. The new leader needs 2 s for them, and
     would need 20 s at the share that handshakes without a login get."""
-    outcome = await crowd(world, 100, failure, handshake_s=0.02)
+    outcome = await crowd(world, 100, failure, handshake_s=0.02, age_s=0)
     assert (outcome.locks_lost, outcome.longest_s < 5) == (0, True)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("failure", [Failure.KILLED, Failure.SILENT])
+@simulate(seeds=1)
+async def test_a_crowd_that_has_connected_needs_no_handshakes(
+    world: World, failure: Failure
+) -> None:
+    """100 clients with handshakes of 0.1 s stand for 2,000, which would take the whole `ttl`."""
+    outcome = await crowd(world, 100, failure, handshake_s=0.1)
+    assert (outcome.locks_lost, outcome.longest_s < 1) == (0, True)
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_surge_with_the_default_timeout_passes(world: World) -> None:
+    """Calls with 5 s could queue at the store for longer than a renewal can wait. So the windows
+    must shrink on the replicas' notices, long before any call times out."""
+    outcome = await surge(world, Job.PUTS, 20, timeout_s=5)
+    assert (outcome.elections, outcome.locks_lost, outcome.rejected_with_effect) == (0, 0, 0)
+    assert (outcome.late_errors, outcome.useful > 0.8 * outcome.capacity) == (0, True)
+    assert outcome.errors["Overloaded"] > 10 * outcome.errors.get("OutcomeUnknown", 0)
 
 
 @simulate(seeds=1)
@@ -97,3 +125,25 @@ async def test_rejected_requests_are_resent_with_backoff(world: World, request_k
         ):
             await call
         assert 9 <= attempts.call_count <= 16
+
+
+@pytest.mark.parametrize("store", [Store.SINGLE, Store.PBFT])
+@simulate(seeds=1)
+async def test_only_a_busy_replica_sends_the_notice(world: World, store: Store) -> None:
+    """The notice comes with writes and with reads, and reaches the windows of both. A backup, which
+    has no window, must not take the notice for its response."""
+    where = start_pbft(world).members if store is Store.PBFT else start_service(world, ["n1"])
+    async with AsyncClient(where, timeout=30) as client:
+        calls = lambda: client.put("key", ""), lambda: client.get("key")
+        for is_busy, call in itertools.product([False, True], calls):
+            with (
+                mock.patch.object(LoadMonitor, "note_response", return_value=is_busy),
+                mock.patch.object(Window, "on_busy", autospec=True) as on_busy,
+            ):
+                await call()
+                await asyncio.sleep(0.1)
+            assert len({notice.args[0] for notice in on_busy.call_args_list}) == 2 * is_busy
+    back_up = back_up_pbft if store is Store.PBFT else back_up_from_leader
+    file = world.host("scenario").directory / "backup"
+    with mock.patch.object(LoadMonitor, "note_response", return_value=True):
+        assert (await back_up(find_target(where).connector(), file, 5, mock.Mock())).keys == 1

@@ -192,25 +192,24 @@ async def test_a_follower_reports_its_ballot_only_after_a_login(world: World) ->
 
 
 @simulate(seeds=1)
-async def test_a_short_or_slow_program_connects_only_to_the_leader(world: World) -> None:
-    """The client first makes one read less than a busy client. It then reads 40 times, at
-    intervals at which 32 reads take longer than BUSY_S."""
+async def test_a_short_or_slow_program_asks_only_the_leader(world: World) -> None:
+    """The client first makes one read less than a busy client. It then reads three times, so much
+    later that the last 32 reads take longer than BUSY_S."""
     cluster = Cluster(world)
     async with cluster.client() as client:
         await client.put("key", "value")
         read = partial(client.get, "key")
         assert set(await cluster.round_trips(read, followers.BUSY_QUERIES - 1)) == {2}
-        assert cluster.follower_connections() == 0
         await asyncio.sleep(followers.BUSY_S)
         for _ in range(3):
             await read()
             await asyncio.sleep(0.1)
-            assert cluster.follower_connections() == 0
+            assert cluster.ballot_requests().total() == 0
 
 
 @pytest.mark.slow
 @simulate(seeds=1)
-async def test_an_idle_client_sends_nothing_to_followers_and_then_disconnects(world: World) -> None:
+async def test_an_idle_client_sends_nothing_to_followers(world: World) -> None:
     """The client keeps an object and a mirror open, whose background work must not count."""
     cluster = Cluster(world)
     async with cluster.client() as client, client.replicated("tickets", Tickets) as tickets:
@@ -218,10 +217,8 @@ async def test_an_idle_client_sends_nothing_to_followers_and_then_disconnects(wo
         await tickets.call(Tickets.sell)
         read = await cluster.make_busy(client)
         asked = cluster.ballot_requests()
-        await asyncio.sleep(followers.IDLE_S - 1)
-        assert cluster.follower_connections() == 2
-        await asyncio.sleep(2)
-        assert (cluster.follower_connections(), cluster.ballot_requests()) == (0, asked)
+        await asyncio.sleep(40)
+        assert (cluster.follower_connections(), cluster.ballot_requests()) == (2, asked)
 
         await cluster.round_trips(read, followers.BUSY_QUERIES + 10)
         assert await cluster.round_trips(read, 1) == [1]

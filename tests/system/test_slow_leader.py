@@ -438,10 +438,10 @@ async def test_doctor_reports_neither_equal_distances_nor_old_fsyncs(world: Worl
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("seed", "replicas"), [(0, 5), (1, 3), (2, 3), (22, 3), (477, 5), (1, 4)])
+@pytest.mark.parametrize(("seed", "replicas"), [(0, 5), (1, 3), (2, 3), (22, 3), (75, 5), (1, 4)])
 def test_a_healthy_majority_serves_while_other_faults_last(seed: int, replicas: int) -> None:
     """A few seeds of `seeded_faults.py lasting`. Four replicas run PBFT, which needs no rate. In
-    seed 477, the client needs a relay, and two replicas lose large packets of the leader."""
+    seed 75, the client loses large packets of the leader, and tries two relays in turn."""
     run = run_seed(partial(lasting_faults, replicas=replicas), seed)
     assert run.error is None
     assert run.result is not None

@@ -284,22 +284,23 @@ async def test_a_part_of_a_response_ends_a_suspicion(world: World) -> None:
         assert not links
 
 
-@pytest.mark.parametrize(("calm_s", "timeout_s"), [(1, 11), (31, 0.7)])
+@pytest.mark.parametrize("partitions", [1, 2])
 @simulate(seeds=1)
-async def test_a_partition_delays_a_failover_only_for_half_a_minute(
-    world: World, calm_s: float, timeout_s: float
-) -> None:
-    """A ping waits out a partition of 6 s, and counts as a round trip. The leader then gets the
-    longest timeout, 10 s, until the client forgets that measurement after 30 s."""
-    endpoints = start_cluster(world)
-    async with AsyncClient(endpoints, timeout=60) as client:
+async def test_partitions_do_not_delay_the_next_suspicion(world: World, partitions: int) -> None:
+    """A ping waits out each partition of 2.9 s, and the client makes no call between them. It still
+    suspects its replica after 0.5 s of silence, and not after twice that round trip."""
+    async with AsyncClient(start_service(world, ["n1"]), timeout=60) as client:
         await client.put("key", "value")
-        world.partition(["scenario"], NAMES)
-        asyncio.get_running_loop().call_later(6, world.heal)
-        await client.put("key", "value")
-        await asyncio.sleep(calm_s)
-        world.host((await leader_report(endpoints)).node).pause()
-        await client.put("key", "value", timeout=timeout_s)
+        for _ in range(partitions):
+            world.partition(["scenario"], ["n1"])
+            asyncio.get_running_loop().call_later(2.9, world.heal)
+            await client.get("key")
+            await asyncio.sleep(2)
+        world.host("n1").pause()
+        asyncio.get_running_loop().call_later(0.6, world.host("n1").resume)
+        with suspicions() as suspected:
+            await client.get("key")
+        assert suspected.call_count == 1
 
 
 @pytest.mark.slow

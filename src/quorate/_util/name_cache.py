@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 import socket
 from functools import partial
 from weakref import WeakKeyDictionary
@@ -15,6 +16,8 @@ LOOKUP_ERRORS = OSError, UnicodeError, RuntimeError
 """A malformed name raises UnicodeError, and RuntimeError means that no thread could be started."""
 LOOKUP_WAIT_S = 0.1
 """For how long a connection waits for a lookup, if the host's addresses are known already."""
+REUSE_S = 1.0
+"""For how long the result of a lookup is used without asking again, after `wait_for_lookup`."""
 _WITHDRAWN = socket.EAI_NONAME, getattr(socket, "EAI_NODATA", socket.EAI_NONAME)
 """The errors with which DNS says that a name does not exist, or has no address."""
 
@@ -25,12 +28,14 @@ class _Host:
     Attributes:
         ips: The result of the latest lookup that has succeeded, unless DNS has withdrawn it.
         is_confirmed: Whether the latest lookup has succeeded. It is False during a lookup.
+        awaited_at: When `wait_for_lookup` last returned, on the event loop's clock.
         lookup: The lookup that is running, if there is one.
     """
 
     def __init__(self) -> None:
         self.ips: list[str] = []
         self.is_confirmed = False
+        self.awaited_at = -math.inf
         self.lookup: asyncio.Task[None] | None = None
 
     def on_lookup_ended(self, lookup: asyncio.Task[None]) -> None:
@@ -56,6 +61,10 @@ async def resolve(name: str) -> list[str]:
     if _is_numeric(name):
         return [name]  # this needs no thread, which a forked child would lose
     host = _host(name)
+    # Slow name servers may list another address each time. If each attempt started a new lookup, it
+    # would dial the previous address, which that lookup never confirms.
+    if host.is_confirmed and asyncio.get_running_loop().time() < host.awaited_at + REUSE_S:
+        return host.ips
     if (lookup := host.lookup) is None:
         host.is_confirmed = False
         lookup = host.lookup = spawn_detached(_look_up(name))
@@ -77,6 +86,12 @@ async def wait_for_lookup(name: str) -> None:
     """Wait for the end of the lookup that `resolve` has left running, if there is one."""
     if (lookup := _host(name).lookup) is not None:
         await asyncio.wait([lookup])
+    _host(name).awaited_at = asyncio.get_running_loop().time()
+
+
+async def has_moved(name: str, ip: str) -> bool:
+    """Return whether DNS no longer lists an address for a name. Raises what `resolve` raises."""
+    return not (_is_numeric(name) or _is_among(ip, await resolve(name)))
 
 
 def is_confirmed(name: str, ip: str) -> bool:
@@ -84,7 +99,11 @@ def is_confirmed(name: str, ip: str) -> bool:
     if _is_numeric(name):
         return True
     host = _host(name)
-    return host.is_confirmed and ip.partition("%")[0] in [at.partition("%")[0] for at in host.ips]
+    return host.is_confirmed and _is_among(ip, host.ips)
+
+
+def _is_among(ip: str, ips: list[str]) -> bool:
+    return ip.partition("%")[0] in [other.partition("%")[0] for other in ips]
 
 
 def _host(name: str) -> _Host:

@@ -28,6 +28,7 @@ from collections.abc import Callable, Hashable
 from typing import Any, cast
 from weakref import WeakValueDictionary
 
+from quorate._util.load_monitor import LoadMonitor
 from quorate._util.net import limit_read_size
 from quorate._util.tls import HANDSHAKE_RECORD
 
@@ -150,11 +151,16 @@ class _RunQueue(abc.ABC):
 class _ClientQueue(_RunQueue):
     """The authenticated connections, in round-robin order. Each account has its own budget."""
 
+    def __init__(self, load: LoadMonitor) -> None:
+        super().__init__()
+        self._load = load
+
     def account(self, name: Hashable) -> _Account:
         budget = _TimeBudget(EXPENSIVE_SHARE, EXPENSIVE_BURST_S)
         return self._accounts.setdefault(name, _Account(budget))
 
     def add(self, account: _Account, meter: Meter) -> None:
+        self._load.note_wait()
         account.waiting.append(meter)
         if not account.is_queued:
             account.is_queued = True
@@ -249,12 +255,14 @@ class Scheduler:
     """Hands out turns to the client connections on all ports of one server.
 
     Attributes:
+        load: Tells whether the server is busy.
         backlog_bytes: The input of unauthenticated connections that is waiting for a turn.
     """
 
     def __init__(self) -> None:
+        self.load = LoadMonitor()
         self.unauthenticated: _RunQueue = _LoginQueue()
-        self.authenticated: _RunQueue = _ClientQueue()
+        self.authenticated: _RunQueue = _ClientQueue(self.load)
         self.backlog_bytes = 0
 
 

@@ -70,7 +70,7 @@ class _Inbox:
         self._link: Link | None = None
 
     def receive(self, link: Link, message: Any) -> None:
-        if link is self._link and not self._response.done():
+        if link is self._link and type(message) is not messages.Busy and not self._response.done():
             self._response.set_result(message)
 
     async def ask(self, link: Link, request: messages.Request) -> Any:

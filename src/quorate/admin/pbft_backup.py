@@ -76,7 +76,8 @@ async def _begin(connector: PbftConnector) -> tuple[QuorumConnection, bytes]:
         raise Abandoned
     assert isinstance(link, QuorumConnection)
     link.write(messages.ReadSnapshot())
-    response = await responses.get()
+    while type(response := await responses.get()) is messages.Busy:
+        pass
     if isinstance(response, messages.ErrorResponse):
         raise response.error()
     return link, response.body

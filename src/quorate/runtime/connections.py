@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 import random
 import socket
+import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -245,6 +246,7 @@ class PeerConnection(asyncio.Protocol):
         self, pool: ConnectionPool, dial: NodeId | None = None, meter: Meter | None = None
     ) -> None:
         self.closed: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+        self.heard_at = time.monotonic()
         self._pool = pool
         self._callbacks = pool.callbacks
         self.link = pool.callbacks.new_link(dial)
@@ -301,6 +303,7 @@ class PeerConnection(asyncio.Protocol):
         self._socket.write(self.link.take_reply())
 
     def data_received(self, data: bytes) -> None:
+        self.heard_at = time.monotonic()
         if self._meter is not None and self._established:
             self._classify(self._meter)  # a client's token may have been added or revoked
         self._run(self._receive(data))

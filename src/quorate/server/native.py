@@ -49,6 +49,8 @@ and reads have fewer, so their throughput is not limited."""
 UNSCANNED_BYTES_MAX = 512 << 10
 """A larger frame is always scanned, because even a flat list in it may be expensive."""
 
+_RESPONSES = frozenset((messages.Written, messages.ReadResponse, messages.UnconfirmedResponse))
+_BUSY = messages.encode(messages.Busy())
 _decoder = msgspec.msgpack.Decoder(prepared(messages.FromClient))
 
 
@@ -119,12 +121,12 @@ class NativeConnection(ProgressProtocol):
             self._greeting = self._keys.greeting(self._greeting, self._binding())
         self.send(self._greeting)
 
-    def announce_members(self) -> None:
-        """Send the current members, so that even an idle client can fail over to a new one."""
+    def announce(self, greeting: messages.Hello) -> None:
+        """Send the replica's current Hello, unless the client still awaits the first one."""
         # A relayed connection carries the leader's bytes, which a frame from here would corrupt.
         # The leader announces the members itself.
         if self._greeting.node and not self._relayed_to:
-            self.send(self._handler.greeting())
+            self.send(greeting)
 
     def end_outdated_relay(self) -> None:
         """Close the connection if it is relayed to a replica that is no longer the leader."""
@@ -304,8 +306,10 @@ class NativeConnection(ProgressProtocol):
                 self._make_way()  # the successor waits until this connection is closed
             else:
                 self.close()
-        elif hello.repeat:
-            self.announce_members()
+        elif hello.repeat or (hello.relay and not self._handler.can_relay()):
+            # All clients of a leader that has just failed ask for a relay. If that used up
+            # their connections, each client would need a handshake to reach the next leader.
+            self.announce(self._handler.greeting())
         elif hello.relay:
             if not self._relayed_to and (leader := self._handler.leader_address()):
                 self._relayed_to = leader
@@ -371,6 +375,8 @@ class NativeConnection(ProgressProtocol):
         """Send a message. Does nothing if the client has disconnected."""
         if self._transport is not None:
             frame = self._held.encode_before(message)
+            if type(message) in _RESPONSES and self._connections.scheduler.load.note_response():
+                frame = _BUSY + frame
             self._transport.write(frame)
             self._connections.count_traffic(len(frame))
 

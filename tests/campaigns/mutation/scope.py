@@ -211,8 +211,8 @@ PARTS = {
             "server/uploads.py",
             "store/transports/failure_detector.py",
             "store/transports/native/connection_manager.py",
+            "store/transports/native/connection_pool.py",
             "store/transports/native/leader_search.py",
-            "store/transports/native/relay_probe.py",
             "store/transports/native/replica_records.py",
         ),
         (
@@ -222,6 +222,7 @@ PARTS = {
             "server/test_uploads.py",
             "store/transports/test_failure_detector.py",
             "store/transports/native/test_connection_manager.py",
+            "store/transports/native/test_connection_pool.py",
             "store/transports/native/test_connection.py",
             "store/transports/native/test_dispatcher.py",
             "store/transports/native/test_leader_search.py",
@@ -233,8 +234,12 @@ PARTS = {
     ),
     # How a client keeps its backlog while the store responds late.
     "backlog": Part(
-        ("store/transports/backlog.py",),
         (
+            "_util/load_monitor.py",
+            "store/transports/backlog.py",
+        ),
+        (
+            "_util/test_load_monitor.py",
             "store/transports/test_backlog.py",
             "store/transports/native/test_session.py",
             "system/test_overload.py",

@@ -78,7 +78,10 @@ async def test_one_worker_steps_in_for_a_dead_one_that_is_still_registered(
 
 @simulate(seeds=1)
 async def test_a_job_leaves_the_worker_on_which_it_fails(world: World) -> None:
+    """The first attempt fails after 0.2 s, by when both workers have connected and registered."""
+
     async def work(host: str) -> None:
+        await asyncio.sleep(0.2)
         assert host != hosts[0]
 
     workers = Workers(world)
@@ -110,7 +113,14 @@ async def test_a_job_stays_with_its_worker_through_an_outage(world: World) -> No
 async def test_a_worker_whose_registration_keeps_expiring_still_takes_a_job_over(
     world: World,
 ) -> None:
-    workers = Workers(world)
+    """The survivor rejoins once a second, and each time gives the dead owner a head start. It takes
+    over after three of those, by when the second run may have been skipped for the third."""
+
+    async def work(_: str) -> None:
+        started_at.append(world.now)
+
+    workers, started_at = Workers(world), []
+    workers.work = work
     workers.start("w1", "w2", ttl=0.5)
     hosts = workers.hosts["report"]
     await eventually(lambda: hosts)
@@ -123,7 +133,8 @@ async def test_a_worker_whose_registration_keeps_expiring_still_takes_a_job_over
         survivor.resume()
         await asyncio.sleep(0.4)
     assert set(hosts[1:]) == {survivor.name}
-    assert workers.lateness["report"][1] > HEAD_STARTS_MAX
+    second_due_at = started_at[0] - workers.lateness["report"][0] + PERIOD_S
+    assert started_at[1] > second_due_at + HEAD_STARTS_MAX
 
 
 def singletons(workers: Workers, *hosts: str, does: str = "hang") -> list[str]:

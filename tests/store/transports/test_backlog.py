@@ -7,13 +7,14 @@ import pytest
 from quorate.store.transports.backlog import FRAMES_MAX, MEMORY_S, Latency, Window
 
 TIMEOUT_S = 8.0
-"""With this timeout, a response is late if it takes 0.25 s longer than the fastest."""
+"""With this timeout, a busy store is late if it takes 0.25 s longer than the fastest."""
 
 
 class Sender:
     """Fills a window of 4 to 64 calls, and waits for all responses."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, is_store_busy: bool = True) -> None:
+        self.is_store_busy = is_store_busy
         self.window = Window(4, 64)
         self.now = 0.0
 
@@ -21,6 +22,8 @@ class Sender:
         """Send up to `calls` calls in one request. Returns the room afterwards."""
         self.window.on_sent(1, min(calls, self.window.room), timeout_s, self.now)
         self.now += latency_s
+        if self.is_store_busy:
+            self.window.on_busy(self.now)
         self.window.on_response(1, self.now)
         return self.window.room
 
@@ -31,6 +34,30 @@ def test_late_responses_halve_the_window_and_timely_ones_raise_it_by_half() -> N
     latencies_s = [0.01, 0.25, *[0.3] * 5, *[0.01] * 8]
     rooms = [sender.round_trip(latency_s) for latency_s in latencies_s]
     assert rooms == [64, 64, 32, 16, 8, 4, 4, 6, 9, 13, 20, 30, 45, 64, 64]
+
+
+def test_without_a_notice_only_a_call_that_nearly_times_out_is_late() -> None:
+    """The store was busy during the first call only. The later calls have a timeout of 1 s."""
+    sender = Sender()
+    sender.round_trip(0.01)
+    sender.is_store_busy = False
+    assert [sender.round_trip(took_s, timeout_s=1) for took_s in (0.01, 0.89, 0.91)] == [64, 64, 32]
+
+
+@pytest.mark.parametrize(
+    ("is_store_busy", "latency_s", "is_rejected"),
+    [(False, 1, False), (True, 0.2, True), (False, 7.5, True)],
+)
+def test_a_call_is_rejected_only_during_an_overload(
+    is_store_busy: bool, latency_s: float, is_rejected: bool
+) -> None:
+    """A call has 0.5 s left, which is less than three round trips. That is a reason to reject it
+    if the store is busy, or if calls that nearly timed out have lowered the limit."""
+    sender = Sender(is_store_busy=is_store_busy)
+    for took_s in 0.01, latency_s, latency_s:
+        sender.round_trip(took_s)
+    now = sender.now
+    assert sender.window.has_no_chance(now + 0.5, TIMEOUT_S, now + TIMEOUT_S, now) == is_rejected
 
 
 def test_a_short_timeout_allows_less_queueing() -> None:
@@ -45,6 +72,7 @@ def test_the_requests_of_one_round_trip_shrink_the_window_once() -> None:
     window = Window(4, 64)
     for id in range(40):
         window.on_sent(id, 1, TIMEOUT_S, 0)
+    window.on_busy(0.5)
     for id in range(40):
         window.on_end(id, 1)
     assert window.room == 10
@@ -80,9 +108,9 @@ def test_a_window_measures_its_requests_and_forgets_them_with_their_connection()
         window.on_end(id, id + 0.5)
     assert window.latency.has_no_chance(3 + 1.4, TIMEOUT_S, 3 + 8, 3)
     window.on_sent(3, 2, TIMEOUT_S, 3)
-    assert (3 in window, window.room) == (True, 62)
+    assert window.room == 62
     window.clear()
-    assert (3 in window, window.room) == (False, 64)
+    assert window.room == 64
 
 
 def test_a_client_with_few_calls_keeps_its_window() -> None:

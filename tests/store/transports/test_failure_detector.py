@@ -22,9 +22,9 @@ def silence(detector: FailureDetector, now: float, *, is_idle: bool = False) -> 
 
 
 def measured(round_trip_s: float, until: int = 60) -> FailureDetector:
-    """Return a detector that has had one sample per second."""
+    """Return a detector that has had two such samples."""
     detector = FailureDetector()
-    for now in range(until + 1):
+    for now in (until - round_trip_s, until):
         detector.add_sample(round_trip_s, now)
     return detector
 
@@ -34,30 +34,27 @@ def measured(round_trip_s: float, until: int = 60) -> FailureDetector:
     [
         (0.001, False, (0.25, 0.5)),
         (0.001, True, (1.5, 3.0)),
-        (2.0, False, (0.25, 3.25)),
-        (2.0, True, (1.5, 4.5)),
+        (2.0, False, (0.25, 4.25)),
+        (2.0, True, (1.5, 5.5)),
         (60.0, False, (0.25, 10.25)),
     ],
 )
 def test_a_replica_is_suspected_when_its_ping_times_out(
     round_trip_s: float, is_idle: bool, expected: tuple[float, float]
 ) -> None:
-    """The timeout lies between 0.25 and 10 s. A round trip that never varies gets half again."""
+    """The timeout is twice the round trip, but between 0.25 and 10 s."""
     assert silence(measured(round_trip_s), 60, is_idle=is_idle) == expected
 
 
-def test_the_first_samples_follow_rfc_6298() -> None:
-    """After 1 s, the mean is 1 and the deviation 0.5. After 2 s, they are 1.125 and 0.625."""
-    detector = FailureDetector()
-    detector.add_sample(1, now=0)
-    assert detector.timeout_s(0) == 3
-    detector.check(0, -1, is_idle=False)  # pings
-    detector.on_pong(0.5)
-    assert detector.timeout_s(0.5) == 0.9375 + 4 * 0.5
-    detector = FailureDetector()
-    detector.add_sample(1, now=0)
-    detector.add_sample(2, now=1)
-    assert detector.timeout_s(1) == 1.125 + 4 * 0.625
+def test_only_two_slow_round_trips_in_a_row_raise_the_timeout() -> None:
+    """A ping and a handshake wait out the same stall of 3 s. Even an idle client then pings again
+    at once, and that ping takes 1 s."""
+    detector = measured(0.001)
+    detector.add_sample(3, now=63), detector.add_sample(2.5, now=63.01)
+    assert detector.timeout_s(63.1) == 0.25
+    assert detector.check(64, 64, is_idle=True)[0] is Action.PING
+    detector.on_pong(65)
+    assert (detector.timeout_s(65), detector.check(65, 65, is_idle=True)[0]) == (2, Action.WAIT)
 
 
 def test_a_busy_client_pings_once_a_second_although_the_replica_is_not_silent() -> None:
@@ -105,3 +102,11 @@ def test_the_timeout_is_short_again_a_minute_after_a_slow_period(interval_s: int
     for now in range(60 + interval_s, 121, interval_s):
         detector.add_sample(0.001, now)
     assert detector.timeout_s(120) == 0.25
+
+
+def test_round_trips_that_always_overlap_still_raise_the_timeout() -> None:
+    """Ten calls per second take 2 s each, as those of a busy client of a distant etcd do."""
+    detector = FailureDetector()
+    for tenths in range(20, 41):
+        detector.add_sample(2, now=tenths / 10)
+    assert detector.timeout_s(4) == 4

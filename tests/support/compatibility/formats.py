@@ -37,6 +37,7 @@ from quorate.store.api import attachment, messages, users
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.items import Item
 from quorate.store.api.pbft import credentials, signed_config
+from quorate.store.api.pbft.busy_notice import ReplicaBusy
 from quorate.store.api.pbft.signatures import public_key
 from quorate.store.api.pbft.watch_messages import FeedLost, Push
 from quorate.store.api.results import RangeResult, Space, StoreInfo
@@ -179,7 +180,7 @@ FORMATS = {
     "from a client": client_frames(messages.FromClient),
     "to a client": client_frames(messages.FromServer),
     "paxos": _peer_frames(PAXOS),
-    "pbft": _peer_frames(PBFT, *messages_of((_PBFT_CLIENT,)), Push, FeedLost),
+    "pbft": _peer_frames(PBFT, *messages_of((_PBFT_CLIENT,)), Push, FeedLost, ReplicaBusy),
     **dict(_record(kind, msgspec.msgpack) for kind in (*_RESULTS, *_STORED)),
     **dict(_record(kind, msgspec.json) for kind in _OF_RECIPES),
     **dict(map(_attachment_line, (attachment.Attach, attachment.LocalStatus))),

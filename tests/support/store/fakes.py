@@ -24,6 +24,7 @@ class FakeNode:
         self.actor = actor
         self.submitted: list[Message] = []
         self.transport = mock.Mock(peers=set(), linked=set(), sent_bytes=0)
+        self.transport.scheduler.load.note_response.return_value = False
         self.storage = "a disk"
         self.disk_is_full = False
         self.room_bytes = 1 << 20

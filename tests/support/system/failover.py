@@ -18,6 +18,7 @@ from quorate.store.api.messages import ReplicaRole, Report
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import reports_in, status
 from quorate.store.transports.native.connection import Link
+from quorate.store.transports.native.connection_pool import ConnectionPool
 from quorate.store.transports.native.dispatcher import Dispatcher
 from quorate.store.transports.native.leader_search import LeaderSearch
 from support.simulator import Host, World, start_service
@@ -103,6 +104,11 @@ def suspicions() -> Iterator[mock.Mock]:
     suspect = LeaderSearch.suspect
     with mock.patch.object(LeaderSearch, "suspect", autospec=True, side_effect=suspect) as spy:
         yield spy
+
+
+def without_announcements() -> contextlib.AbstractContextManager[object]:
+    """Let clients miss the announcements of new leaders, as those that have just started do."""
+    return mock.patch.object(ConnectionPool, "_outranks_link", return_value=False)
 
 
 async def longest_write(world: World, client: AsyncClient, for_s: float) -> float:

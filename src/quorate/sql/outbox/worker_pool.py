@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import abc
 import asyncio
-import contextlib
 import functools
 import inspect
 import itertools
@@ -23,6 +22,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from quorate._util import greenlets, threads
+from quorate._util.tasks import wait_for_event
 from quorate.errors import InvalidType
 from quorate.recipes.jobs.context import SingletonRun
 from quorate.recipes.jobs.hooks import Hooks
@@ -289,10 +289,7 @@ class TaskWorkerPool(WorkerPool):
         return asyncio.Event()
 
     async def _wait(self, event: asyncio.Event, timeout_s: float | None) -> bool:
-        with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(timeout_s):
-                await event.wait()
-        return event.is_set()
+        return await wait_for_event(event, timeout_s)
 
     def _start_worker(self) -> None:
         self._tasks.add(asyncio.create_task(self._work()))

@@ -5,7 +5,7 @@ it even after its caller has timed out, and that caller cannot be told whether i
 callers retry, the store ends up working only on such requests, long after the surge has passed. A
 call that waits in the client costs the store nothing, and can end with a certain outcome.
 
-So there are two rules. A `Window` limits what is in flight while responses are late, and a
+So there are two rules. A `Window` limits what is in flight while the store is overloaded, and a
 `Latency` tells which of the waiting calls no longer have a chance. Neither does any I/O, and all
 times are arguments. ADR 108 has the reasons.
 """
@@ -22,8 +22,10 @@ from quorate.store.api.errors import Overloaded
 QUEUEING_MIN_S = 0.01
 QUEUEING_MAX_S = 0.25
 QUEUEING_TIMEOUT_SHARE = 1 / 8
-"""A response is late if it takes longer than the fastest recent one by this share of its call's
-timeout, within the two bounds."""
+"""A response of a busy store is late if it takes longer than the fastest recent one by this share
+of its call's timeout, within the two bounds."""
+EXHAUSTED_TIMEOUT_SHARE = 0.9
+"""Any other response is late only if it has also taken this share of its call's timeout."""
 MEMORY_S = 5.0
 """The fastest response is remembered for between one and two such periods. After that, a link that
 has become slow is no longer taken for an overload."""
@@ -107,8 +109,11 @@ class Window:
     """Limits the calls in flight, much as TCP limits its segments.
 
     A late response halves the limit, and a very late one cuts it in proportion, at most once for
-    each round trip. Timely responses raise it again. Lateness is relative to the fastest response,
-    so a distant store is not throttled.
+    each round trip. Timely responses raise it again.
+
+    Latency alone cannot tell an overload from an uneven disk, a slow link or a program that
+    computes, and a lower limit would only make those worse. So a response counts as late only if
+    the store has said that it is busy, or if the call was about to time out.
 
     Args:
         calls_min: The number of calls that may always be in flight.
@@ -123,12 +128,9 @@ class Window:
         self._calls_min = calls_min
         self._calls_max = calls_max
         self._limit = float(calls_max)
-        self._shrunk_at = -math.inf
+        self._shrunk_at = self._busy_at = -math.inf
         self._requests: OrderedDict[int, _Request] = OrderedDict()  # the oldest first
         self._calls = 0
-
-    def __contains__(self, id: int) -> bool:
-        return id in self._requests
 
     @property
     def room(self) -> int:
@@ -146,6 +148,19 @@ class Window:
             if now - oldest.sent_at > 2 * self.latency.fastest_s:
                 return 0
         return self.room
+
+    def has_no_chance(
+        self, deadline: float, timeout_s: float, newest_deadline: float, now: float
+    ) -> bool:
+        """Apply `Latency.has_no_chance` during an overload. Calls also pile up during an outage."""
+        is_overloaded = self._limit < self._calls_max or now < self._busy_at + MEMORY_S
+        return is_overloaded and self.latency.has_no_chance(
+            deadline, timeout_s, newest_deadline, now
+        )
+
+    def on_busy(self, now: float) -> None:
+        """Record the store's notice that requests are waiting for its processor."""
+        self._busy_at = now
 
     def on_sent(self, id: int, calls: int, timeout_s: float, now: float) -> None:
         """Record a request. `timeout_s` is the shortest timeout of its calls."""
@@ -178,7 +193,10 @@ class Window:
     def _lateness(self, request: _Request, now: float) -> float:
         """Return the age of a request, as a multiple of the longest latency that is timely."""
         queueing_s = min(QUEUEING_TIMEOUT_SHARE * request.timeout_s, QUEUEING_MAX_S)
-        return (now - request.sent_at) / (self.latency.fastest_s + max(queueing_s, QUEUEING_MIN_S))
+        timely_s = self.latency.fastest_s + max(queueing_s, QUEUEING_MIN_S)
+        if self._busy_at < request.sent_at:
+            timely_s = max(timely_s, EXHAUSTED_TIMEOUT_SHARE * request.timeout_s)
+        return (now - request.sent_at) / timely_s
 
     def clear(self) -> None:
         """Forget all requests, because their connection was lost."""

@@ -6,13 +6,13 @@ that a response is later than responses have been so far. So the model has three
 - **Any byte from the replica is a sign of life.** A large message on a narrow link is not silence.
 - **A replica that is silent gets a ping, and is suspected if the ping times out.** A replica
   responds to a ping at once, so the time that a call takes to commit does not matter.
-- **The timeout follows the measured round trips,** as TCP's does: it is their mean plus four times
-  their deviation. A wrong suspicion doubles it until some work succeeds.
+- **The timeout is twice the shorter of the last two round trips.** A slow link delays both, but a
+  stall or a partition delays only one. A wrong suspicion doubles the timeout until work succeeds.
 
 A suspicion is only a reason to look for another leader, and safety never depends on it. The
 detector does no I/O and reads no clock. Times are in seconds, on the caller's clock.
 
-Source: RFC 6298; ADR 107.
+Source: ADR 107.
 """
 
 from __future__ import annotations
@@ -50,17 +50,18 @@ class FailureDetector:
 
     def __init__(self) -> None:
         self.pinged_at: float | None = None
-        self._mean_s = 0.0
-        self._deviation_s = 0.0
+        self._latest_s = self._previous_s = 0.0
         self._sampled_at = -math.inf
         self._backoff = 1.0
         self._backed_off_at = -math.inf
 
+    def round_trip_s(self, now: float) -> float:
+        """Return the shorter of the last two round trips, or 0 if they are unknown or outdated."""
+        return min(self._latest_s, self._previous_s) if now < self._sampled_at + MEMORY_S else 0.0
+
     def timeout_s(self, now: float) -> float:
         """Return for how long a response may take that the replica sends at once."""
-        timeout_s = PING_S
-        if now < self._sampled_at + MEMORY_S:
-            timeout_s = max(timeout_s, self._mean_s + max(4 * self._deviation_s, self._mean_s / 2))
+        timeout_s = max(PING_S, 2 * self.round_trip_s(now))
         if now < self._backed_off_at + MEMORY_S:
             timeout_s *= self._backoff
         return min(timeout_s, TIMEOUT_MAX_S)
@@ -72,7 +73,9 @@ class FailureDetector:
             ping_at = silent_since + interval_s
             if not is_idle:
                 ping_at = min(ping_at, self._sampled_at + SAMPLE_S)
-            if now < ping_at:
+            # A sudden delay is measured again at once. Otherwise a client that pings only when a
+            # call has to wait would take two separate stalls for a slow link.
+            if now < ping_at and self._latest_s <= max(2 * self._previous_s, PING_S):
                 return Action.WAIT, ping_at
             self.pinged_at = now
             return Action.PING, now + interval_s
@@ -91,19 +94,8 @@ class FailureDetector:
 
     def add_sample(self, round_trip_s: float, now: float) -> None:
         """Record the duration of a round trip that has just ended."""
-        round_trip_s = min(round_trip_s, TIMEOUT_MAX_S)
-        age_s = now - self._sampled_at
-        self._sampled_at = now
-        if age_s >= MEMORY_S:
-            self._mean_s, self._deviation_s = round_trip_s, round_trip_s / 2
-            return
-        # TCP gives each sample a fixed weight. But a client that makes a call every ten seconds has
-        # few samples, and would be slow to fail over for minutes after its link had recovered. So
-        # the old estimate loses the weight of one sample for each SAMPLE_S of its age.
-        steps = max(age_s / SAMPLE_S, 1)
-        error_s = round_trip_s - self._mean_s
-        self._deviation_s += (abs(error_s) - self._deviation_s) * (1 - (3 / 4) ** steps)
-        self._mean_s += error_s * (1 - (7 / 8) ** steps)
+        if now - round_trip_s / 2 >= self._sampled_at:  # otherwise both have met the same stall
+            self._previous_s, self._latest_s, self._sampled_at = self._latest_s, round_trip_s, now
 
     def back_off(self, now: float) -> None:
         """Double the timeout, because the replica was alive although it had timed out."""

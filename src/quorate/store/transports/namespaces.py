@@ -176,6 +176,10 @@ class NamespacedTransport(ClientTransport):
         return self._transport.is_connected
 
     @property
+    def is_suspected(self) -> bool:
+        return self._transport.is_suspected
+
+    @property
     def timeout_message(self) -> str:
         return self._transport.timeout_message
 

@@ -38,6 +38,10 @@ class ClientTransport(Protocol):
         """Whether there is a connection over which requests can be sent."""
 
     @property
+    def is_suspected(self) -> bool:
+        """Whether the store has been silent for so long that new writes are held back."""
+
+    @property
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
 

@@ -34,7 +34,7 @@ def silence_connection(world: World, client: quorate.AsyncClient) -> None:
 
 @simulate(seeds=1)
 async def test_a_slow_member_gets_more_time_until_it_is_fast_or_replaced(world: World) -> None:
-    """Each call takes 3.5 s. Without a measurement, the attempts get 1, 2 and 4 s."""
+    """Each call takes 3.5 s. Until two calls have shown that, the attempts get 1, 2 and 4 s."""
 
     async def respond(*_: object) -> None:
         await asyncio.sleep(3.5)
@@ -53,7 +53,7 @@ async def test_a_slow_member_gets_more_time_until_it_is_fast_or_replaced(world: 
     connect = mock.AsyncMock(return_value=new_member())
     exchange = mock.AsyncMock(side_effect=respond)
     with mock.patch.multiple(channel, connect=connect, _exchange=exchange):
-        assert [await attempts(), await attempts()] == [3, 1]
+        assert [await attempts() for _ in range(3)] == [3, 3, 1]
         await asyncio.sleep(MEMORY_S + 1)
         await attempts(is_repeatable=False)  # such a write may have waited for an election
         assert [await attempts(), await attempts()] == [3, 1]
@@ -99,7 +99,7 @@ async def test_a_member_that_responds_again_keeps_its_connection(world: World) -
             write = asyncio.ensure_future(client.put("key", "second", timeout=10))
             await asyncio.sleep(3)
             assert "etcd at" in channel.timeout_message
-            assert not transport_of(client).is_connected
+            assert transport_of(client).is_suspected
 
             world.host(member).resume()
             await write

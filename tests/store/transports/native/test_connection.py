@@ -136,14 +136,26 @@ async def test_the_token_passes_a_relay_only_to_the_leader_of_the_same_cluster(
 
 
 @in_virtual_time
-async def test_a_repeated_hello_measures_the_round_trip_or_ends_the_connection() -> None:
-    """The first response takes 0.7 s. The second one never comes, and must not be awaited later."""
+async def test_a_repeated_hello_measures_the_round_trip_and_is_requested_once() -> None:
+    """The first response takes 0.7 s. The second one takes 1.5 s, for which two calls wait."""
     link, transport = link_to_follower()
     asyncio.get_running_loop().call_later(0.7, link.data_received, messages.encode(link.hello))
     assert await link.refresh_hello(1)
     assert link.round_trip_s == pytest.approx(0.7, abs=0.01)
-    assert not await link.refresh_hello(1)
-    transport.abort.assert_called_once()
+    asyncio.get_running_loop().call_later(1.5, link.data_received, messages.encode(link.hello))
+    assert [await link.refresh_hello(1), await link.refresh_hello(2)] == [False, True]
+    assert (transport.write.call_count, link.round_trip_s) == (2, pytest.approx(1.5, abs=0.01))
+
+
+@in_virtual_time
+async def test_a_connection_outlasts_the_rejection_of_a_relay_but_not_a_late_relay() -> None:
+    """A plain Hello rejects the request. If that Hello was an announcement, the relay follows, and
+    the connection must no longer pass for one to the follower."""
+    link, _ = link_to_follower()
+    asyncio.get_running_loop().call_later(0.1, link.data_received, messages.encode(link.hello))
+    assert (await link.request_relay(1), link.lost.is_set()) == (False, False)
+    link.data_received(messages.encode(messages.Hello(relay=True)))
+    assert link.lost.is_set()
 
 
 @in_virtual_time

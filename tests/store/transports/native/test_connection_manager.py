@@ -250,3 +250,21 @@ async def test_a_client_that_stops_just_after_a_search_closes_the_link_that_was_
     await stopped.wait()
     assert (cluster.links[1].lost.is_set(), cluster.used) == (True, [old])
     await dispatcher.close()
+
+
+@pytest.mark.parametrize("leader", ["n2", ""])
+@in_virtual_time
+async def test_an_announcement_starts_one_pass_and_no_suspicion(leader: str) -> None:
+    """n1 keeps responding during the pass of 0.1 s, as a deposed leader may. The client moves if
+    the pass finds n2, and otherwise keeps its link and its timeout."""
+    cluster, dispatcher = await connected()
+    cluster.leader, cluster.delay_s, cluster.end_search = leader, 0.1, mock.Mock()
+    cluster.on_announcement(), cluster.on_announcement()
+    await asyncio.sleep(0.05)
+    assert not dispatcher.is_suspected
+    cluster.links[0].answer("a message")
+    await asyncio.sleep(0.2)
+    assert (cluster.passes, cluster.detector.timeout_s(now())) == (2, 0.25)
+    assert cluster.links[0].lost.is_set() == bool(leader) != cluster.end_search.called
+    assert dispatcher.connections.link.hello.node == (leader or "n1")
+    await dispatcher.close()

@@ -56,10 +56,10 @@ async def test_a_client_learns_the_members_when_it_connects(world: World) -> Non
 
 def test_only_a_leader_replaces_the_members_by_an_earlier_version() -> None:
     members = MemberAddresses()
-    members.learn(GIVEN, hello(5, "n4", "n5"))
-    members.learn(GIVEN, hello(1, "n1", "n2"))
+    members.learn(hello(5, "n4", "n5"))
+    members.learn(hello(1, "n1", "n2"))
     assert hosts(members) == ["gateway", "n4", "n5"]
-    members.learn(GIVEN, hello(1, "n1", leads=True))  # the cluster was created from scratch
+    members.learn(hello(1, "n1", leads=True))  # the cluster was created from scratch
     assert hosts(members) == ["gateway", "n1"]
 
 
@@ -69,32 +69,34 @@ def test_the_members_of_the_clients_store_outrank_those_of_another(other_id: int
     other = Hello(members={"t1": "t1:7001"}, members_version=9, store_id=other_id)
     members = MemberAddresses()
     for greeting in (other, own, other):
-        members.learn(GIVEN, greeting, 7)
+        members.learn(greeting, 7)
     assert hosts(members) == ["gateway", "n1"]
 
 
 def test_a_member_that_responds_at_a_given_address_gets_no_second_one() -> None:
     members = MemberAddresses()
-    members.learn(GIVEN, hello(1, "n1", "n2", node="n1"))
+    members.note_node(GIVEN, "n1")
+    members.learn(hello(1, "n1", "n2", node="n1"))
     assert hosts(members) == ["gateway", "n2"]
 
 
 def test_the_addresses_of_the_others_omit_each_address_of_the_leader() -> None:
     """n1 advertises its own name, but the client reaches it through the gateway."""
     members = MemberAddresses()
-    members.learn(GIVEN, hello(1, "n1", "n2", node="n1"))
+    members.note_node(GIVEN, "n1")
+    members.learn(hello(1, "n1", "n2", node="n1"))
     assert members.except_for("n1", [GIVEN, ("n1", 7001)]) == [("n2", 7001)]
 
 
 def test_a_replica_cannot_make_a_client_open_a_folder() -> None:
     members = MemberAddresses()
-    members.learn(GIVEN, Hello(leads=True, members={"n1": "./folder", "n2": "n2:7001"}))
+    members.learn(Hello(leads=True, members={"n1": "./folder", "n2": "n2:7001"}))
     assert hosts(members) == ["gateway", "n2"]
 
 
 def test_a_hello_without_news_leaves_the_members_alone() -> None:
     members = MemberAddresses()
-    members.learn(GIVEN, hello(1, "n1"))
-    members.learn(GIVEN, hello(1, "n2"))
-    members.learn(GIVEN, hello(0, leads=True))
+    members.learn(hello(1, "n1"))
+    members.learn(hello(1, "n2"))
+    members.learn(hello(0, leads=True))
     assert hosts(members) == ["gateway", "n1"]

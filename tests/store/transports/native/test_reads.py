@@ -275,6 +275,7 @@ async def test_a_cancelled_read_and_one_without_a_chance_leave_the_backlog_unsen
     await asyncio.sleep(1)
     client.reads.on_response(ReadResponse(2, 0, 1, [None], STORE_ID))
     loop = asyncio.get_running_loop()
+    client.reads.on_busy(loop.time())
     late, cancelled = loop.create_future(), loop.create_future()
     cancelled.cancel()
     client.reads.unsent.append(PendingRead(Get(b"key"), cancelled, math.inf))

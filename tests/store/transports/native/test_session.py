@@ -811,6 +811,7 @@ async def test_a_call_of_the_backlog_without_a_chance_is_never_sent() -> None:
         (frame,) = session.new_frames(now, 0)
         results = [DONE] * len(frame.commands)
         session.on_written(Written(session.id, frame.first, results), now + 1)
+    session.on_busy(2.0)
     (late,) = ask(session, A, deadline=4)
     ask(session, B, deadline=20)
     assert [frame.commands for frame in session.new_frames(2.0, 0)] == [[B]]
@@ -837,3 +838,17 @@ async def test_leaving_sends_only_the_revocations_that_were_not_cancelled() -> N
     cancelled.future.cancel()
     session.leave(link)
     assert link.write.call_args.args[0].commands == [OpenSession(), m.Revoke(2)]
+
+
+@on_a_loop
+async def test_a_large_value_takes_the_room_of_many_small_ones() -> None:
+    """A value of 100 kB takes 25 places. Its late response lowers the window to 8 places, which
+    have room for one more such value, and for nothing beside it."""
+    session, value = ClientSession(0.0), Put(b"k", bytes(100_000))
+    sent(session, A)
+    session.on_written(Written(session.id, 1, [DONE, DONE]), 0.0)
+    sent(session, value)
+    session.on_busy(1.0)
+    session.on_written(Written(session.id, 3, [DONE]), 1.0)
+    ask(session, value, A)
+    assert [frame.commands for frame in session.new_frames(1.0, 0)] == [[value]]

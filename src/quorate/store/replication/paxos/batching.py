@@ -64,9 +64,13 @@ class Batcher:
         """
         return 0.0 if waiting >= self._expected else max(self._wait_until - now, 0.0)
 
-    def check(self, now: float) -> None:
-        """Set `stalled` to whether the current round is taking much longer than usual."""
-        longest_s = max(STALLED_S_MIN, STALLED_FACTOR * self._usual_s)
+    def check(self, now: float, disk_s: float = 0.0) -> None:
+        """Set `stalled` to whether the current round is taking much longer than usual.
+
+        Slow disks explain `disk_s` seconds. Without that allowance, a healthy leader would send its
+        clients away whenever a few quick rounds were followed by an ordinary one.
+        """
+        longest_s = max(STALLED_S_MIN, STALLED_FACTOR * self._usual_s, disk_s)
         self.stalled = self._began is not None and now - self._began > longest_s
 
     def report_stuck(self, now: float, disk_s: float = 0.0) -> bool:

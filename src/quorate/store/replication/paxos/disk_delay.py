@@ -50,10 +50,17 @@ class DiskDelay:
 
     def sync_s(self) -> float:
         """Return the seconds to allow for one fsync; 0 for a healthy disk."""
+        return self._allowance_s(self._running_s())
+
+    def _allowance_s(self, running_s: float) -> float:
         is_recent = time.monotonic() < self._synced_at + MEMORY_S
-        sync_s = max(self._running_s(), self._sync_s if is_recent else 0.0)
+        sync_s = max(running_s, self._sync_s if is_recent else 0.0)
         return 0.0 if sync_s < SLOW_SYNC_S else min(sync_s, SYNC_MAX_S)
 
     def round_s(self) -> float:
         """Return the seconds to allow for a request and its response."""
         return SYNCS_PER_ROUND * self.sync_s()
+
+    def usual_round_s(self) -> float:
+        """Return `round_s` without the fsync that is running, which may never end."""
+        return SYNCS_PER_ROUND * self._allowance_s(0.0)

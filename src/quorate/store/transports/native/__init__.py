@@ -9,8 +9,9 @@ A request passes through these modules:
 - `reads` holds the reads until they are confirmed, for which a busy client asks the `followers`.
 - `connection_manager` keeps the link to the leader, and replaces it if `failure_detector` suspects
   the leader and another one responds. It gets its links from a `connector`.
-- `leader_search` is the connector for a Paxos cluster, and `folder_search` for a folder. They keep
-  `replica_records`, and leave a relay by `relay_probe`. PBFT and PostgreSQL have their own.
+- `leader_search` is the connector for a Paxos cluster, and `folder_search` for a folder. PBFT and
+  PostgreSQL have their own.
+- `connection_pool` keeps a connection to each other replica, in the `replica_records`.
 - `connection` is one socket to one replica, which `tls_verification` and `cluster_pin` verify.
   For a folder, `folder_launcher` first starts the process that serves it.
 

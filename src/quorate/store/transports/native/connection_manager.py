@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 from collections.abc import AsyncGenerator
 from typing import Any, Protocol
 
@@ -13,6 +14,7 @@ from quorate.store.api import messages
 from quorate.store.api.errors import RequestFailed
 from quorate.store.transports.failure_detector import IDLE_S, PING_S, Action
 from quorate.store.transports.native.connection import Link
+from quorate.store.transports.native.connection_pool import STALE_S
 from quorate.store.transports.native.connector import Connector
 
 RETRY_S = 0.05
@@ -31,6 +33,9 @@ class LinkListener(Protocol):
     def on_message(self, link: Link, message: Any) -> None:
         """Handle a message from the cluster."""
 
+    def on_recovered(self) -> None:
+        """Handle the end of a suspicion that was wrong."""
+
     def on_incompatible(self, error: RequestFailed) -> None:
         """Handle a lasting failure to connect, such as a leader with another protocol version."""
 
@@ -43,22 +48,25 @@ class ConnectionManager:
 
     Attributes:
         link: The only link that may carry requests, or None.
+        is_suspected: Whether that link has been silent for too long.
         wanted: Set by the listener while it has requests.
         task: The task that connects.
     """
 
     def __init__(self, connector: Connector, listener: LinkListener) -> None:
         self.link: Link | None = None
+        self.is_suspected = False
         self.wanted = asyncio.Event()
         self._connector = connector
         self._listener = listener
         self._time = asyncio.get_running_loop().time
         self._process = this_process()
         self._backoff = Backoff(RETRY_S, RETRY_MAX_S, factor=RETRY_FACTOR, jitter=(0.5, 1.5))
-        self._search: asyncio.Task[None] | None = None  # while `link` is suspected
+        self._search: asyncio.Task[None] | None = None  # for a successor of `link`
         self._suspected_at = 0.0
         self._successor: Link | None = None  # which that search has found
         self._finalizer: AsyncGenerator[None, None] | None = None
+        connector.on_announcement = self._on_announcement
         self.task = spawn_detached(self._run())
 
     def revive(self) -> None:
@@ -93,21 +101,51 @@ class ConnectionManager:
         action, check_at = self._connector.detector.check(now, silent_since, is_idle=is_idle)
         if action is Action.PING:
             link.write(messages.Ping())
+            if not is_idle:
+                delay_s = self._connector.detector.timeout_s(now) - STALE_S
+                asyncio.get_running_loop().call_later(delay_s, self._prepare_search, link, now)
         elif link.heard_at > self._suspected_at:  # perhaps only a part of a large message
             self.on_heard()
-        if action is Action.SUSPECT and (self._search is None or self._search.done()):
-            self._suspected_at = now
+        if action is Action.SUSPECT and not (self.is_suspected and self._is_searching):
+            self._cancel_search()
+            self.is_suspected, self._suspected_at = True, now
             self._connector.suspect()
             self._search = spawn_detached(self._replace(link))
         return check_at
 
+    def _prepare_search(self, link: Link, pinged_at: float) -> None:
+        """Test the other connections early, so that one that has died does not delay the search."""
+        if link is self.link and link.heard_at <= pinged_at:
+            self._connector.prepare_search()
+
     def on_heard(self) -> None:
-        """End the search for a successor, if there is one, because the replica has responded."""
-        if self._search is not None:
-            self._search.cancel()
-            self._search = None
+        """End the suspicion, if there is one, because the replica has responded."""
+        if self.is_suspected and self._successor is None:
+            self._cancel_search()
             self._connector.end_search()
             self._connector.detector.back_off(self._time())
+            self._listener.on_recovered()
+
+    @property
+    def _is_searching(self) -> bool:
+        return self._search is not None and not self._search.done()
+
+    def _cancel_search(self) -> None:
+        """Stop making passes. The attempts of the connector go on until `end_search`."""
+        if self._search is not None:
+            self._search.cancel()
+        self._search, self.is_suspected = None, False
+
+    def _on_announcement(self) -> None:
+        if self.link is not None and not (self.link.lost.is_set() or self._is_searching):
+            self._search = spawn_detached(self._follow_announcement(self.link))
+
+    async def _follow_announcement(self, link: Link) -> None:
+        """Make one pass. An announcement is only a hint, so the link is not suspected."""
+        with contextlib.suppress(RequestFailed):
+            if (successor := await self._connector.connect(self._listener.on_message)) is not None:
+                return self._hand_over(link, successor)
+        self._connector.end_search()
 
     async def _replace(self, link: Link) -> None:
         """Search for a leader, and close the suspected link only once there is one."""
@@ -126,6 +164,9 @@ class ConnectionManager:
                 successor.abort()
                 return self.on_heard()
             self._connector.detector.back_off(self._time())
+        self._hand_over(link, successor)
+
+    def _hand_over(self, link: Link, successor: Link) -> None:
         # The old link must be closed before the new one resends anything. An ErrorResponse names
         # numbers, but not which copy it rejects. If a late one from the old link were counted for
         # the new copy, a write that is still in flight would be reported as having had no effect.
@@ -158,9 +199,7 @@ class ConnectionManager:
             raise
 
     async def _use_next_link(self) -> None:
-        if self._search is not None:
-            self._search.cancel()  # its attempts go on, for the search below
-            self._search = None
+        self._cancel_search()
         link = self.link = self._successor or await self._find_leader()
         self._successor = None
         connected_at = self._time()
@@ -183,4 +222,4 @@ class ConnectionManager:
                     return link
             except RequestFailed as error:
                 self._listener.on_incompatible(error)
-            await self._backoff.wait()
+            await self._connector.pause(self._backoff.next_delay_s())

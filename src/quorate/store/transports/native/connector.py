@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
 import functools
 import math
+from collections.abc import Callable
 
 from quorate.store.transports.failure_detector import FailureDetector
 from quorate.store.transports.native.cluster_pin import ClusterPin
@@ -20,11 +22,13 @@ class Connector:
         intact_store_ids: The store ids under which the client is known to have seen no write that
             was lost later.
         followers: The followers that can confirm reads, if the store is a Paxos cluster.
+        on_announcement: Called when `connect` may offer a better link than the one in use.
     """
 
     followers: Followers | None = None
     intact_store_ids: frozenset[int] = frozenset()
     is_redirected = False
+    on_announcement: Callable[[], None] | None = None
     _store_id: int | None = None  # of the previous link, and so of the dispatcher's session
     _discontinuity: str | None = None
 
@@ -46,9 +50,13 @@ class Connector:
     async def connect(self, receiver: Receiver) -> Link | None:
         """Try to open a link. Returns None if that fails, or raises RequestFailed if it will last.
 
-        Slow attempts may go on until `end_search`, so each call must pass the same `receiver`.
+        Slow attempts may go on until `end_search`.
         """
         raise NotImplementedError
+
+    async def pause(self, delay_s: float) -> None:
+        """Wait for about this long after `connect` has failed."""
+        await asyncio.sleep(delay_s)
 
     def end_search(self) -> None:
         """Cancel the attempts that are still running, because the client has a leader."""
@@ -80,6 +88,9 @@ class Connector:
 
     def stay(self) -> None:
         """Try the same replica first after the link has been closed."""
+
+    def prepare_search(self) -> None:
+        """Record that the replica behind the link in use will probably be suspected soon."""
 
     def suspect(self) -> None:
         """Record that the replica behind the link in use has stopped responding."""

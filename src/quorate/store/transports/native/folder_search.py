@@ -12,7 +12,7 @@ from quorate.store.api.store_format import RELEASE
 from quorate.store.config.addresses import Address
 from quorate.store.transports.failure_detector import PING_S
 from quorate.store.transports.native.cluster_pin import ClusterPin
-from quorate.store.transports.native.connection import Receiver, ReplicaConnection, connect
+from quorate.store.transports.native.connection import ReplicaConnection, connect
 from quorate.store.transports.native.folder_launcher import check_can_launch, replace_server
 from quorate.store.transports.native.leader_search import LeaderSearch
 from quorate.store.transports.native.replica_records import ReplicaRecord
@@ -34,7 +34,7 @@ class FolderSearch(LeaderSearch):
 
     @property
     def problem(self) -> str | None:
-        replica = self._replicas[self._addresses[0]]
+        replica = self._replicas[self._replicas.given[0]]
         if replica.failure or replica.complaint or replica.asked_at == -math.inf:
             return super().problem
         return (
@@ -42,14 +42,14 @@ class FolderSearch(LeaderSearch):
             "slow the first time and on a busy machine; try again, or use a longer timeout"
         )
 
-    async def _open(self, replica: ReplicaRecord, receiver: Receiver) -> ReplicaConnection:
+    async def _open(self, replica: ReplicaRecord) -> ReplicaConnection:
         if replica.address[1]:
-            return await super()._open(replica, receiver)
+            return await super()._open(replica)
         clock, pin = asyncio.get_running_loop().time, self._pin
         try:
             # The timeout is short, because only the attempt after it replaces a server that hangs.
             link = await connect(
-                receiver,
+                lambda *_: None,
                 replica.address,
                 PING_S + replica.detector.timeout_s(clock()),
                 was_silent=replica.has_timed_out,
@@ -71,4 +71,4 @@ class FolderSearch(LeaderSearch):
             log.warning("cannot replace the older process that serves %s: %s", self._folder, error)
         self._replace_after = clock() + REPLACE_S
         replica.has_timed_out = False
-        return await self._open(replica, receiver)
+        return await self._open(replica)

@@ -2,8 +2,7 @@
 
 A search makes *passes* over the replicas, and asks each one whether it leads. A replica that is
 slow to respond is waited for while the next ones are asked, and the first leader to respond wins.
-Later passes reuse the connections of earlier ones, so that an election costs each client about one
-TLS handshake with each replica, however long it takes.
+The passes ask over the connections of the `ConnectionPool`, so a failover seldom needs a handshake.
 """
 
 from __future__ import annotations
@@ -11,10 +10,8 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Sequence
 
-from quorate._util import name_cache
 from quorate._util.attempts import STAGGER_S, Attempts
-from quorate._util.net import DIAL_S
-from quorate._util.tasks import TaskSet, allow_collection
+from quorate._util.tasks import wait_for_event
 from quorate.errors import UsageError
 from quorate.store.api.errors import TlsError
 from quorate.store.config.addresses import Address, client_address
@@ -28,10 +25,10 @@ from quorate.store.transports.native.connection import (
     connect,
     version_mismatch,
 )
+from quorate.store.transports.native.connection_pool import ConnectionPool
 from quorate.store.transports.native.connector import Connector
 from quorate.store.transports.native.followers import Followers
-from quorate.store.transports.native.relay_probe import RelayProbe
-from quorate.store.transports.native.replica_records import ReplicaRecord, ReplicaRecords, Stage
+from quorate.store.transports.native.replica_records import ReplicaRecord, ReplicaRecords
 
 SLOW_UPLOAD = "the link to the leader is slow, and a large request is still being sent"
 
@@ -40,11 +37,11 @@ class LeaderSearch(Connector):
     """Asks the given addresses and the members that replicas report, and follows redirects."""
 
     def __init__(self, addresses: Sequence[Address], pin: ClusterPin) -> None:
-        if addresses[0][1]:
-            self.followers = Followers(addresses, pin)
-        self._addresses = addresses
         self._pin = pin
         self._replicas = ReplicaRecords(addresses, pin.members)
+        self._pool = ConnectionPool(self._replicas, pin, self._open, self._on_announcement)
+        if not self._replicas.is_folder:
+            self.followers = Followers(self._pool)
         self._attempts = Attempts[tuple[ReplicaRecord, ReplicaConnection]](
             lambda found: found[1].abort()
         )
@@ -52,8 +49,7 @@ class LeaderSearch(Connector):
         self._leader: ReplicaRecord | None = None  # behind the latest link
         self._link: ReplicaConnection | None = None
         self._found: tuple[ReplicaRecord, ReplicaConnection] | None = None
-        self._probe = RelayProbe(pin)
-        self._tasks = TaskSet()  # which serve the link in use
+        self._has_news = asyncio.Event()  # of a leader, since the latest pass began
 
     @property
     def problem(self) -> str | None:
@@ -66,24 +62,26 @@ class LeaderSearch(Connector):
     def on_link_in_use(self, link: Link) -> None:
         assert self._found is not None
         self._leader, self._link = self._found
-        if not self._link.is_relayed:
+        if self._link.is_relayed:
+            self._leader.back_off()
+        else:
             # A former leader may restart and lead again, as in a rolling upgrade. But a path that
             # has just lost one connection may carry only small packets, and so also lose this one.
             for replica in self._replicas.all():
                 replica.needs_relay = replica is self._leader and replica.is_suspected
         self.detector = self._leader.detector
         self.end_search()
-        self._tasks.cancel_soon()
-        for host, port in (replica.address for replica in self._replicas.known()):
-            if port:
-                allow_collection(self._tasks.spawn(name_cache.remember(host)))
-        if self._link.is_relayed:
-            allow_collection(self._tasks.spawn(self._leave_relay(link)))
 
-    async def _leave_relay(self, link: Link) -> None:
-        if (address := await self._probe.wait_for_direct_path(link)) is not None:
-            self._go_to(self._replicas[address])
-            link.close()
+    def _on_announcement(self, replica: ReplicaRecord) -> None:
+        self._named = replica
+        self._has_news.set()
+        if self.on_announcement is not None:
+            self.on_announcement()
+
+    @property
+    def _has_working_link(self) -> bool:
+        leader, link = self._leader, self._link
+        return bool(leader and link and not (leader.is_suspected or link.lost.is_set()))
 
     def redirect(self, leader: str) -> None:
         self._go_to(self._replicas[client_address(leader)] if leader else None)
@@ -95,6 +93,9 @@ class LeaderSearch(Connector):
         self._named = replica
         self.is_redirected = replica is not None
 
+    def prepare_search(self) -> None:
+        self._pool.probe()
+
     def suspect(self) -> None:
         if self._leader is not None:
             self._leader.is_suspected = True
@@ -102,35 +103,59 @@ class LeaderSearch(Connector):
     def end_search(self) -> None:
         self._attempts.cancel()
         self._go_to(None)
+        link = None if self._replicas.is_folder else self._link
         for replica in self._replicas.all():
             replica.reset()
+            # A relayed client returns to its leader when a new connection to that leader works.
+            if link is None or replica is self._leader:
+                replica.disconnect()
+        if link is not None:
+            self._pool.resume(link)
 
     async def close(self) -> None:
+        self._link = None
         self.end_search()
+        await self._pool.close()
         await self._attempts.close()
-        if self.followers is not None:
-            await self.followers.close()
-        await self._tasks.cancel()
 
     # The search.
 
     async def connect(self, receiver: Receiver) -> ReplicaConnection | None:
-        """Make one pass. Returns a connection to the leader, which may be relayed, or None."""
+        """Make one pass. Returns a connection to the leader, which may be relayed, or None.
+
+        While the link in use works, the pass asks only the replica that has announced itself.
+        """
         self.is_redirected = False
+        self._has_news.clear()
+        self._pool.pause()
+        if self._has_working_link and self._named is not None:
+            self._attempts.start(self._named, self._ask(self._named))
+            found = await self._attempts.wait(None)
+        else:
+            found = await self._attempts.wait(0) or await self._ask_in_turn()
+        return found and self._accept(*found, receiver)
+
+    async def pause(self, delay_s: float) -> None:
+        # If the replicas are holding an election, its winner will announce itself.
+        known = self._replicas.known()
+        voting = sum(bool(it.connection and it.connection.hello.problem) for it in known)
+        is_election = voting >= max(len(known) - 1, 2)
+        await wait_for_event(self._has_news, delay_s + STAGGER_S * is_election)
+        self._has_news.clear()  # a subclass may skip the next pass, and must not spin then
+
+    async def _ask_in_turn(self) -> tuple[ReplicaRecord, ReplicaConnection] | None:
         asked: set[ReplicaRecord] = set()
-        found = None
-        while found is None and (replica := self._next_replica(asked)) is not None:
+        while (replica := self._next_replica(asked)) is not None:
             asked.add(replica)
             if replica is self._named:
                 self._named = None
             # A replica that has been silent must not delay the next pass over the others.
             is_silent = replica.is_suspected or replica.has_timed_out
-            self._attempts.start(replica, self._ask(replica, receiver))
-            found = await self._attempts.wait(0 if is_silent else STAGGER_S)
-        if found is None:
-            are_all_pending = all(replica in self._attempts for replica in self._replicas.known())
-            found = await self._attempts.wait(None if are_all_pending else 0)
-        return found and self._accept(*found)
+            self._attempts.start(replica, self._ask(replica))
+            if found := await self._attempts.wait(0 if is_silent else STAGGER_S):
+                return found
+        are_all_pending = all(replica in self._attempts for replica in self._replicas.known())
+        return await self._attempts.wait(None if are_all_pending else 0)
 
     def _next_replica(self, asked: set[ReplicaRecord]) -> ReplicaRecord | None:
         """Return the replica that a pass asks next, or None if the pass is over."""
@@ -144,7 +169,9 @@ class LeaderSearch(Connector):
                 return replica
         return None
 
-    def _accept(self, replica: ReplicaRecord, link: ReplicaConnection) -> ReplicaConnection | None:
+    def _accept(
+        self, replica: ReplicaRecord, link: ReplicaConnection, receiver: Receiver
+    ) -> ReplicaConnection | None:
         """Bind the client to the leader that has won the search."""
         # The attempt may have ended some time ago, and another one may since have met the cluster
         # after a restore. The client must not go back to a leader from before that restore.
@@ -159,17 +186,15 @@ class LeaderSearch(Connector):
         # still has its original's id. A replica claims to lead only once its id is final, so the
         # store cannot change while this link is open.
         self.note_store(self._pin, link.hello.store_id)
-        link.loss_notice = self._pin.loss_notice
+        link.loss_notice, link.receiver = self._pin.loss_notice, receiver
         self._found = replica, link
         return link
 
     # One attempt.
 
-    async def _ask(
-        self, replica: ReplicaRecord, receiver: Receiver
-    ) -> tuple[ReplicaRecord, ReplicaConnection] | None:
+    async def _ask(self, replica: ReplicaRecord) -> tuple[ReplicaRecord, ReplicaConnection] | None:
         """Ask one replica. Returns the leader and a connection, if the replica leads or relays."""
-        if (link := await self._greeting(replica, receiver)) is None:
+        if (link := await self._greeting(replica)) is None:
             return None
         hello = link.hello
         leader = self._replicas[client_address(hello.leader)] if hello.leader else replica
@@ -178,20 +203,17 @@ class LeaderSearch(Connector):
         # A replica that has lost its leader is no way around a broken link. A relay through it
         # would hang, and keep the client from hearing why there is no leader.
         needs_relay = may_follow and not hello.problem and leader.is_unreachable(now)
-        if hello.leads:
-            leader = replica
-        elif needs_relay:
-            replica.stage = Stage.RELAYING
-            if not await link.request_relay(TIMEOUT_MAX_S):
-                link.abort()
-            replica.stage = Stage.ENDED
+        if needs_relay and not hello.leads:
+            await replica.request_relay(link)
         leads = link.hello.leads and not link.lost.is_set()
         # A follower with another version is harmless, because it only redirects the client.
         mismatch = version_mismatch(link.hello, replica.address) if leads or needs_relay else None
         if leads and mismatch is None:
-            replica.connection = None
-            if link.is_relayed:
-                replica.relayed_at = now
+            replica.release()
+            self._has_news.set()  # this attempt may have outlasted its pass
+            if not link.is_relayed:
+                return replica, link
+            replica.relayed_at = now
             return leader, link
 
         replica.complaint = str(mismatch or hello.problem)
@@ -205,17 +227,10 @@ class LeaderSearch(Connector):
             raise mismatch
         return None
 
-    async def _greeting(
-        self, replica: ReplicaRecord, receiver: Receiver
-    ) -> ReplicaConnection | None:
+    async def _greeting(self, replica: ReplicaRecord) -> ReplicaConnection | None:
         """Return a connection with the replica's current Hello, or record why there is none."""
-        loop = asyncio.get_running_loop()
-        replica.stage, replica.asked_at = Stage.ACCEPTED, loop.time()
-        link = replica.connection
         try:
-            if link is None or not await link.refresh_hello(DIAL_S):
-                replica.stage = Stage.DIALING
-                link = replica.connection = await self._open(replica, receiver)
+            link = await self._pool.greet(replica)
         except TlsError as error:
             self._on_tls_error(replica, error)
         except (*CONNECT_ERRORS, UsageError) as error:
@@ -225,27 +240,25 @@ class LeaderSearch(Connector):
             return link
         return None
 
-    async def _open(self, replica: ReplicaRecord, receiver: Receiver) -> ReplicaConnection:
+    async def _open(self, replica: ReplicaRecord) -> ReplicaConnection:
         """Open a connection, and wait for its Hello. Raises what `connect` raises."""
-        pin, address = self._pin, replica.address
-        link = await connect(
-            receiver,
-            address,
+        return await connect(
+            lambda *_: None,
+            replica.address,
             TIMEOUT_MAX_S,
-            pin=pin,
-            credentials=pin.credentials(),
+            pin=self._pin,
+            credentials=self._pin.credentials(),
             on_accepted=replica.on_accepted,
         )
-        if self._addresses[0][1]:  # a folder's own files say how it is reached
-            link.on_members = lambda hello: pin.members.learn(address, hello, pin.store_id)
-        return link
 
     def _on_greeted(self, replica: ReplicaRecord, link: ReplicaConnection) -> None:
         replica.on_greeted(link)
         replica.has_other_store = self._pin.store_id not in (None, link.hello.store_id)
         for other in self._replicas.all():
             other.has_tls_error = False
-        link.on_members(link.hello)
+        if not self._replicas.is_folder:
+            self._pin.members.note_node(replica.address, link.hello.node)
+            self._pin.members.learn(link.hello, self._pin.store_id)
 
     def _on_failed(self, replica: ReplicaRecord, error: Exception) -> None:
         replica.on_failed(error)

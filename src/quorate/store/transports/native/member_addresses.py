@@ -19,12 +19,11 @@ class MemberAddresses:
         self._version = 0
         self._node_at: dict[Address, str] = {}
 
-    def learn(self, source: Address, hello: Hello, store_id: int | None = None) -> None:
+    def learn(self, hello: Hello, store_id: int | None = None) -> None:
         """Record the members in a Hello from a verified replica of the client's cluster.
 
         `store_id` names the store that the client uses. Its members outrank those of other stores.
         """
-        self.note_node(source, hello.node)
         version = hello.store_id == store_id, hello.members_version
         known = self._store_id == store_id, self._version
         # Suppose that n3 was down while n4 and n5 replaced n1 and n2. If the client believed n3

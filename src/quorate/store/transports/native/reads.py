@@ -119,13 +119,13 @@ class PendingReads:
 
     def _take_reads(self, room: int, now: float) -> list[PendingRead]:
         """Remove the reads for a frame from the backlog, and fail those that come too late."""
-        unsent, latency = self.unsent, self._window.latency
+        unsent, has_no_chance = self.unsent, self._window.has_no_chance
         while unsent:
             oldest = unsent[0]
-            if latency.has_no_chance(oldest.deadline, oldest.timeout_s, unsent[-1].deadline, now):
-                oldest.fail(no_chance_error())
             if not oldest.future.done():
-                break
+                if not has_no_chance(oldest.deadline, oldest.timeout_s, unsent[-1].deadline, now):
+                    break
+                oldest.fail(no_chance_error())
             unsent.popleft()
         return [unsent.popleft() for _ in range(min(room, len(unsent)))]
 
@@ -149,6 +149,10 @@ class PendingReads:
             self._followers.on_connected()
 
     # Messages of the leader.
+
+    def on_busy(self, now: float) -> None:
+        """Record that the store has said that it is busy."""
+        self._window.on_busy(now)
 
     def on_response(self, response: messages.ReadResponse) -> None:
         """Deliver a response that the leader has confirmed."""

@@ -1,0 +1,318 @@
+"""When a client opens, keeps and replaces its connections. The replicas only greet."""
+
+from __future__ import annotations
+
+import asyncio
+from unittest import mock
+
+import pytest
+
+from quorate.store.api.messages import Hello
+from quorate.store.config.connection_string import Credentials
+from quorate.store.transports.native.cluster_pin import ClusterPin
+from quorate.store.transports.native.connection import Link
+from quorate.store.transports.native.connection_pool import SPREAD_S
+from quorate.store.transports.native.replica_records import RECONNECT_MAX_S, RECONNECT_S
+from support.simulator import World, simulate
+from support.simulator.loop import Loop
+from support.store.transports.greeters import Greeter, Search, members
+from support.system.simulated import NAMES
+
+CONNECTED_S = SPREAD_S[1] + 0.1
+"""After this time, a client has connected to all replicas."""
+
+
+def start_cluster(world: World) -> list[Greeter]:
+    """Start three replicas of the store 7, which n1 leads in term 5."""
+    shared = {"cluster": "c", "store_id": 7, "term": 5, **members(*NAMES)}
+    followers = [Greeter(world, name, leader="n1:7001", **shared) for name in NAMES[1:]]
+    return [Greeter(world, "n1", leads=True, **shared), *followers]
+
+
+async def connect_to_all(search: Search) -> Link:
+    link = await search.find_link(1)
+    await asyncio.sleep(CONNECTED_S)
+    return link
+
+
+@simulate(seeds=1)
+async def test_clients_connect_to_the_followers_at_random_moments(world: World) -> None:
+    """None of 20 clients dials within 2 s, some within 6 s, and all within 10 s. In the next ten
+    minutes, they send nothing but their logins."""
+    replicas, searches = start_cluster(world), [Search("n1") for _ in range(20)]
+    await asyncio.gather(*(search.find_link(1) for search in searches))
+    await asyncio.sleep(1.9)
+    assert [replica.connections for replica in replicas] == [20, 0, 0]
+    await asyncio.sleep(4)
+    assert 3 < replicas[1].connections < 17
+    await asyncio.sleep(600)
+    assert [(it.connections, it.open, len(it.received)) for it in replicas] == [(20, 20, 20)] * 3
+    await asyncio.gather(*(search.close() for search in searches))
+    await asyncio.sleep(60)
+    assert [replica.open for replica in replicas[1:]] == [0, 0]
+
+
+@simulate(seeds=1)
+async def test_an_unreachable_follower_is_dialled_rarely_and_not_reported(world: World) -> None:
+    """The intervals grow to between 32 and 70 s, so ten minutes have room for 10 to 24 attempts. An
+    idle client that has lost its link makes none."""
+    replicas, search = start_cluster(world), Search("n1")
+    link = await connect_to_all(search)
+    replicas[2].host.crash()
+    with mock.patch.object(Loop, "create_connection", side_effect=OSError("no route")) as dial:
+        await asyncio.sleep(600)
+        attempts = dial.call_count
+        link.abort()
+        await asyncio.sleep(600)
+    assert 10 <= attempts == dial.call_count <= 24
+    assert search.problem is None
+
+
+@simulate(seeds=1)
+async def test_a_connection_that_a_firewall_has_dropped_is_replaced(world: World) -> None:
+    """TCP's keepalive notices the loss within 30 s, without a request."""
+    _, n2, _ = start_cluster(world)
+    await connect_to_all(Search("n1"))
+    world.link("scenario", "n2").drop_connections()
+    await asyncio.sleep(30 + CONNECTED_S)
+    assert n2.connections == 2
+
+
+@pytest.mark.parametrize(("is_probed", "longest_s"), [(False, 0.12), (True, 0.02)])
+@simulate(seeds=1)
+async def test_a_search_dials_beside_connections_that_have_died(
+    world: World, is_probed: bool, longest_s: float
+) -> None:
+    """Both connections are dead, and share one wait of 0.1 s, which a probe has used up before."""
+    (n1, n2, n3), search = start_cluster(world), Search(*NAMES)
+    await connect_to_all(search)
+    for name in "n2", "n3":
+        world.link("scenario", name).drop_connections()
+    n1.host.crash(), n2.change(leader="n3:7001"), n3.change(leads=True)
+    if is_probed:
+        search.prepare_search()
+    await asyncio.sleep(0.1)
+    began = world.now
+    link = await search.connect(mock.Mock())
+    assert (link.hello.node, world.now - began < longest_s) == ("n3", True)
+
+
+@simulate(seeds=1)
+async def test_a_kept_connection_that_is_merely_slow_is_still_used(world: World) -> None:
+    """n2 stalls for 0.2 s, and the new connection beside the kept one never opens."""
+    (_, n2, _), search = start_cluster(world), Search(*NAMES)
+    (await connect_to_all(search)).abort()
+    n2.change(leads=True), n2.host.pause(), search.redirect("n2:7001")
+    asyncio.get_running_loop().call_later(0.2, n2.host.resume)
+    with mock.patch.object(Loop, "create_connection", mock.Mock(return_value=asyncio.Future())):
+        link = await search.connect(mock.Mock())
+    await asyncio.sleep(1)
+    assert (link.hello.node, link.lost.is_set(), len(n2.received)) == ("n2", False, 2)
+
+
+@simulate(seeds=1)
+async def test_a_new_leader_that_is_busy_gets_no_further_connection(world: World) -> None:
+    """n2 announces itself, and then needs 2 s to respond, as it does in a crowd."""
+    (_, n2, _), search = start_cluster(world), Search(*NAMES)
+    await connect_to_all(search)
+    await n2.announce(leads=True, term=6)
+    n2.host.pause()
+    asyncio.get_running_loop().call_later(2, n2.host.resume)
+    assert await search.passes(1) == "n2"
+    await asyncio.sleep(0.1)
+    assert n2.connections == 1
+
+
+@simulate(seeds=1)
+async def test_the_connections_follow_a_change_of_the_members(world: World) -> None:
+    """The leader announces that n4 has replaced n3."""
+    (n1, n2, n3), n4 = start_cluster(world), Greeter(world, "n4", cluster="c", store_id=7)
+    await connect_to_all(Search("n1"))
+    await n1.announce(**members("n1", "n2", "n4"))
+    await asyncio.sleep(CONNECTED_S)
+    assert [(it.connections, it.open) for it in (n2, n3, n4)] == [(1, 1), (1, 0), (1, 1)]
+
+
+@pytest.mark.parametrize(("store_id", "connections"), [(7, 0), (8, 1)])
+@simulate(seeds=1)
+async def test_a_follower_with_two_addresses_keeps_one_connection(
+    world: World, store_id: int, connections: int
+) -> None:
+    """The user has given another address than n2 advertises. If the replica there has another
+    store, it is another n2, and the advertised address is still needed."""
+    (_, n2, _), alias = start_cluster(world), Greeter(world, "alias", cluster="c")
+    alias.change(node="n2", store_id=store_id)
+    await connect_to_all(Search("n1", "alias"))
+    await asyncio.sleep(RECONNECT_MAX_S)
+    assert (alias.open, n2.open) == (1, connections)
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_followed"),
+    [
+        pytest.param({}, True, id="a successor"),
+        pytest.param({"term": 4}, False, id="a former leader"),
+        pytest.param({"store_id": 8}, False, id="a stray volume"),
+        pytest.param({"leads": False}, False, id="a follower"),
+    ],
+)
+@simulate(seeds=1)
+async def test_only_a_successor_can_announce_itself(
+    world: World, changes: dict[str, int], is_followed: bool
+) -> None:
+    """The link to n1 is still open. The Hello of n2 also lists other members, which is ignored."""
+    (_, n2, _), search = start_cluster(world), Search("n1", pin=(pin := ClusterPin()))
+    await connect_to_all(search)
+    await n2.announce(**{"leads": True, "term": 6, **members("t1")} | changes)
+    assert search.on_announcement.called == is_followed
+    assert len(pin.members.added_to([])) == 3
+
+
+@simulate(seeds=1)
+async def test_an_outdated_announcement_leads_to_no_other_replica(world: World) -> None:
+    """n2 no longer leads when it is asked. A whole pass would go on, and return a needless link."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    await connect_to_all(search)
+    await n2.announce(leads=True, term=6)
+    n2.change(leads=False)
+    assert (await search.passes(1), n1.connections) == (None, 1)
+
+
+@pytest.mark.parametrize("is_election", [False, True])
+@simulate(seeds=1)
+async def test_a_client_polls_slowly_while_it_expects_an_announcement(
+    world: World, is_election: bool
+) -> None:
+    """A pause of 0.05 s is 0.25 s longer if both survivors lack a leader. The winner ends it."""
+    (n1, n2, n3), search = start_cluster(world), Search(*NAMES)
+    await connect_to_all(search)
+    n1.host.crash()
+    n2.change(leader="", problem="no leader"), n3.change(leader="", problem="none" * is_election)
+    await search.passes(1)
+    began = world.now
+    await search.pause(0.05)
+    assert world.now - began == pytest.approx(0.3 if is_election else 0.05, abs=0.01)
+    await asyncio.gather(search.pause(60), n3.announce(leads=True))
+    assert world.now - began < 1
+    assert (await search.passes(1), n2.connections, n3.connections) == ("n3", 1, 1)
+
+
+@pytest.mark.parametrize("change", ["restore", "token"])
+@simulate(seeds=1)
+async def test_a_kept_connection_is_checked_before_it_is_used(world: World, change: str) -> None:
+    """Since n2 was dialled, the client has learned of a restore, or its file has a new token."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES, pin=(pin := ClusterPin()))
+    await connect_to_all(search)
+    n1.host.crash(), n2.change(leads=True, **members("t1"))
+    if change == "restore":
+        pin.check("n4:7001", "c", generation=1)
+        assert (await search.passes(2), len(pin.members.added_to([]))) == (None, 3)
+    else:
+        pin.credentials = lambda: Credentials(token="new", insecure=True)
+        assert await search.find_link(1)
+        await asyncio.sleep(0.1)
+        assert n2.received[-1].token == "new"
+
+
+@pytest.mark.parametrize(
+    ("given", "problem", "connections"),
+    [(["n1"], "no leader", 4), (["n1", "n2"], "no leader", 3), (["n1"], "", 1)],
+)
+@simulate(seeds=1)
+async def test_a_replica_that_stays_without_a_leader_is_dialled_again(
+    world: World, given: list[str], problem: str, connections: int
+) -> None:
+    """Within 8 s, the only address is dialled again after 1, 2 and 3.5 s. One of several addresses
+    gets 3.5 s each time, so that no ordinary election costs a handshake."""
+    n1, _ = Greeter(world, "n1", problem=problem), world.host("n2")
+    await Search(*given).passes(80)
+    assert n1.connections == connections
+
+
+@pytest.mark.parametrize(("round_trip_s", "stall_s", "connections"), [(0.001, 5, 3), (2, 0, 1)])
+@simulate(seeds=1)
+async def test_the_only_address_is_dialled_again_while_it_is_silent(
+    world: World, round_trip_s: float, stall_s: float, connections: int
+) -> None:
+    """A frozen replica gets further connections after 1 and 3 s. A distant one does not, once its
+    round trip is known. Only one connection stays open."""
+    n1, search = Greeter(world, "n1", leads=True), Search("n1")
+    world.link("scenario", "n1").delay(round_trip_s / 2, round_trip_s / 2)
+    await search.passes(1)
+    await asyncio.sleep(5)
+    n1.connections = 0
+    n1.host.pause()
+    asyncio.get_running_loop().call_later(stall_s, n1.host.resume)
+    assert await search.find_link(1)
+    await asyncio.sleep(5)
+    assert (n1.connections, n1.open) == (connections, 1)
+
+
+async def relayed(world: World, search: Search) -> Link:
+    """Return a link through a follower. The direct path to n1 works again afterwards."""
+    world.link("scenario", "n1").partition()
+    link = await search.find_link(10)
+    assert link.is_relayed
+    world.heal()
+    search.on_announcement.reset_mock()
+    return link
+
+
+@pytest.mark.parametrize(
+    ("leads", "store_id", "leaves"), [(True, 7, True), (False, 7, False), (True, 8, False)]
+)
+@simulate(seeds=1)
+async def test_a_relay_is_left_only_for_the_leader_of_the_same_store(
+    world: World, leads: bool, store_id: int, leaves: bool
+) -> None:
+    """The address of n1 responds again, perhaps as a follower or with another store."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    n2.relayed_hello = n1.hello
+    await relayed(world, search)
+    n1.change(leads=leads, store_id=store_id)
+    await asyncio.sleep(RECONNECT_S + 0.1)
+    assert search.on_announcement.called == leaves
+    if leaves:
+        assert ((await search.find_link(1)).is_relayed, n1.connections) == (False, 1)
+
+
+@simulate(seeds=1)
+async def test_relays_are_left_ever_more_slowly_while_the_direct_path_fails(world: World) -> None:
+    """The direct path fails as soon as it is used. The fourth relay lasts at least 30 s, but one
+    that begins after five calm minutes is left within 2 s again."""
+    (n1, n2, n3), search, waits_s = start_cluster(world), Search(*NAMES), []
+    n2.relayed_hello = n3.relayed_hello = Hello(node="n1", leads=True, cluster="c", store_id=7)
+    for calm_s in 0, 0, 0, 0, 300:
+        await asyncio.sleep(calm_s)
+        link, began = await relayed(world, search), world.now
+        while not search.on_announcement.called:
+            await asyncio.sleep(0.1)
+        waits_s.append(world.now - began)
+        assert await search.passes(1) == n1.hello.node
+        link.abort()
+    assert max(waits_s[0], waits_s[4]) < RECONNECT_S + 0.2 < RECONNECT_MAX_S / 2 < waits_s[3]
+
+
+@simulate(seeds=1)
+async def test_a_kept_connection_is_not_used_after_its_name_has_moved(world: World) -> None:
+    """DNS has given the name n2 to a new host, but the former one still runs and claims to lead."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    Greeter(world, "new", leads=True, cluster="c")
+    await connect_to_all(search)
+    n1.host.crash(), n2.change(leads=True)
+    look_up = Loop.getaddrinfo
+
+    async def moved(loop: Loop, name: str, port: int, **options: int) -> object:
+        return await look_up(loop, name.replace("n2", "new"), port, **options)
+
+    with mock.patch.object(Loop, "getaddrinfo", moved):
+        assert await search.passes(1) == "new"
+
+
+@simulate(seeds=1)
+async def test_news_of_a_leader_shortens_only_one_pause(world: World) -> None:
+    """An embedded client whose replica has failed pauses without passes, and must not spin."""
+    start_cluster(world)
+    await (search := Search("n1")).passes(1)
+    await search.pause(1), await search.pause(1)
+    assert world.now > 1
