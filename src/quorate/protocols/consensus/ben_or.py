@@ -186,7 +186,7 @@ def world(nodes: int = 3, ones: int = 1, faults: int = 0, rounds: int = 0) -> Wo
             Node(name, names, tolerated, COIN[i < ones], rounds) for i, name in enumerate(names)
         ),
         properties=PROPERTIES,
-        bounds=(f"each node takes part in rounds 1 to {rounds}",) if rounds else (),
+        bounds=(f"each node stops after round {rounds}",) if rounds else (),
     )
 
 

@@ -192,7 +192,7 @@ def world(nodes: int = 3, rounds: int = 0, crashes: int = 0) -> World:
         ),
         properties=PROPERTIES,
         crashes=crashes,
-        bounds=(f"each node takes part in rounds 1 to {rounds}",) if rounds else (),
+        bounds=(f"each node stops after round {rounds}",) if rounds else (),
     )
 
 

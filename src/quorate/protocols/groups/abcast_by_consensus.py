@@ -372,7 +372,7 @@ def world(
         processes=tuple(processes),
         properties=PROPERTIES,
         crashes=crashes,
-        bounds=(f"each node takes part in rounds 1 to {rounds}",) if rounds else (),
+        bounds=(f"each node stops after round {rounds}",) if rounds else (),
     )
 
 

@@ -263,7 +263,7 @@ def world(
         properties=PROPERTIES,
         crashes=crashes,
         crashable=frozenset(acceptor_names) | {proposer.me for proposer in proposer_roles},
-        bounds=(f"each proposer leads rounds 1 to {rounds}",) if rounds else (),
+        bounds=(f"no proposer starts a round after round {rounds}",) if rounds else (),
         symmetry=tuple(tuple((name,) for name in names) for names in interchangeable),
         bounded=_ran_out if rounds else None,
         rounds=frozenset({"round", "refused"}),

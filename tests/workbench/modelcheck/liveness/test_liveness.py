@@ -239,7 +239,7 @@ def test_a_message_that_is_sent_once_may_be_lost() -> None:
     verdict = verdict_of(once)
     assert (verdict.verdict, verdict.reason) == (
         "violated",
-        "if what is sent again and again arrives",
+        "assuming that a message that keeps being resent eventually arrives",
     )
     runs = [simulate(once, seed=seed, faults=Faults.swarm(seed)) for seed in range(20)]
     assert any(run.violated == DONE.name for run in runs)

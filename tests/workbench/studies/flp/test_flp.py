@@ -153,7 +153,7 @@ def test_the_command_shows_the_duel_of_paxos(capsys: pytest.CaptureFixture[str])
 @pytest.mark.parametrize(
     ("arguments", "says"),
     [
-        ("paxos --world small --states-max 5", "may still happen: each proposer leads rounds"),
+        ("paxos --world small --states-max 5", "may still happen: no proposer starts a round"),
         ("paxos --set learners=0 --states-max 5000", "quorate flp paxos --world main --stages 30"),
         ("two_phase_commit --states-max 5", "the search ended at"),
         ("ricart_agrawala --states-max 5", "No node decides in any run"),

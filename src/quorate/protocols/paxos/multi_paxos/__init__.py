@@ -165,7 +165,7 @@ def world(
         properties=PROPERTIES,
         crashes=crashes,
         crashable=frozenset(quorum.nodes),
-        bounds=(f"ballots of rounds 1 to {rounds}",) if rounds else (),
+        bounds=(f"no replica starts a round after round {rounds}",) if rounds else (),
     )
 
 
@@ -196,7 +196,7 @@ def rivals(
         properties=(log_agreement, log_validity, log_growth),  # a single round need not succeed
         crashes=crashes,
         crashable=frozenset({"n3"}),
-        bounds=(f"n1 leads rounds 1 to {rounds}", "n2 leads round 1"),
+        bounds=(f"n1 starts no round after round {rounds}", "n2 starts only round 1"),
     )
 
 

@@ -106,7 +106,8 @@ class FairRuns:
     @property
     def fairness(self) -> str:
         """The fairness assumption to show with a verdict, or "" if no message can be lost."""
-        return "if what is sent again and again arrives" if self.graph.losable.any() else ""
+        assumption = "assuming that a message that keeps being resent eventually arrives"
+        return assumption if self.graph.losable.any() else ""
 
     def judge(self, prop: Property, header: Header) -> Verdict:
         """Return the verdict on one Eventually property."""

@@ -67,7 +67,10 @@ def with_fixed_quorums(asks: tuple[ProposerPlan, ...]) -> World:
 def _bounded(base: World) -> World:
     """Record the rounds that each proposer may lead in the world's `bounds`."""
     proposers = (process for process in base.processes if isinstance(process, Proposer))
-    bounds = (f"{p.me} leads rounds {p.round + 1} to {p.rounds_max}" for p in proposers)
+    bounds = (
+        f"{p.me} begins with round {p.round + 1} and stops after round {p.rounds_max}"
+        for p in proposers
+    )
     return msgspec.structs.replace(base, bounds=tuple(bounds))
 
 
