@@ -87,11 +87,11 @@ class PaxosSite:
             for volume, server in servers.items()
             if server.replicator.store_id == self.store_id
         }
-        disks = {at: it for at, it in disks.items() if it.provenance is not Provenance.FORK}
+        disks = {at: it for at, it in disks.items() if it.disk.provenance is not Provenance.FORK}
         if not disks:
             raise Violated("durability", "no volume has the production store any more")
         members = max((it.members for it in disks.values()), key=lambda it: it.version)
-        admitted = (at[1] for at, it in disks.items() if it.disk == members.get(name).disk)
+        admitted = (at[1] for at, it in disks.items() if it.disk.name == members.get(name).disk)
         return next(admitted, PRODUCTION)
 
     async def _serve(self, name: str) -> None:

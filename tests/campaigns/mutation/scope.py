@@ -79,9 +79,13 @@ PARTS = {
         (
             "protocols/paxos/multi_paxos/replica.py",
             "protocols/paxos/reconfigurable_paxos/replica.py",
+            "protocols/paxos/reconfigurable_paxos/admission.py",
+            "protocols/paxos/reconfigurable_paxos/disk.py",
+            "protocols/paxos/reconfigurable_paxos/election_timeout.py",
+            "protocols/paxos/reconfigurable_paxos/first_start.py",
         ),
         ("campaigns/mutation/world_properties.py",),
-        budget_s=25.0,  # enough for all worlds but the two largest
+        budget_s=60.0,  # enough for the histories, and for all worlds but the two largest
         counts_hangs=False,
     ),
     "recipes": Part(("recipes",), ("recipes/keys", "recipes/locks/test_*.py", "recipes/groups")),

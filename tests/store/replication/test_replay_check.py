@@ -14,6 +14,7 @@ from quorate.errors import DataLost, StorageError
 from quorate.kernel import Ballot, Map
 from quorate.protocols.paxos.multi_paxos import Vote
 from quorate.protocols.paxos.reconfigurable_paxos import Member, Members, value_of
+from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity
 from quorate.store.api.messages import Put
 from quorate.store.replication.replay_check import DIGEST_FILE, ReplayCheck
 from quorate.store.state.state_machine import StateMachine
@@ -55,7 +56,7 @@ async def restart(
     """Start a replica that has voted for a value in slot 1, but has not learned the decision."""
     votes = Map[int, Vote]().put(1, Vote(Ballot(1, "n2"), value))
     config = config_of(*peers, directory=directory)
-    replicator, _ = paxos_replicator(config, votes=votes, storage=storage)
+    replicator, _ = paxos_replicator(config, votes=votes, disk=DiskIdentity(storage=storage))
     with contextlib.closing(replicator.replay_check) as check:
         check.load()
         replicator.start()

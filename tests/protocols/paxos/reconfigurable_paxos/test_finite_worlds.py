@@ -149,9 +149,14 @@ def test_the_guide_lists_every_finite_world() -> None:
 
 
 def test_the_worlds_replace_no_code_that_handles_a_message() -> None:
-    """The worlds override only the methods of the served replica for starts and timers."""
+    """The worlds override only the methods for starts and timers, and limit the changes."""
     overridden = {name for name in vars(BoundedReplica) if callable(getattr(Replica, name, None))}
-    assert {name for name in overridden if name[0] != "_"} == {"step", "on_start", "on_timer"}
+    assert {name for name in overridden if name[0] != "_"} == {
+        "step",
+        "on_start",
+        "on_timer",
+        "change_members",
+    }
     assert plan_of(Replica).handlers.items() <= plan_of(BoundedReplica).handlers.items()
 
 

@@ -82,13 +82,14 @@ def test_a_node_with_an_empty_disk_learns_new_members_from_any_other() -> None:
     cast.run(lost=lambda src, to, _: {src, to} != {"n2", "n3"})
     blank = cast.actors["n3"]
     assert blank.members.names == ("n1", "n2", "n3", "n4")
-    assert (blank.ready, blank.confirmed) == (False, frozenset())
+    assert (blank.ready, blank.admission.confirmed) == (False, frozenset())
 
 
 def test_a_leader_readmits_a_copy_although_it_was_a_copy_itself() -> None:
     """Otherwise, members that joined later would never confirm it."""
     cast = with_leader()
-    cast.actors["n1"].peer_incarnations = Map({"n3": ("disk of n3", "a copy")})
+    leader = cast.actors["n1"]
+    leader.disk = msgspec.structs.replace(leader.disk, peers=Map({"n3": ("disk of n3", "a copy")}))
     cast.say("n3", "n1", Greet("disk of n3", ("disk of n3",), "a copy", "", 1, "", True))
     cast.run(lost=lambda src, to, _: to == "n3")
     assert cast.actors["n1"].members.get("n3") == Member("n3", "a copy", votes=False)

@@ -9,6 +9,7 @@ from unittest import mock
 
 import pytest
 
+from quorate.protocols.paxos.reconfigurable_paxos.election_timeout import ElectionTimeout
 from quorate.store.api.messages import EventKind
 from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.paxos.disconnected_leader import (
@@ -28,7 +29,9 @@ def follower(
     """Return the part of a follower of n1, its node, and its events. n1 has just disconnected."""
     others = tuple(name for name in ("n1", "n2", "n3") if name != me)
     node: Any = SimpleNamespace(
-        actor=SimpleNamespace(me=me, others=others, leader="n1", leader_late=is_late),
+        actor=SimpleNamespace(
+            me=me, others=others, leader="n1", timeout=ElectionTimeout(leader_late=is_late)
+        ),
         transport=SimpleNamespace(linked=set(), has_handshakes=False),
         expire_timer=mock.Mock(),
     )

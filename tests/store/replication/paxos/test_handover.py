@@ -11,6 +11,7 @@ import pytest
 from quorate.kernel import Ballot
 from quorate.protocols.paxos.multi_paxos import Leading, ReplicaState
 from quorate.protocols.paxos.reconfigurable_paxos import TransferLeadership
+from quorate.protocols.paxos.reconfigurable_paxos.admission import Admission
 from quorate.store.api.store_format import FORMAT
 from quorate.store.replication.paxos.member_probe import HealthPing, HealthPong
 from support.store.fakes import config_of, paxos_replicator
@@ -35,7 +36,7 @@ async def test_a_replica_that_is_stopping_does_not_offer_to_take_over(tmp_path: 
     """A leader hands over only to a replica that responds to its ping. A stopped replica must not
     act on the closing of its own connections either."""
     config = config_of("n2", "n3", directory=tmp_path)
-    replicator, node = paxos_replicator(config, ready=True, leader="n2")
+    replicator, node = paxos_replicator(config, admission=Admission(ready=True), leader="n2")
     replicator.on_message("n2", HealthPing(1))
     await replicator.hand_over()
     replicator.on_message("n2", HealthPing(2))
@@ -53,7 +54,9 @@ async def test_a_replica_that_is_stopping_does_not_offer_to_take_over(tmp_path: 
 async def test_a_stopping_leader_asks_the_best_voter_as_soon_as_it_responds(tmp_path: Path) -> None:
     """n2 comes first by its name. That it was asked in vain in an earlier term does not count."""
     config = config_of("n2", "n3", directory=tmp_path)
-    replicator, node = paxos_replicator(config, state=ReplicaState.LEADER, leader="n1", ready=True)
+    replicator, node = paxos_replicator(
+        config, state=ReplicaState.LEADER, leader="n1", admission=Admission(ready=True)
+    )
     node.transport.linked = node.transport.peers = {"n2", "n3"}
     replicator._handover.offer("n2", "of an earlier term")
     replicator.on_output("n1", Leading(Ballot(2, "n1")))

@@ -32,6 +32,7 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
     TransferLeadership,
     value_of,
 )
+from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity
 from quorate.store.api.messages import MemberAction, MemberRole, Reconfigure, Report
 from quorate.store.config.files import Replica, load_config
 from quorate.store.replication.operator_events import OperatorEvents
@@ -445,7 +446,7 @@ def test_a_copy_with_edited_addresses_never_dials_the_original(
     members = reconfigurable_paxos.Members(
         2, (member("n1", "a disk", address=own), member("n2", address=other))
     )
-    replicator, node = paxos_replicator(config_of("n2"), members=members, disk=disk)
+    replicator, node = paxos_replicator(config_of("n2"), members=members, disk=DiskIdentity(disk))
     with contextlib.nullcontext() if starts else pytest.raises(StorageError, match="old"):
         replicator.on_output(
             "n1", reconfigurable_paxos.MembersChanged(0, reconfigurable_paxos.value_of(members))
@@ -456,7 +457,7 @@ def test_a_copy_with_edited_addresses_never_dials_the_original(
 def test_a_cluster_that_was_moved_can_add_a_member() -> None:
     moved = Member("n1", "a disk", address="old1:1 old1:2")
     added = Member("n2", address="new2:1 new2:2 added")
-    node = paxos_replicator(config_of(), disk="a disk")[1]
+    node = paxos_replicator(config_of(), disk=DiskIdentity("a disk"))[1]
     membership = Membership(config_of(), node, everybody_responds(), OperatorEvents())
     for version, listed in enumerate([(moved,), (moved, added)], 1):
         members = reconfigurable_paxos.Members(version, listed)

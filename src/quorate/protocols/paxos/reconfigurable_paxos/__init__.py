@@ -10,8 +10,9 @@ Consensus: Bridging Theory and Practice, 2014, chapter 4 and section 9.6.
 
 Differences: a change takes effect in the next slot, since slots are decided in order.
 
-Parts: `replica` extends the replica of `multi_paxos` with the admission of disks, bootstrapping,
-membership changes, pre-votes and snapshots that the host transfers. `messages` holds the additional
+Parts: `replica` extends the replica of `multi_paxos` with membership changes, pre-votes and
+snapshots that the host transfers. `disk`, `admission` and `first_start` have the rules for which
+disks may vote, and `election_timeout` adapts to slow leaders. `messages` holds the additional
 messages and the list of members. The Quorate service runs this replica. The other modules test it:
 `finite_worlds` has the worlds that the checker explores completely, `bounded_replica` and `clients`
 have their roles, and `properties` says what must hold for reads and for changes of members.

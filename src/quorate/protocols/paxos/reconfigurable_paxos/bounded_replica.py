@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Self
 
+from msgspec.structs import replace
+
 from quorate.kernel import Context, Effect, Event, Message, NodeId, Receive, SetTimer
 from quorate.protocols.paxos.multi_paxos import ReplicaState
 from quorate.protocols.paxos.multi_paxos.replica import ELECTION_MS
@@ -12,7 +14,7 @@ from quorate.protocols.paxos.reconfigurable_paxos.clients import (
     GetBallot,
     UnconfirmedRead,
 )
-from quorate.protocols.paxos.reconfigurable_paxos.messages import Begin
+from quorate.protocols.paxos.reconfigurable_paxos.messages import Begin, Members
 from quorate.protocols.paxos.reconfigurable_paxos.replica import Replica
 
 RIVAL_MS = (1, 2 * ELECTION_MS)
@@ -20,17 +22,18 @@ RIVAL_MS = (1, 2 * ELECTION_MS)
 
 
 class BoundedReplica(Replica):
-    """A `Replica` whose timers expire only a few times, so that a world of them is finite.
+    """A `Replica` with only a few timeouts and changes of members, so that its worlds are finite.
 
     The class overrides no handler of a message, so the checker explores the code that is served.
     Its own two handlers take the place of the host, which responds to reads in one round trip.
     """
 
     timeouts: tuple[str, ...] = ()  # each timer may expire as often as its name is listed here
+    versions_max: int = 1  # the last version of the members that a leader may propose
     is_rival: bool = False  # may start one election at any moment, as it would after `TimeoutNow`
     is_running: bool = False  # had started, and was confirmed, before the run began
     is_foreign: bool = False  # has another store, so its host connects it to no other replica
-    volume: str = ""  # where its host finds its files; they are a copy unless this is `storage`
+    volume: str = ""  # where its host finds its files; a copy, unless this is `disk.storage`
     in_transit: tuple[tuple[NodeId, Message], ...] = ()  # what it had sent before the run began
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
@@ -50,7 +53,8 @@ class BoundedReplica(Replica):
             self.resume(ctx)
         else:
             # A host names each incarnation, and tells the replica where its files are.
-            incarnation = f"{self.incarnation}+" if self.disk else f"new disk of {self.me}"
+            latest = self.disk.incarnation
+            incarnation = f"{latest}+" if latest else f"new disk of {self.me}"
             self.on_begin(ctx, self.me, Begin(incarnation, self.volume))
         if not recovered:
             for to, message in self.in_transit:
@@ -61,7 +65,7 @@ class BoundedReplica(Replica):
     def resume(self, ctx: Context) -> None:
         """Take the role that the replica had before the run: leader, follower or learner."""
         # A world cannot give these fields as initial values, because a crash would restore them.
-        self.confirmed = self.all_others
+        self.admission = replace(self.admission, confirmed=self.all_others)
         self.update_ready()
         if self.promised.proposer == self.me:
             self.state = ReplicaState.LEADER
@@ -80,6 +84,11 @@ class BoundedReplica(Replica):
             self.start_election(ctx)
         else:
             ctx.set_timer("rival", RIVAL_MS)
+
+    def change_members(self, ctx: Context, members: Members) -> None:
+        if members.version > self.versions_max:
+            return ctx.ignore("no changes left")
+        super().change_members(ctx, members)
 
     def on_get_ballot(self, ctx: Context, src: NodeId, m: GetBallot) -> None:
         if (ballot := self.reported_ballot) is None:

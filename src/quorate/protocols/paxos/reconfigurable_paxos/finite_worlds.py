@@ -15,7 +15,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from quorate.kernel import Map, Network, NodeId, Property, World, WorldMaker, sometimes
+from quorate.kernel import Network, NodeId, Property, World, WorldMaker, sometimes
 from quorate.protocols.paxos.multi_paxos import Heartbeat
 from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
 from quorate.protocols.paxos.reconfigurable_paxos.clients import ReadPath
@@ -229,7 +229,7 @@ def rolled_back_disk(has_voted: bool = True, reads: ReadPath = INDEX) -> World:
         running("n3", is_running=False),
         reads,
         has_voted=has_voted,
-        peer_incarnations=Map({"n3": (disk_of("n3"), "a later incarnation")}),
+        seen={"n3": "a later incarnation"},
     )
 
 
@@ -240,7 +240,8 @@ def foreign_volume(is_copy: bool = False, reads: ReadPath = INDEX) -> World:
     """
     if is_copy:
         fault = "n3 votes in a cluster of copies"
-        third = running("n3", is_foreign=True, provenance=Provenance.FORK)
+        third = running("n3", is_foreign=True)
+        third.disk = replace(third.disk, provenance=Provenance.FORK)
     else:
         fault = "n3 votes in another store"
         third = running("n3", is_foreign=True, timeline=Timeline(store_id=2))

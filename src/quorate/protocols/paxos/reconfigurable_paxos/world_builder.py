@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from msgspec.structs import replace
@@ -18,12 +18,15 @@ from quorate.protocols.paxos.reconfigurable_paxos.clients import (
     Reader,
     ReadPath,
 )
+from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity
+from quorate.protocols.paxos.reconfigurable_paxos.election_timeout import ElectionTimeout
 from quorate.protocols.paxos.reconfigurable_paxos.messages import Member, Members, value_of
 from quorate.protocols.paxos.reconfigurable_paxos.properties import SAFETY
 
 NAMES = ("n1", "n2", "n3")
 FIRST = Ballot(1, "n1")
 SECOND = Ballot(2, "n2")
+NO_BACKOFF = ElectionTimeout(steps_max=0)
 
 
 def disk_of(name: NodeId) -> str:
@@ -45,20 +48,23 @@ def log_of(ballot: Ballot, *values: bytes) -> Map[int, Vote]:
     return Map((slot, Vote(ballot, value)) for slot, value in enumerate(values, 1))
 
 
-def running(name: NodeId, members: Members = THREE_VOTERS, **fields: Any) -> BoundedReplica:
+def running(
+    name: NodeId, members: Members = THREE_VOTERS, seen: Mapping[NodeId, str] = {}, **fields: Any
+) -> BoundedReplica:
     """Build a replica that is running and has promised n1's ballot, unless `fields` say otherwise.
 
-    A replica that has promised a ballot of its own believes that it leads.
+    A replica that has promised a ballot of its own believes that it leads. `seen` has the latest
+    incarnation that the replica knows of each peer, which is by default the first one.
     """
+    latest = seen or {peer: disk_of(peer) for peer in members.names}
+    peers = Map((peer, (disk_of(peer), incarnation)) for peer, incarnation in latest.items())
     quorum = Majority(members.voters)
     replica = BoundedReplica(
         name,
         Flexible(quorum, quorum),
         promised=FIRST,
         snapshot=Snapshot(0, value_of(members)),
-        disk=disk_of(name),
-        incarnation=disk_of(name),
-        peer_incarnations=Map((peer, (disk_of(peer), disk_of(peer))) for peer in members.names),
+        disk=DiskIdentity(disk_of(name), disk_of(name), peers=peers),
         is_running=True,
     )
     return replace(replica, **fields)
@@ -66,9 +72,8 @@ def running(name: NodeId, members: Members = THREE_VOTERS, **fields: Any) -> Bou
 
 def copied(name: NodeId, members: Members = THREE_VOTERS, **fields: Any) -> BoundedReplica:
     """Build a replica that starts on a copy of its disk, and whose host notices that."""
-    return running(
-        name, members, is_running=False, storage="a volume", volume="another volume", **fields
-    )
+    replica = running(name, members, is_running=False, volume="another volume", **fields)
+    return replace(replica, disk=replace(replica.disk, storage="a volume"))
 
 
 def blank(name: NodeId, **fields: Any) -> BoundedReplica:
@@ -104,7 +109,7 @@ def finite_world(
         reader = replace(reader, cluster=tuple(each.me for each in replicas))
     return World(
         processes=(
-            *(replace(each, versions_max=1 + changes, backoff_max=0) for each in replicas),
+            *(replace(each, versions_max=1 + changes, timeout=NO_BACKOFF) for each in replicas),
             reader,
         ),
         properties=(*SAFETY, *shows),

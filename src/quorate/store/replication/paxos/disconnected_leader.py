@@ -70,6 +70,6 @@ class DisconnectedLeader:
         if transport.has_handshakes:
             return self._check_after(STAGGER_BEATS, leader)
         self._events.record(EventKind.ELECTION, f"the connection to the leader {leader} has closed")
-        if not self._replica.leader_late:  # the first expiry only marks the leader as late
+        if not self._replica.timeout.leader_late:  # the first expiry only marks the leader as late
             self._node.expire_timer("election")
         self._node.expire_timer("election")

@@ -1,10 +1,12 @@
-"""Mutants of Reconfigurable Multi-Paxos: one for each safety argument in its replica's comments.
+"""Mutants of Reconfigurable Multi-Paxos: one for each safety argument in the protocol's comments.
 
 The replica inherits its reads and its votes from Multi-Paxos. Their mutants are here too, unless
 the small world of Multi-Paxos catches them.
 """
 
 from __future__ import annotations
+
+from typing import Self
 
 from msgspec.structs import replace
 
@@ -24,19 +26,21 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
     Greet,
     Member,
     Members,
-    OriginalSeen,
     RemoveMember,
     Replica,
     members_in,
     value_of,
 )
 from quorate.protocols.paxos.reconfigurable_paxos import finite_worlds as worlds
+from quorate.protocols.paxos.reconfigurable_paxos.admission import Admission, PeerDisk
 from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
 from quorate.protocols.paxos.reconfigurable_paxos.clients import (
     BallotReport,
     ConfirmingReader,
     ReadPath,
 )
+from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity
+from quorate.protocols.paxos.reconfigurable_paxos.first_start import FirstStart
 from quorate.protocols.paxos.reconfigurable_paxos.replica import PROPOSED
 from quorate.workbench.mutants import mutant
 from quorate.workbench.mutants.paxos import reconfigurable_paxos_worlds as rules
@@ -252,117 +256,118 @@ class LeadsWithLearnedBallot(BoundedReplica):
 
 
 @mutant(breaks="log agreement", world=worlds.emptied_disk)
-class VotesOnAnyDisk(BoundedReplica):
+class VotesOnAnyDisk(Admission, frozen=True):
     """A node votes even if its disk has been replaced."""
 
-    def update_ready(self) -> None:
-        self.ready = True
+    def updated(self, me: NodeId, disk: DiskIdentity, members: Members, decided: int) -> Self:
+        return replace(self, ready=True)
 
 
 @mutant(breaks="log agreement", world=worlds.readmitted_disk)
 class AdmitsNewDiskAsVoter(BoundedReplica):
     """A leader gives a new disk the vote of the old one at once, before it has learned the log."""
 
-    def greeted_from_new_disk(self, ctx: Context, member: Member, m: Greet) -> None:
+    def readmit(self, ctx: Context, member: Member, disk: str) -> None:
         if self.state is ReplicaState.LEADER and not self.in_flight:
-            self.propose(ctx, value_of(self.members.with_member(replace(member, disk=m.disk))))
+            self.propose(ctx, value_of(self.members.with_member(replace(member, disk=disk))))
 
 
 @mutant(breaks="log agreement", world=worlds.rolled_back_disk)
-class VotesUnconfirmed(BoundedReplica):
+class VotesUnconfirmed(Admission, frozen=True):
     """After a start, a node votes without waiting for a quorum to confirm its disk."""
 
-    def update_ready(self) -> None:
-        self.ready = True  # as if the disk had been confirmed before
-        Replica.update_ready(self)
+    def updated(self, me: NodeId, disk: DiskIdentity, members: Members, decided: int) -> Self:
+        return Admission.updated(replace(self, ready=True), me, disk, members, decided)
 
 
 @mutant(breaks="log agreement", world=worlds.rolled_back_disk)
-class TrustsDiskFromBackup(BoundedReplica):
+class TrustsDiskFromBackup(Admission, frozen=True):
     """A disk that was restored from a backup is mistaken for the original disk."""
 
-    def on_greet(self, ctx: Context, src: NodeId, m: Greet) -> None:
-        self.peer_incarnations = self.peer_incarnations.drop([src])
-        Replica.on_greet(self, ctx, src, m)
+    def judge(
+        self, disk: DiskIdentity, member: Member, version: int, m: Greet, leads: bool
+    ) -> PeerDisk:
+        forgetful = replace(disk, peers=disk.peers.drop([member.name]))
+        return Admission.judge(self, forgetful, member, version, m, leads)
 
 
 @mutant(breaks="log agreement", world=worlds.copied_disk)
-class MissesCopiedDisk(BoundedReplica):
+class MissesCopiedDisk(DiskIdentity, frozen=True):
     """A node does not notice that its files are copies, and uses them as the original disk."""
 
-    @property
-    def copied(self) -> bool:
+    def is_copy_at(self, storage: str) -> bool:
         return False
 
 
 @mutant(breaks="no stale read", world=worlds.copied_disk, has_voted=False)
-class ConfirmsCopiedDisk(BoundedReplica):
+class ConfirmsCopiedDisk(Admission, frozen=True):
     """A node on its original disk confirms a copy, instead of having it admitted as a learner."""
 
-    def on_greet(self, ctx: Context, src: NodeId, m: Greet) -> None:
-        Replica.on_greet(self, ctx, src, replace(m, copied=False))
+    def judge(
+        self, disk: DiskIdentity, member: Member, version: int, m: Greet, leads: bool
+    ) -> PeerDisk:
+        return Admission.judge(self, disk, member, version, replace(m, copied=False), leads)
 
 
 @mutant(breaks="no stale read", world=rules.copies_of_different_ages)
-class IgnoresLaterCopy(BoundedReplica):
+class IgnoresLaterCopy(Admission, frozen=True):
     """A copy votes before it has learned what a later copy knows to be decided."""
 
-    def copy_is_confirmed(self) -> bool:
-        return Replica.copy_is_confirmed(replace(self, decided_min=0))
+    def copy_may_vote(self, confirmed: frozenset[NodeId], members: Members, decided: int) -> bool:
+        return Admission.copy_may_vote(replace(self, decided_min=0), confirmed, members, decided)
 
 
 @mutant(breaks="no stale read", world=rules.copies_beside_original)
-class CopiesNeedOnlyMajority(BoundedReplica):
+class CopiesNeedOnlyMajority(Admission, frozen=True):
     """A copy votes once a majority has confirmed it, although an original may be in use."""
 
-    def copy_is_confirmed(self) -> bool:
-        return Majority(self.members.names).won(self.confirmed | {self.me})
+    def copy_may_vote(self, confirmed: frozenset[NodeId], members: Members, decided: int) -> bool:
+        return Majority(members.names).won(confirmed)
 
 
 @mutant(breaks="no stale read", world=rules.copies_beside_original, was_blank=True)
-class IgnoresReturnedOriginal(BoundedReplica):
+class IgnoresReturnedOriginal(Admission, frozen=True):
     """A confirmation from a blank disk still counts after that node's original has returned."""
 
-    def on_original_seen(self, ctx: Context, src: NodeId, m: OriginalSeen) -> None:
-        pass
+    def original_seen(self, src: NodeId) -> Self:
+        return self
 
 
 @mutant(breaks="log agreement", world=rules.copy_of_sole_voter)
-class CopyIgnoresConfiguredNodes(BoundedReplica):
+class CopyIgnoresConfiguredNodes(Admission, frozen=True):
     """A copy from before other nodes joined does not wait for the nodes in its configuration."""
 
-    def copy_is_confirmed(self) -> bool:
-        return Replica.copy_is_confirmed(replace(self, configured=frozenset()))
+    def copy_may_vote(self, confirmed: frozenset[NodeId], members: Members, decided: int) -> bool:
+        unconfigured = replace(self, configured=frozenset())
+        return Admission.copy_may_vote(unconfigured, confirmed, members, decided)
 
 
 @mutant(breaks="log agreement", world=rules.copy_of_sole_voter, learners=True)
-class CopyIgnoresLearners(BoundedReplica):
+class CopyIgnoresLearners(Admission, frozen=True):
     """A copy does not wait for its learners, although they may have become voters."""
 
-    def copy_is_confirmed(self) -> bool:
-        voters = tuple(member for member in self.members.all if member.votes)
-        return Replica.copy_is_confirmed(replace(self, members=replace(self.members, all=voters)))
+    def copy_may_vote(self, confirmed: frozenset[NodeId], members: Members, decided: int) -> bool:
+        voters = tuple(member for member in members.all if member.votes)
+        return Admission.copy_may_vote(self, confirmed, replace(members, all=voters), decided)
 
 
 # Bootstrap.
 
 
 @mutant(breaks="agreement on members", world=rules.two_emptied_disks)
-class BootstrapsWithMajority(BoundedReplica):
+class BootstrapsWithMajority(FirstStart, frozen=True):
     """The first node creates a cluster once a majority has reported blank disks."""
 
-    def try_bootstrap(self, ctx: Context) -> None:
-        if self.quorums.phase1.won(frozenset({self.me, *self.blank})):
-            founders = sorted((Member(self.me, self.disk), *self.blank.values()))
-            self.join(ctx, Members(1, tuple(founders)))
+    def is_complete(self, others: tuple[NodeId, ...]) -> bool:
+        return 2 * (len(self.blank) + 1) > len(others) + 1
 
 
 @mutant(breaks="agreement on members", world=rules.two_emptied_disks)
-class CountsOldReports(BoundedReplica):
+class CountsOldReports(FirstStart, frozen=True):
     """The first node counts a report of a blank disk that was meant for its own earlier disk."""
 
-    def greeted_before_bootstrap(self, ctx: Context, src: NodeId, m: Greet) -> None:
-        Replica.greeted_before_bootstrap(self, ctx, src, replace(m, bootstrap_disk=self.disk))
+    def is_current(self, m: Greet) -> bool:
+        return True
 
 
 @mutant(breaks="no cluster without a request", world=rules.missing_volumes)
@@ -394,7 +399,7 @@ class OverlapsChanges(BoundedReplica):
     def change_members(self, ctx: Context, members: Members) -> None:
         if self.target_slot == PROPOSED:
             self.target_slot = self.decided
-        Replica.change_members(self, ctx, members)
+        BoundedReplica.change_members(self, ctx, members)
 
 
 @mutant(breaks="no stale read", world=rules.grown_from_one)

@@ -10,7 +10,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from quorate.kernel import Ballot, Flexible, Majority, Map, Network, NodeId, World, always
+from quorate.kernel import Ballot, Flexible, Majority, Network, NodeId, World, always
 from quorate.protocols.paxos.multi_paxos import Accept, Accepted, CatchUp, HeartbeatAck, Learn
 from quorate.protocols.paxos.reconfigurable_paxos import (
     Greet,
@@ -20,6 +20,7 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
     RemoveMember,
     value_of,
 )
+from quorate.protocols.paxos.reconfigurable_paxos.admission import Admission
 from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
 from quorate.protocols.paxos.reconfigurable_paxos.clients import Reader, ReadPath
 from quorate.protocols.paxos.reconfigurable_paxos.properties import members_change
@@ -180,8 +181,8 @@ def grown_in_log() -> World:
 
 def _greeted_copy(name: NodeId, **fields: Any) -> BoundedReplica:
     """Build a copy that knows the current incarnations of the others, which saves greetings."""
-    current = Map((peer, (disk_of(peer), f"{disk_of(peer)}+")) for peer in NAMES)
-    return copied(name, peer_incarnations=current, is_rival=name == "n2", **fields)
+    current = {peer: f"{disk_of(peer)}+" for peer in NAMES}
+    return copied(name, seen=current, is_rival=name == "n2", **fields)
 
 
 def copies_of_different_ages() -> World:
@@ -200,7 +201,7 @@ def copies_beside_original(was_blank: bool = False) -> World:
     copies = [_greeted_copy("n2"), _greeted_copy("n3")]
     if was_blank:
         for copy, other in zip(copies, ("n3", "n2"), strict=True):
-            copy.confirmed = frozenset({"n1"})
+            copy.admission = Admission(confirmed=frozenset({"n1"}))
             copy.in_transit = ((other, OriginalSeen("n1")),)
     replicas = [running("n1", votes=WRITTEN, decided=1), *copies]
     return finite_world("only n1 has its original", replicas, _reads_at("n2"), network=Network.FIFO)
@@ -215,7 +216,7 @@ def copy_of_sole_voter(learners: bool = False) -> World:
     members = first_members(["n1"], ["n2", "n3"] if learners else [])
     promotion = value_of(members.with_member(Member("n2", disk_of("n2"))))
     replicas = [
-        copied("n1", members, configured=frozenset(() if learners else NAMES)),
+        copied("n1", members, admission=Admission(frozenset(() if learners else NAMES))),
         running("n2", members, votes=log_of(FIRST, promotion, b"a"), decided=2),
         running("n3", members),
     ]

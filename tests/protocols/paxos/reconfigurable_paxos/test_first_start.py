@@ -1,0 +1,25 @@
+"""The reports of blank disks from which the first node creates a cluster."""
+
+from __future__ import annotations
+
+from quorate.protocols.paxos.reconfigurable_paxos import Greet, Member
+from quorate.protocols.paxos.reconfigurable_paxos.first_start import FirstStart
+
+
+def report(disk: str, to: str = "a") -> Greet:
+    return Greet(disk, (), disk, "", 0, to)
+
+
+def test_the_first_members_have_the_latest_disks_of_all_nodes() -> None:
+    """n1 and n2 are a majority, but wait for n3. In the meantime, n2 gets another disk."""
+    start = FirstStart("a").with_report("n2", report("lost"))
+    assert not start.is_complete(("n2", "n3"))
+    start = start.with_report("n3", report("c")).with_report("n2", report("b"))
+    assert start.is_complete(("n2", "n3"))
+    assert [member.disk for member in start.members(Member("n1", "a")).all] == ["a", "b", "c"]
+
+
+def test_a_report_to_an_earlier_disk_does_not_count() -> None:
+    """Its sender may have joined the cluster that the earlier disk has created."""
+    assert FirstStart("a").is_current(report("b"))
+    assert not FirstStart("a").is_current(report("b", to="an earlier disk"))
