@@ -51,12 +51,13 @@ def test_a_damaged_record_and_one_of_another_store_are_ignored(tmp_path: Path) -
 
 
 async def restart(
-    directory: Path, value: bytes, *peers: str, storage: str = "a disk"
+    directory: Path, value: bytes, *peers: str, storage: str = "a disk", members: bytes = b""
 ) -> StateMachine:
     """Start a replica that has voted for a value in slot 1, but has not learned the decision."""
     votes = Map[int, Vote]().put(1, Vote(Ballot(1, "n2"), value))
     config = config_of(*peers, directory=directory)
     replicator, _ = paxos_replicator(config, votes=votes, disk=DiskIdentity(storage=storage))
+    replicator.machine.members = members
     with contextlib.closing(replicator.replay_check) as check:
         check.load()
         replicator.start()
@@ -88,6 +89,19 @@ async def test_a_replayed_change_of_the_members_is_not_taken_for_a_write(tmp_pat
     replay(tmp_path, 5)
     members = value_of(Members(2, (Member("n1", "a disk"),)))
     assert (await restart(tmp_path, members)).members == members
+
+
+@pytest.mark.parametrize(("version", "takes_effect"), [(2, False), (3, True)])
+@in_virtual_time
+async def test_a_replayed_change_that_is_superseded_has_no_effect(
+    tmp_path: Path, version: int, takes_effect: bool
+) -> None:
+    """The store has version 2 of the members, and another leader's version 2 may follow it."""
+    replay(tmp_path, 5)
+    known = value_of(Members(2, (Member("n1", "a disk"),)))
+    change = value_of(Members(version, (Member("n1", "another disk"),)))
+    machine = await restart(tmp_path, change, members=known)
+    assert machine.members == (change if takes_effect else known)
 
 
 @in_virtual_time

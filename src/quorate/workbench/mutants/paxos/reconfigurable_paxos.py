@@ -26,6 +26,7 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
     Greet,
     Member,
     Members,
+    MembersChanged,
     RemoveMember,
     Replica,
     members_in,
@@ -392,7 +393,17 @@ class RemovesTwoVoters(BoundedReplica):
             self.propose(ctx, value_of(Members(self.members.version + 1, alone)))
 
 
-@mutant(breaks="agreement on members", world=rules.two_removals)
+@mutant(breaks="agreement on members", world=rules.rival_changes)
+class ReportsSupersededChange(BoundedReplica):
+    """A replica tells its host of a decided change of members that has no effect."""
+
+    def deliver(self, ctx: Context, slot: int, value: bytes) -> None:
+        Replica.deliver(self, ctx, slot, value)
+        if members_in(value):
+            ctx.output(MembersChanged(slot, value))
+
+
+@mutant(breaks="each change takes effect", world=rules.two_removals)
 class OverlapsChanges(BoundedReplica):
     """A leader begins a change of members before the change that it has proposed is decided."""
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from quorate.kernel import Ballot, Flexible, Majority, Network, NodeId, World, always
+from quorate.kernel import Ballot, Flexible, GlobalState, Majority, Network, NodeId, World, always
 from quorate.protocols.paxos.multi_paxos import Accept, Accepted, CatchUp, HeartbeatAck, Learn
 from quorate.protocols.paxos.reconfigurable_paxos import (
     Greet,
@@ -115,9 +115,23 @@ def two_removals() -> World:
         running("n2", in_transit=(("n1", RemoveMember("n3")),)),
         running("n3", in_transit=(("n1", RemoveMember("n2")),)),
     ]
+    properties = [members_change, always("each change takes effect", _each_change_takes_effect)]
     return finite_world(
-        "n1 leads", replicas, NO_CLIENT, [members_change], changes=2, network=Network.FIFO
+        "n1 leads", replicas, NO_CLIENT, properties, changes=2, network=Network.FIFO
     )
+
+
+def _each_change_takes_effect(state: GlobalState) -> bool:
+    changes = {change for _, change in state.outputs(MembersChanged)}
+    return len({change.members for change in changes}) == len(changes)
+
+
+def rival_changes() -> World:
+    """n2 may be elected, and finds a change that a decided change has superseded."""
+    log = log_of(FIRST, *(value_of(THREE_VOTERS.without(name)) for name in ("n3", "n1")))
+    replicas = [running(name, votes=log, decided=1, is_rival=name == "n2") for name in NAMES]
+    start = "two leaders have proposed different changes, and the first is decided"
+    return finite_world(start, replicas, NO_CLIENT, changes=2, network=Network.FIFO)
 
 
 # Reads at a leader that has been deposed.
