@@ -93,6 +93,20 @@ class SourceFile:
             cache.cache_clear()
 
 
+@contextlib.contextmanager
+def edited(function: Any, old: str, new: str) -> Iterator[None]:
+    """A context in which a function behaves as if its source had `new` in place of `old`."""
+    original = function.__code__
+    source = Path(original.co_filename).read_text()
+    assert source.count(old) == 1, f"{original.co_filename} must contain {old!r} once"
+    module = compile(source.replace(old, new), original.co_filename, "exec", dont_inherit=True)
+    (function.__code__,) = (c for c in _codes_in(module) if _location(c) == _location(original))
+    try:
+        yield
+    finally:
+        function.__code__ = original
+
+
 class Probes:
     """Records the mutants that would have made a difference to a test.
 

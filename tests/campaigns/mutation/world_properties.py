@@ -1,4 +1,4 @@
-"""The tests of the mutation part `worlds`: the properties of the finite worlds, and nothing else.
+"""The tests of the mutation part `worlds`: only the properties of finite worlds and histories.
 
 The other tests of these worlds also compare their numbers of states. Nearly every change of a
 replica alters those numbers, so they do not show whether a world would notice a mistake.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import pytest
 
+from campaigns.histories import paxos
 from quorate.kernel import World
 from quorate.protocols.paxos.reconfigurable_paxos.finite_worlds import WORLDS
 from quorate.workbench.modelcheck import check
@@ -34,3 +35,9 @@ DISTINCT_WORLDS = distinct_worlds()
 def test_the_properties_of_a_world_hold(name: str) -> None:
     """No invariant is violated, and some run reaches each goal, such as a read that is served."""
     assert check(DISTINCT_WORLDS[name]).exit_code == 0
+
+
+@pytest.mark.parametrize("seed", range(300))
+def test_a_history_is_safe(seed: int) -> None:
+    """Each seed is a test, so that a mutant gets only the seeds that reach its change."""
+    assert paxos.run(seed).violated is None

@@ -1,0 +1,97 @@
+"""Long histories of the Paxos and PBFT that clusters run are safe, and expose unsafe mistakes."""
+
+from __future__ import annotations
+
+from collections import Counter
+from types import ModuleType
+from typing import Any
+
+import pytest
+
+from campaigns.histories import paxos, pbft
+from campaigns.mutation.injection import edited
+from quorate.protocols.byzantine.pbft import Replica as PbftReplica
+from quorate.protocols.byzantine.pbft.state import Snapshot
+from quorate.protocols.paxos.reconfigurable_paxos import Replica as PaxosReplica
+
+SEEDS = range(150)
+"""A seed takes about 0.1 s, and about one in thirty reaches the rarest of the situations below."""
+SITUATIONS = {
+    paxos: {
+        "reads",
+        "elections with several undecided changes",
+        "snapshots with other members",
+        "emptied disks",
+        "restored disks",
+        "disks that were rolled back",
+        "copies that vote together",
+    },
+    pbft: {
+        "results",
+        "committed batches that outlast several views",
+        "views that start from a missing checkpoint",
+        "state transfers",
+    },
+}
+MISTAKES = {
+    "a node without a vote takes over": (
+        paxos,
+        PaxosReplica.on_timeout_now,
+        "not self.ready or m.ballot",
+        "m.ballot",
+    ),
+    "a leader inherits the last change": (
+        paxos,
+        PaxosReplica.lead_if_promised,
+        "min(changes)",
+        "max(changes)",
+    ),
+    "a new view forgets what was prepared": (
+        pbft,
+        PbftReplica.enter_view,
+        "self.leaving = None",
+        "self.leaving = None; self.prepared = Map()",
+    ),
+    "a request runs twice in one batch": (
+        pbft,
+        Snapshot.fresh,
+        "latest[operation.client] = operation.timestamp",
+        "pass",
+    ),
+    "a view starts from any state": (
+        pbft,
+        PbftReplica.lacks,
+        "checkpoint == (self.view_start.seq, self.view_start.checkpoint)",
+        "seq == self.view_start.seq",
+    ),
+}
+"""Mistakes that no finite world catches: a scenario, a function, and an edit of its source."""
+
+
+@pytest.mark.parametrize("scenario", SITUATIONS, ids=["paxos", "pbft"])
+@pytest.mark.parametrize(
+    "numbers",
+    [
+        pytest.param(SEEDS, id="first", marks=pytest.mark.slow),
+        pytest.param(range(SEEDS.stop, 2_000), id="further", marks=pytest.mark.nightly),
+    ],
+)
+def test_histories_are_safe_and_reach_the_rare_paths(scenario: ModuleType, numbers: range) -> None:
+    """A scenario whose clusters stalled early would be safe too, but would reach little."""
+    reached = Counter[str]()
+    for seed in numbers:
+        outcome = scenario.run(seed)
+        assert outcome.violated is None, f"seed {seed}"
+        reached += outcome.reached
+    assert reached.keys() >= SITUATIONS[scenario]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("scenario", "function", "old", "new"), MISTAKES.values(), ids=MISTAKES)
+def test_a_mistake_violates_a_property(
+    scenario: ModuleType, function: Any, old: str, new: str
+) -> None:
+    """The same seeds are safe without the mistake. A handler's exception does not count."""
+    with edited(function, old, new):
+        violations = (scenario.run(seed).violated for seed in SEEDS)
+        assert any(name and not name.startswith("no step fails") for name in violations)
