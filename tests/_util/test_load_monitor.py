@@ -26,6 +26,8 @@ async def test_a_server_is_busy_while_its_timers_keep_being_late(
 ) -> None:
     """A batch of responses starts the timer of 10 ms, and the server then works in steps."""
     monitor = LoadMonitor()
+    monitor.note_response(), monitor.note_response()
+    await asyncio.sleep(1)  # an earlier timer has come and gone
     assert not any(monitor.note_response() for _ in range(3))
     for step_s in steps_s:
         time.sleep(step_s)

@@ -227,6 +227,8 @@ PARTS = {
             "store/transports/test_failure_detector.py",
             "store/transports/native/test_connection_manager.py",
             "store/transports/native/test_connection_pool.py",
+            "store/transports/native/test_followers.py",
+            "system/test_healthy_stores.py",
             "store/transports/native/test_connection.py",
             "store/transports/native/test_dispatcher.py",
             "store/transports/native/test_leader_search.py",

@@ -268,3 +268,33 @@ async def test_an_announcement_starts_one_pass_and_no_suspicion(leader: str) -> 
     assert cluster.links[0].lost.is_set() == bool(leader) != cluster.end_search.called
     assert dispatcher.connections.link.hello.node == (leader or "n1")
     await dispatcher.close()
+
+
+@pytest.mark.parametrize("responds", [False, True])
+@in_virtual_time
+async def test_the_other_connections_are_probed_only_if_the_ping_is_late(responds: bool) -> None:
+    """The ping is sent after 0.25 s, and the probe is due at 0.4 s, before the suspicion."""
+    cluster, dispatcher = await connected()
+    cluster.prepare_search, cluster.links[0].heard_at = mock.Mock(), now()
+    await asyncio.sleep(0.3)
+    if responds:
+        cluster.links[0].heard_at = now()
+    await asyncio.sleep(0.15)
+    assert (cluster.prepare_search.called, cluster.passes) == (not responds, 1)
+    await dispatcher.close()
+
+
+@in_virtual_time
+async def test_a_suspicion_replaces_the_pass_for_an_announcement() -> None:
+    """The first announcement leads nowhere. The pass for the second takes 1 s, during which n1 is
+    suspected. Two searches would both find n2, and one of their links would stay open."""
+    cluster, dispatcher = await connected()
+    cluster.links[0].heard_at, cluster.delay_s = now(), 1
+    for cluster.leader in "", "n2":
+        cluster.on_announcement()
+        assert await cluster.passes_within(0.01) == 1
+    await asyncio.sleep(1.2)
+    assert len(cluster.links) == 1
+    await asyncio.sleep(0.4)
+    assert len(cluster.used) == len(cluster.links) == 2
+    await dispatcher.close()

@@ -12,6 +12,7 @@ from quorate.store.config.connection_string import Credentials
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import Link
 from quorate.store.transports.native.connection_pool import SPREAD_S
+from quorate.store.transports.native.followers import BUSY_QUERIES
 from quorate.store.transports.native.replica_records import RECONNECT_MAX_S, RECONNECT_S
 from support.simulator import World, simulate
 from support.simulator.loop import Loop
@@ -125,10 +126,11 @@ async def test_a_new_leader_that_is_busy_gets_no_further_connection(world: World
 
 @simulate(seeds=1)
 async def test_the_connections_follow_a_change_of_the_members(world: World) -> None:
-    """The leader announces that n4 has replaced n3."""
+    """The leader announces twice that n4 has replaced n3."""
     (n1, n2, n3), n4 = start_cluster(world), Greeter(world, "n4", cluster="c", store_id=7)
     await connect_to_all(Search("n1"))
-    await n1.announce(**members("n1", "n2", "n4"))
+    for _ in range(2):
+        await n1.announce(**members("n1", "n2", "n4"))
     await asyncio.sleep(CONNECTED_S)
     assert [(it.connections, it.open) for it in (n2, n3, n4)] == [(1, 1), (1, 0), (1, 1)]
 
@@ -144,7 +146,7 @@ async def test_a_follower_with_two_addresses_keeps_one_connection(
     alias.change(node="n2", store_id=store_id)
     await connect_to_all(Search("n1", "alias"))
     await asyncio.sleep(RECONNECT_MAX_S)
-    assert (alias.open, n2.open) == (1, connections)
+    assert (alias.open, n2.open, n2.connections <= 1) == (1, connections, True)
 
 
 @pytest.mark.parametrize(
@@ -152,6 +154,7 @@ async def test_a_follower_with_two_addresses_keeps_one_connection(
     [
         pytest.param({}, True, id="a successor"),
         pytest.param({"term": 4}, False, id="a former leader"),
+        pytest.param({"term": 5}, False, id="another address of the leader"),
         pytest.param({"store_id": 8}, False, id="a stray volume"),
         pytest.param({"leads": False}, False, id="a follower"),
     ],
@@ -316,3 +319,71 @@ async def test_news_of_a_leader_shortens_only_one_pause(world: World) -> None:
     await (search := Search("n1")).passes(1)
     await search.pause(1), await search.pause(1)
     assert world.now > 1
+
+
+@simulate(seeds=1)
+async def test_nothing_is_dialled_in_the_background_during_a_search(world: World) -> None:
+    """A young client suspects n1, and its pass connects to both followers. A second connection
+    would replace one that the search is using. Not even news of the members may start one."""
+    (n1, n2, n3), search = start_cluster(world), Search(*NAMES)
+    await search.find_link(1)
+    n1.change(leads=False), search.suspect()
+    await search.passes(1)
+    await n1.announce()
+    await asyncio.sleep(CONNECTED_S)
+    assert [(it.connections, it.open) for it in (n2, n3)] == [(1, 1)] * 2
+    await search.close()
+
+
+@simulate(seeds=1)
+async def test_a_busy_replica_that_has_responded_in_this_search_is_waited_for(world: World) -> None:
+    """n2 needs 2 s for its second response, which outlasts the pass and ends the next pause."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    n1.change(leads=False)
+    await search.passes(1)
+    n2.change(leads=True), n2.host.pause()
+    asyncio.get_running_loop().call_later(2, n2.host.resume)
+    await search.passes(1), await search.pause(60)
+    assert (await search.passes(1), n2.connections, world.now < 3) == ("n2", 1, True)
+
+
+@simulate(seeds=1)
+async def test_a_dead_connection_is_closed_and_never_taken_for_a_response(world: World) -> None:
+    """The kept connection to n2 is dead, and n2 stalls for 5 s, which outlasts the wait for that
+    connection. The one new connection must win, and the dead one must not keep its socket."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    await connect_to_all(search)
+    world.link("scenario", "n2").drop_connections()
+    n1.host.crash(), n2.change(leads=True), n2.host.pause()
+    asyncio.get_running_loop().call_later(5, n2.host.resume)
+    assert await search.passes(60) == "n2"
+    await search.close(), await asyncio.sleep(0.1)
+    assert (n2.connections, world.host("scenario").files_open) == (2, 0)
+
+
+@simulate(seeds=1)
+async def test_a_connection_carries_nothing_else_while_it_becomes_a_relay(world: World) -> None:
+    """n2 leaves the request for a relay pending. A request for its ballot would reach the leader in
+    the middle of the TLS handshake."""
+    (_, n2, _), search = start_cluster(world), Search(*NAMES)
+    await connect_to_all(search)
+    n2.hangs_on_relay = True
+    world.link("scenario", "n1").partition(), search.suspect()
+    await search.passes(6)
+    for _ in range(BUSY_QUERIES):
+        search.followers.choose(mock.Mock(), asyncio.get_running_loop().time())
+    await asyncio.sleep(0.1)
+    assert n2.received[-1] == Hello(relay=True)
+
+
+@simulate(seeds=1)
+async def test_a_relay_is_left_although_a_suspicion_has_interrupted_that(world: World) -> None:
+    """The client has found the direct path, but a wrong suspicion ends the search before its pass.
+    The path must be found again, after the next interval of at most 4 s."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    n2.relayed_hello = n1.hello
+    await relayed(world, search)
+    await asyncio.sleep(RECONNECT_S + 0.1)
+    search.end_search()
+    await asyncio.sleep(2 * RECONNECT_S + 0.1)
+    assert search.on_announcement.call_count == 2

@@ -197,14 +197,14 @@ class ConnectionPool:
         """Dial, and return the first connection that greets, which may still be the kept one."""
         kept, replica.stage = replica.connection, Stage.DIALING
 
-        async def wait_for_kept() -> ReplicaConnection | None:
-            return kept if kept and await kept.refresh_hello(DIAL_S) else None
+        async def wait_for(kept: ReplicaConnection) -> ReplicaConnection | None:
+            return kept if await kept.refresh_hello(DIAL_S) else None
 
         attempts = Attempts[ReplicaConnection](
             lambda unused: None if unused is kept else unused.abort()
         )
         if kept is not None:
-            attempts.start(kept, wait_for_kept())
+            attempts.start(kept, wait_for(kept))
         try:
             attempts.start(replica.redials, self._dial(replica))
             while (connection := await attempts.wait(self._redial_s(replica))) is None:
@@ -223,6 +223,5 @@ class ConnectionPool:
         if self._replicas.is_folder or list(self._replicas.given) != [replica.address]:
             return None
         # A connection with TLS takes up to six round trips, which are no sign of silence.
-        return min(1 << replica.redials, DIAL_S) + 6 * replica.detector.round_trip_s(
-            replica.asked_at
-        )
+        handshake_s = 6 * replica.detector.round_trip_s(replica.asked_at)
+        return min(1 << replica.redials, DIAL_S) + handshake_s
