@@ -208,8 +208,8 @@ class _Site:
         report = await leader_report(self._endpoints)
         return report.node, report.ballot
 
-    def degrade(self, leader: str) -> None:
-        """Apply the distances, and slow the disks down."""
+    def add_distances(self, leader: str) -> None:
+        """Delay the program's links, and those between the regions."""
         world, conditions = self._world, self._conditions
         self._connect_program()
         # A leader that alone is far from the others is not healthy, and is meant to hand over.
@@ -217,9 +217,6 @@ class _Site:
         for pair in itertools.combinations(self.names, 2):
             if remote in pair or remote == leader:
                 world.link(*pair).delay(0.45 * conditions.region_s, 0.55 * conditions.region_s)
-        if conditions.flush_s:
-            for name in self.names:
-                world.host(name).disk.slow(conditions.flush_s / 10, conditions.flush_s)
 
     def _connect_program(self) -> None:
         delay_s, jitter = self._conditions.round_trip_s / 2, self._conditions.jitter
@@ -268,9 +265,14 @@ async def _run(world: World, conditions: Conditions) -> int:
 
     host, program = world.host(PROGRAM), _Program(world, conditions)
     site = _Site(world, conditions)
-    await asyncio.sleep(2)
+    # The disks are uneven from the start. In a cluster whose disks have always been fast, a leader
+    # that suddenly stalls for a second cannot be told from one that has failed.
+    if conditions.flush_s:
+        for name in site.names:
+            world.host(name).disk.slow(conditions.flush_s / 10, conditions.flush_s)
+    await asyncio.sleep(2 + 15 * conditions.flush_s)
     leader, ballot = await site.leader()
-    site.degrade(leader)
+    site.add_distances(leader)
     running = asyncio.ensure_future(host.run(program.run, site.where))
     while not (program.has_lock or running.done()):
         await asyncio.sleep(0.1)
