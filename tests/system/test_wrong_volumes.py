@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import shutil
 from pathlib import Path
@@ -9,9 +10,10 @@ from pathlib import Path
 import pytest
 
 from campaigns import wrong_volumes
-from quorate import LocalCluster, UsageError
+from quorate import AsyncClient, LocalCluster, UsageError
 from quorate.cli import run
-from support.simulator import run_seed
+from quorate.store.replication.snapshots import SnapshotStore
+from support.simulator import World, run_seed
 from support.waiting import HANG_S, wait_until
 
 
@@ -19,6 +21,41 @@ from support.waiting import HANG_S, wait_until
 @pytest.mark.parametrize("seed", range(5))
 def test_the_store_survives_wrong_volumes(seed: int) -> None:
     if (error := run_seed(wrong_volumes.scenario, seed).error) is not None:
+        raise error
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [1, 3])
+def test_copies_agree_although_a_snapshot_is_ahead_of_all_logs(count: int) -> None:
+    """The logs are copied before the write of "late", and the snapshot of n1 after it. Each
+    replica must end up with that write, and with one that the copies acknowledge."""
+
+    async def scenario(world: World) -> None:
+        site = wrong_volumes.PaxosSite(world, count)
+        copy = wrong_volumes.Volume.COPY
+
+        async def put(key: str) -> None:
+            async with AsyncClient(site.members, timeout=wrong_volumes.WAIT_MAX_S) as client:
+                await client.put(key, b"")
+            await asyncio.sleep(5)  # of simulated time, in which all replicas apply the write
+
+        async def copy_snapshot() -> None:
+            machine = site.servers["n1"][wrong_volumes.PRODUCTION].replicator.machine
+            await SnapshotStore(world.host("n1").directory / copy).save(machine, lambda: True)
+
+        await site.create_store(wrong_volumes.PRODUCTION)
+        await world.host("client").run(put, "early")
+        site.copy_volumes()
+        await world.host("client").run(put, "late")
+        await world.host("n1").run(copy_snapshot)
+        site.stop()
+        site.mount(site.names, copy)
+        await world.host("client").run(put, "new")
+        for name in site.names:
+            keyspace = site.servers[name][copy].replicator.machine.keyspace
+            assert [key for key in (b"late", b"new") if keyspace.get(key) is None] == [], name
+
+    if (error := run_seed(scenario, 0).error) is not None:
         raise error
 
 

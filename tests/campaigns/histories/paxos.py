@@ -408,12 +408,10 @@ class Cluster:
             voters = [member for member in voters if member.name != node.me]
         backups = {}
         for member in voters:
-            # Copies compare only their logs, so they cannot allow for a snapshot that is ahead.
             usable = [
                 each
                 for each in self._recent_backups(member.name)
                 if each.replica.disk.name == member.disk
-                and each.volume.snapshot.slot <= each.replica.decided
             ]
             if not usable:
                 return
@@ -425,6 +423,8 @@ class Cluster:
                 self._original_id = host.actor.timeline.store_id
             else:
                 self._mount_blank(host)
-        self._copied_slot = max(each.replica.decided for each in backups.values())
+        self._copied_slot = max(
+            max(each.replica.decided, each.volume.snapshot.slot) for each in backups.values()
+        )
         self._ledger = self._ledger.fork(self._copied_slot)
         self._backups.clear()

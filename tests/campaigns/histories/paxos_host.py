@@ -92,7 +92,7 @@ class Host:
         self.applied = self.volume.snapshot
         self.store_id = self.actor.timeline.store_id
         self.incarnation = f"{self.node.me}/{self.node.incarnation}"
-        self._submit_next(Begin(self.incarnation, self.volume.storage))
+        self._submit_next(Begin(self.incarnation, self.volume.storage, self.applied))
 
     def mount(self, replica: Any, volume: Volume) -> None:
         """Crash, and restart with the given files."""

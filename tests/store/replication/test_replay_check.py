@@ -13,7 +13,7 @@ from quorate._platform import files
 from quorate.errors import DataLost, StorageError
 from quorate.kernel import Ballot, Map
 from quorate.protocols.paxos.multi_paxos import Vote
-from quorate.protocols.paxos.reconfigurable_paxos import Member, Members, value_of
+from quorate.protocols.paxos.reconfigurable_paxos import Begin, Member, Members, value_of
 from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity
 from quorate.store.api.messages import Put
 from quorate.store.replication.replay_check import DIGEST_FILE, ReplayCheck
@@ -76,6 +76,21 @@ async def test_the_votes_of_a_copy_are_taken_as_chosen_only_by_a_sole_voter(
     replay(tmp_path, 5)
     machine = await restart(tmp_path, WRITE, *peers, storage=storage)
     assert machine.slot == replay(tmp_path) == applied
+
+
+@in_virtual_time
+async def test_a_copy_does_not_truncate_a_replayed_vote(tmp_path: Path) -> None:
+    """A sole voter applies slot 1 from its vote. No snapshot has that slot, so the log must."""
+    replay(tmp_path, 5)
+    votes = Map({1: Vote(Ballot(1, "n1"), WRITE)})
+    disk = DiskIdentity(storage="the original")
+    replicator, node = paxos_replicator(config_of(directory=tmp_path), votes=votes, disk=disk)
+    with contextlib.closing(replicator.replay_check) as check:
+        check.load()
+        replicator.start()
+        await replicator.stop()
+    assert replicator.machine.slot == 1
+    assert [it.applied.slot for it in node.submitted if isinstance(it, Begin)] == [0]
 
 
 @in_virtual_time

@@ -6,8 +6,8 @@ A disk that is new, was emptied, or was restored from a backup joins as a learne
 
 Copies of disks count as the originals only if all members run on copies or blank disks, because
 then no original is in use. Copies may be of different ages, so each first learns everything that
-the latest one knows to be decided. A copy made before other nodes joined does not know them, so all
-`configured` nodes must confirm it.
+the latest one knows to be decided, and adopts the highest promise. A copy made before other nodes
+joined does not know them, so all `configured` nodes must confirm it.
 """
 
 from __future__ import annotations

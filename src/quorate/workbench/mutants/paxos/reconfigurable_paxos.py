@@ -300,7 +300,7 @@ class MissesCopiedDisk(DiskIdentity, frozen=True):
         return False
 
 
-@mutant(breaks="no stale read", world=worlds.copied_disk, has_voted=False)
+@mutant(breaks="log agreement", world=rules.copy_without_delayed_vote)
 class ConfirmsCopiedDisk(Admission, frozen=True):
     """A node on its original disk confirms a copy, instead of having it admitted as a learner."""
 

@@ -11,7 +11,14 @@ from typing import Any
 from msgspec.structs import replace
 
 from quorate.kernel import Ballot, Flexible, GlobalState, Majority, Network, NodeId, World, always
-from quorate.protocols.paxos.multi_paxos import Accept, Accepted, CatchUp, HeartbeatAck, Learn
+from quorate.protocols.paxos.multi_paxos import (
+    Accept,
+    Accepted,
+    CatchUp,
+    HeartbeatAck,
+    InFlight,
+    Learn,
+)
 from quorate.protocols.paxos.reconfigurable_paxos import (
     Greet,
     Member,
@@ -203,6 +210,18 @@ def copies_of_different_ages() -> World:
     """All replicas start on copies, and only that of n1 has the last write. n2 may be elected."""
     replicas = [_greeted_copy("n1", votes=WRITTEN, decided=1), *map(_greeted_copy, ("n2", "n3"))]
     return finite_world("all disks are copies", replicas, _reads_at("n2"), network=Network.FIFO)
+
+
+def copy_without_delayed_vote() -> World:
+    """n3 starts on a copy that lacks a vote which is still on its way to n1. n2 may be elected."""
+    replicas = [
+        running("n1", votes=WRITTEN, in_flight=(InFlight(b"a", "", frozenset({"n1"})),)),
+        running("n2", is_rival=True),
+        copied("n3", in_transit=(("n1", Accepted(FIRST, 1)),)),
+    ]
+    start = "n1 and n3 have voted for a write, and n3 starts on an earlier copy of its disk"
+    writer = client(ReadPath.READ_INDEX, "n2", [])
+    return finite_world(start, replicas, writer, network=Network.FIFO)
 
 
 def copies_beside_original(was_blank: bool = False) -> World:
