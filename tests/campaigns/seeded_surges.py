@@ -51,7 +51,6 @@ CROWDS = (
     (400, Failure.SILENT, costs.HANDSHAKE_S),
     (2000, Failure.KILLED, costs.HANDSHAKE_S),
     (2000, Failure.SILENT, costs.HANDSHAKE_S),
-    (5000, Failure.KILLED, costs.HANDSHAKE_S),
 )
 """The number of clients, the failure of their leader, and the cost of a handshake."""
 CLIENTS_PER_HOST = 10

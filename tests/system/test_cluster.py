@@ -204,7 +204,7 @@ def test_recordings_of_live_replicas_conform_to_multi_paxos_and_altered_ones_do_
     code, out = replay("--trace", str(tmp_path / "run.shiviz"))
     assert code == 0, out
     assert re.search(r"All \d+ steps are what the actors do", out)
-    assert "─ Accepted ─" in out
+    assert "─ Accepted" in out  # followed by its fields, if it comes from the farther column
     check_clocks(shiviz_log((tmp_path / "run.shiviz").read_text()))
 
     follower, lines, at = next(

@@ -143,6 +143,8 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
     monkeypatch.setattr("quorate.store.replication.pbft.replicator.replica_group", quiet)
     monkeypatch.setattr("quorate.store.transports.pbft.quorum_connection.replica_group", quiet)
     monkeypatch.setattr("quorate.store.replication.majority_check.INTERVAL_S", 3_600)
+    # The replicas share one event loop, so they may be busy. That notice is not part of PBFT.
+    monkeypatch.setattr("quorate._util.load_monitor.LoadMonitor.note_response", lambda _: False)
 
     async def body() -> None:
         async with replicas(tmp_path, nodes=nodes) as cluster, patient(cluster) as one:
