@@ -76,7 +76,7 @@ def _speed() -> dict[str, Any]:
         "clusters": comparison,
         "failures": _failures(comparison),
         "sqlite_ratio": round(changes_per_s["SQLite"] / changes_per_s["Quorate on a folder"]),
-        "crowd": f"{crowd['clients']:,}",
+        "crowd": span((row["clients"] for row in crowd["rows"]), ","),
         "crowd_s": span((row["longest_s"] for row in crowd["rows"]), ".1f"),
     }
 

@@ -55,7 +55,7 @@ def pages() -> dict[str, str]:
             _faults()
             | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders())
             | _sections(embedded=_embedded_faults(), volumes=_wrong_volumes())
-            | _sections(deposed=_deposed_leaders(), slow=_slow_leader())
+            | _sections(deposed=_deposed_leaders(), healthy=_healthy_stores(), slow=_slow_leader())
         ),
         "overload": overload.parts,
         "databases": lambda: _atomic_commit() | _sections(outbox=_outbox()),
@@ -886,6 +886,14 @@ def _liars() -> Parts:
             [(each["guard"], each["broken"], each["seeds"]) for each in found["guards"]],
         ),
     }
+
+
+def _healthy_stores() -> Parts:
+    found = load_result("healthy_stores")
+    stores = "Paxos", "one replica", "PBFT", "etcd's API"
+    seeds = found["seeds"], *(found["done"][store] for store in stores)
+    row = *seeds, found["operations"], len(found["failures"])
+    return {"seeds": table(("seeds", *stores, "calls", "violations"), [row])}
 
 
 def _deposed_leaders() -> Parts:

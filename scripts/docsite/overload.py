@@ -65,16 +65,15 @@ def _generator(rows: Sequence[Row]) -> dict[str, str]:
 
 def _crowds(rows: Sequence[Row]) -> str:
     return table(
-        ("curve", "the leader is", "median client, s", "last client, s", "locks lost"),
+        ("clients", "age, s", "the leader is", "median client, s", "last client, s", "locks lost"),
         (
             (
-                curve,
-                fault,
+                *crowd,
                 _column(runs, "median_s", ".1f"),
                 _column(runs, "longest_s", ".1f"),
                 _column(runs, "locks_lost"),
             )
-            for (curve, fault), runs in grouped(rows, "curve", "fault").items()
+            for crowd, runs in grouped(rows, "clients", "age_s", "fault").items()
         ),
     )
 

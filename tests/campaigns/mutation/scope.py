@@ -238,7 +238,7 @@ PARTS = {
             "system/test_slow_links.py",
         ),
     ),
-    # How a client keeps its backlog while the store responds late.
+    # How a client keeps its backlog while the store is overloaded.
     "backlog": Part(
         (
             "_util/load_monitor.py",
