@@ -146,7 +146,7 @@ class Channel:
         return None
 
     @property
-    def is_connected(self) -> bool:
+    def is_responsive(self) -> bool:
         """Whether there is a connection to a member that is not suspected."""
         return self.connection is not None and not self.connection.is_suspected
 
@@ -224,7 +224,7 @@ class Channel:
         while is_repeatable or not is_in_doubt:
             # A suspected member gets no new write, even an idempotent one. If the outage lasts, a
             # write that was never sent can end with Unavailable instead of an unknown outcome.
-            must_wait = not (self.is_connected or is_in_doubt) and _writes(method, request)
+            must_wait = not (self.is_responsive or is_in_doubt) and _writes(method, request)
             try:
                 connection = await self.connect(deadline, verified=must_wait or not is_repeatable)
             except RequestFailed:

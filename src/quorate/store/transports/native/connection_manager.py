@@ -144,7 +144,7 @@ class ConnectionManager:
         """Make one pass. An announcement is only a hint, so the link is not suspected."""
         with contextlib.suppress(RequestFailed):
             if (successor := await self._connector.connect(self._listener.on_message)) is not None:
-                return self._hand_over(link, successor)
+                return self._switch_link(link, successor)
         self._connector.end_search()
 
     async def _replace(self, link: Link) -> None:
@@ -164,9 +164,9 @@ class ConnectionManager:
                 successor.abort()
                 return self.on_heard()
             self._connector.detector.back_off(self._time())
-        self._hand_over(link, successor)
+        self._switch_link(link, successor)
 
-    def _hand_over(self, link: Link, successor: Link) -> None:
+    def _switch_link(self, link: Link, successor: Link) -> None:
         # The old link must be closed before the new one resends anything. An ErrorResponse names
         # numbers, but not which copy it rejects. If a late one from the old link were counted for
         # the new copy, a write that is still in flight would be reported as having had no effect.

@@ -31,8 +31,9 @@ SPREAD_S = 2.0, 10.0
 """The range of the random delay before a client opens a connection that it does not need yet. A
 short script never opens one, and clients that have started together do not dial together."""
 STALE_S = 0.1
-"""How long a connection that has been idle may be silent before the client dials beside it. No
-election is shorter. A distant replica responds before the new connection has even opened."""
+"""How long a connection that has been idle may be silent before the client dials beside it. An
+election after a crash takes about as long, but a handover is quicker. A distant replica responds
+before the new connection has even opened."""
 
 
 class ConnectionPool:
