@@ -1,10 +1,10 @@
 """Overloads three replicas on real processes, and prints the results as JSON.
 
 The part `costs` measures the leader's CPU time for a handshake, a frame and a command. In the part
-`crowd`, the leader of many lock holders is killed or frozen. In the part `surge`, clients offer a
-multiple of the capacity of Quorate or etcd; that part limits the replicas' CPU time, and needs
-root. The part `healthy` shows what the window of a client costs without an overload. To run all
-parts: `make bench PART=overload`.
+`crowd`, the leader of many lock holders is killed, frozen or stopped. In the part `surge`, clients
+offer a multiple of the capacity of Quorate or etcd; that part limits the replicas' CPU time, and
+needs root. The part `healthy` shows what the window of a client costs without an overload. To run
+all parts: `make bench PART=overload`.
 """
 
 from __future__ import annotations
@@ -43,11 +43,12 @@ SETTLED_S = 15
 CROWDS = (
     (400, SETTLED_S, "killed"),
     (400, SETTLED_S, "frozen"),
+    (400, SETTLED_S, "stopped"),
     (1000, SETTLED_S, "killed"),
     (400, 1, "killed"),
 )
 """The number of clients, the seconds since the last of them has started, and the leader's fault."""
-FAULTS = {"killed": signal.SIGKILL, "frozen": signal.SIGSTOP}
+FAULTS = {"killed": signal.SIGKILL, "frozen": signal.SIGSTOP, "stopped": signal.SIGTERM}
 CURVES = "X25519", "P-384"
 """For the key exchange of TLS. The first is OpenSSL's default. Some systems prefer the second."""
 OPENSSL_CONF = """openssl_conf = modules

@@ -32,6 +32,7 @@ class Attempts(Generic[Connection]):
         self._discard = discard
         self._tasks: dict[Hashable, asyncio.Task[Connection | None]] = {}
         self._cancelled: list[asyncio.Task[Connection | None]] = []
+        self._wait_ended: asyncio.Future[Any] | None = None
 
     def __contains__(self, destination: Hashable) -> bool:
         return destination in self._tasks
@@ -47,15 +48,20 @@ class Attempts(Generic[Connection]):
     async def wait(self, timeout_s: float | None) -> Connection | None:
         """Wait until any attempt ends. Returns its connection or None, or raises its error."""
         if self._tasks and not any(task.done() for task in self._tasks.values()):
-            await asyncio.wait(
-                self._tasks.values(), timeout=timeout_s, return_when=asyncio.FIRST_COMPLETED
-            )
+            self._wait_ended = asyncio.get_running_loop().create_future()
+            awaited = self._wait_ended, *self._tasks.values()
+            await asyncio.wait(awaited, timeout=timeout_s, return_when=asyncio.FIRST_COMPLETED)
         for destination, task in list(self._tasks.items()):
             if task.done():
                 del self._tasks[destination]
                 if not task.cancelled() and (connection := task.result()) is not None:
                     return connection
         return None
+
+    def end_wait(self) -> None:
+        """Let a `wait` that is in progress return at once. The attempts keep running."""
+        if self._wait_ended is not None:
+            self._wait_ended.cancel()
 
     def cancel(self) -> None:
         """Cancel the attempts, and discard the connections that `wait` has not returned."""

@@ -273,7 +273,7 @@ async def test_an_announcement_starts_one_pass_and_no_suspicion(leader: str) -> 
 @pytest.mark.parametrize("responds", [False, True])
 @in_virtual_time
 async def test_the_other_connections_are_probed_only_if_the_ping_is_late(responds: bool) -> None:
-    """The ping is sent after 0.25 s, and the probe is due at 0.4 s, before the suspicion."""
+    """The ping is sent after 0.25 s, and the probe is due at 0.425 s, before the suspicion."""
     cluster, dispatcher = await connected()
     cluster.prepare_search, cluster.links[0].heard_at = mock.Mock(), now()
     await asyncio.sleep(0.3)

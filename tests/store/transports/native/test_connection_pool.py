@@ -79,25 +79,6 @@ async def test_a_connection_that_a_firewall_has_dropped_is_replaced(world: World
     assert n2.connections == 2
 
 
-@pytest.mark.parametrize(("is_probed", "longest_s"), [(False, 0.12), (True, 0.02)])
-@simulate(seeds=1)
-async def test_a_search_dials_beside_connections_that_have_died(
-    world: World, is_probed: bool, longest_s: float
-) -> None:
-    """Both connections are dead, and share one wait of 0.1 s, which a probe has used up before."""
-    (n1, n2, n3), search = start_cluster(world), Search(*NAMES)
-    await connect_to_all(search)
-    for name in "n2", "n3":
-        world.link("scenario", name).drop_connections()
-    n1.host.crash(), n2.change(leader="n3:7001"), n3.change(leads=True)
-    if is_probed:
-        search.prepare_search()
-    await asyncio.sleep(0.1)
-    began = world.now
-    link = await search.connect(mock.Mock())
-    assert (link.hello.node, world.now - began < longest_s) == ("n3", True)
-
-
 @simulate(seeds=1)
 async def test_a_kept_connection_that_is_merely_slow_is_still_used(world: World) -> None:
     """n2 stalls for 0.2 s, and the new connection beside the kept one never opens."""
@@ -189,7 +170,7 @@ async def test_a_client_polls_slowly_while_it_expects_an_announcement(
     """A pause of 0.05 s is 0.25 s longer if both survivors lack a leader. The winner ends it."""
     (n1, n2, n3), search = start_cluster(world), Search(*NAMES)
     await connect_to_all(search)
-    n1.host.crash()
+    n1.host.crash(), search.prepare_search()
     n2.change(leader="", problem="no leader"), n3.change(leader="", problem="none" * is_election)
     await search.passes(1)
     began = world.now

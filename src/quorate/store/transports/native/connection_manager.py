@@ -139,6 +139,11 @@ class ConnectionManager:
     def _on_announcement(self) -> None:
         if self.link is not None and not (self.link.lost.is_set() or self._is_searching):
             self._search = spawn_detached(self._follow_announcement(self.link))
+        elif not self.wanted.is_set():
+            # An idle client makes one pass, too. Now the connection is known to work, and the news
+            # is current. At the client's next call, neither may be true.
+            self.wanted.set()
+            self.wanted.clear()
 
     async def _follow_announcement(self, link: Link) -> None:
         """Make one pass. An announcement is only a hint, so the link is not suspected."""
@@ -208,6 +213,8 @@ class ConnectionManager:
         self._listener.on_connected(link)
         await link.lost.wait()
         self.link = None
+        if not (self._successor or self._connector.is_redirected):
+            self._connector.prepare_search()
         # A link that closes soon counts as a failed attempt: the replica may have too many clients.
         if self._successor or self._time() > connected_at + 2 * RETRY_MAX_S:
             self._backoff.reset()

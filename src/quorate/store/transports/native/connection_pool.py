@@ -11,10 +11,13 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import functools
+import math
 import random
 from collections.abc import Callable, Coroutine
 from contextvars import Context
 from typing import Any
+
+from msgspec.structs import replace
 
 from quorate._util import name_cache
 from quorate._util.attempts import Attempts
@@ -30,10 +33,9 @@ from quorate.store.transports.native.replica_records import ReplicaRecord, Repli
 SPREAD_S = 2.0, 10.0
 """The range of the random delay before a client opens a connection that it does not need yet. A
 short script never opens one, and clients that have started together do not dial together."""
-STALE_S = 0.1
-"""How long a connection that has been idle may be silent before the client dials beside it. An
-election after a crash takes about as long, but a handover is quicker. A distant replica responds
-before the new connection has even opened."""
+STALE_S = 0.075
+"""How long a kept connection may take to respond during an election, before the client dials beside
+it. By default, followers wait as long before they replace a leader that has crashed."""
 
 
 class ConnectionPool:
@@ -67,6 +69,7 @@ class ConnectionPool:
         self._tasks = TaskSet()
         self._is_paused = True
         self._is_needed = asyncio.Event()
+        self._probed_at = -math.inf
 
     # While a link is in use.
 
@@ -82,16 +85,20 @@ class ConnectionPool:
 
     def pause(self) -> None:
         """Leave the dialling to a search. The connections stay open."""
-        if not self._is_paused:
-            self._is_paused = True
-            self._tasks.cancel_soon()
-            self.probe()
+        self._is_paused = True
+        self._tasks.cancel_soon()
 
     def probe(self) -> None:
-        """Ask over all connections at once, so that a search soon knows which of them are dead."""
+        """Test all connections, because the replicas are probably about to elect a leader."""
+        self._probed_at = asyncio.get_running_loop().time()
         for replica in self.others:
             if replica.connection is not None:
                 replica.connection.request_hello()
+
+    @property
+    def is_probing(self) -> bool:
+        """Whether the client may still be waiting for the responses to `probe`."""
+        return asyncio.get_running_loop().time() < self._probed_at + STALE_S
 
     def hurry(self) -> None:
         """End the random delays that are running, because the client needs the connections now."""
@@ -147,6 +154,7 @@ class ConnectionPool:
         if pin.store_id not in (None, hello.store_id):
             return
         if source is link:
+            link.hello = replace(link.hello, leads=hello.leads, leader=hello.leader)
             pin.members.learn(hello, pin.store_id)
             if not self._is_paused:
                 self.resume(source)
@@ -180,11 +188,8 @@ class ConnectionPool:
         if replica.connection and replica.connection.credentials != self._pin.credentials():
             replica.disconnect()
 
-        # A firewall or a reboot may have ended the connection unnoticed. But a replica that has
-        # just sent a Hello over it is merely busy, and a handshake would only add to its work.
-        timeout_s = DIAL_S if now < replica.greeted_at + DIAL_S else STALE_S
         connection = kept = replica.connection
-        if connection is None or not await connection.refresh_hello(timeout_s):
+        if connection is None or not await connection.refresh_hello(self._wait_s(replica, now)):
             connection = await self._dial_beside(replica)
         if connection is kept and is_first and await connection.has_moved():
             replica.disconnect()
@@ -193,6 +198,16 @@ class ConnectionPool:
             self._keep(replica, connection)
         connection.check_cluster(self._pin)  # a kept connection may be older than a restore
         return connection
+
+    def _wait_s(self, replica: ReplicaRecord, now: float) -> float:
+        """Return how long the kept connection may take to respond, before the client also dials."""
+        # A replica that has just sent a Hello is merely busy, and a handshake adds to its work.
+        if now < replica.greeted_at + DIAL_S:
+            return DIAL_S
+        # A firewall or a reboot may have ended the connection unnoticed, so the client may wait for
+        # it only during an election, when no leader could be found anyway. At any other time, the
+        # client dials at once. If the kept connection responds, the new one is abandoned early.
+        return STALE_S if now < self._probed_at + DIAL_S else 0
 
     async def _dial_beside(self, replica: ReplicaRecord) -> ReplicaConnection:
         """Dial, and return the first connection that greets, which may still be the kept one."""

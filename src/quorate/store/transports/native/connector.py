@@ -90,7 +90,7 @@ class Connector:
         """Try the same replica first after the link has been closed."""
 
     def prepare_search(self) -> None:
-        """Record that the replica behind the link in use will probably be suspected soon."""
+        """Record that the link in use was lost, or that its replica will soon be suspected."""
 
     def suspect(self) -> None:
         """Record that the replica behind the link in use has stopped responding."""

@@ -75,6 +75,7 @@ class LeaderSearch(Connector):
     def _on_announcement(self, replica: ReplicaRecord) -> None:
         self._named = replica
         self._has_news.set()
+        self._attempts.end_wait()  # the pass may be waiting for a former leader that has vanished
         if self.on_announcement is not None:
             self.on_announcement()
 
@@ -94,7 +95,12 @@ class LeaderSearch(Connector):
         self.is_redirected = replica is not None
 
     def prepare_search(self) -> None:
-        self._pool.probe()
+        assert self._link is not None
+        hello = self._link.hello
+        if hello.leader and not hello.leads:  # the replica has handed over, so the election is over
+            self.redirect(hello.leader)
+        else:
+            self._pool.probe()
 
     def suspect(self) -> None:
         if self._leader is not None:
@@ -128,6 +134,10 @@ class LeaderSearch(Connector):
         self.is_redirected = False
         self._has_news.clear()
         self._pool.pause()
+        # Perhaps only the link was reset. Then a dead connection to a follower must not delay the
+        # return to the leader. If the leader has crashed, the followers would name it anyway.
+        if self._pool.is_probing and self._link is not None and not self._link.is_relayed:
+            self._named = self._named or self._leader
         if self._has_working_link and self._named is not None:
             self._attempts.start(self._named, self._ask(self._named))
             found = await self._attempts.wait(None)
