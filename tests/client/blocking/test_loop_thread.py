@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import _imp
 import asyncio
 import contextlib
+import errno
 import gc
 import inspect
 import re
@@ -11,6 +13,7 @@ import subprocess
 import sys
 import threading
 import time
+import weakref
 from collections.abc import Iterator
 from typing import Any
 from unittest import mock
@@ -20,7 +23,7 @@ import pytest
 from quorate import AsyncClient, OutcomeUnknown, Unavailable, UsageError
 from quorate._util.threads import start_thread
 from quorate.client.async_client import core_of
-from quorate.client.blocking import loop_thread
+from quorate.client.blocking import client_loop, loop_thread
 from quorate.client.blocking.loop_thread import LoopFuture, LoopThread
 from quorate.store.transports.native.dispatcher import TIMED_OUT
 from support.interrupts import TimeLimit
@@ -241,6 +244,7 @@ def test_a_coroutine_that_is_started_twice_runs_once(thread: LoopThread) -> None
     call = thread.submit(current_thread())
     call.start(thread.start())
     assert thread.call(current_thread()) is call.result()
+    assert call.has_ended
 
 
 @pytest.mark.parametrize("method", [LoopThread.call, LoopThread.submit, LoopThread.finish])
@@ -288,14 +292,21 @@ def test_an_error_that_nobody_waits_for_is_not_logged(thread: LoopThread) -> Non
     handler.assert_not_called()
 
 
-def test_the_loop_may_close_its_client_but_not_wait_for_a_call(thread: LoopThread) -> None:
+def test_the_loop_may_clean_up_and_close_but_not_wait_for_a_call(thread: LoopThread) -> None:
+    """The garbage collector may end a lock's `with` block in the loop's own thread."""
+
+    async def release() -> None:
+        released.set()
+
     async def use() -> None:
         with pytest.raises(UsageError, match="deadlock"):
             thread.call(asyncio.sleep(0))
+        thread.finish(release())
+        await released.wait()
         thread.close()
 
     assert not thread.is_current
-    loop = thread.start()
+    loop, released = thread.start(), asyncio.Event()
     thread.call(use())
     wait_until(loop.is_closed)
 
@@ -339,18 +350,75 @@ def test_gevent_is_bypassed_only_if_it_has_patched_the_program(
     assert greenlets.start_native_thread.called == greenlets.note_main_hub.called == is_patched
 
 
-def test_calls_raise_with_the_cause_once_the_loop_has_crashed(
-    thread: LoopThread, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("cause", [OSError, RuntimeError], ids=["crashed", "stopped"])
+def test_calls_raise_with_the_cause_once_the_loop_has_failed(
+    thread: LoopThread, client: AsyncClient, monkeypatch: pytest.MonkeyPatch, cause: type[Exception]
 ) -> None:
-    """A pending call may have sent a write, so only a later call is certain to have no effect."""
+    """A pending call may have sent a write, so only a later call is certain to have no effect.
+    `close` must then let go of the store without the loop's help."""
 
-    async def crash() -> None:
-        monkeypatch.setattr(thread.start(), "_run_once", mock.Mock(side_effect=cause))
+    async def fail() -> None:
+        if cause is OSError:
+            monkeypatch.setattr(thread.start(), "_run_once", mock.Mock(side_effect=cause))
+        else:
+            thread.start().stop()
         await asyncio.sleep(HANG_S)
 
-    cause = OSError()
     monkeypatch.setattr(loop_thread, "WAIT_MAX_S", 0.01)
+    pending = thread.submit(asyncio.sleep(HANG_S))
+    assert not pending.has_ended
     for error_class in OutcomeUnknown, Unavailable:
         with pytest.raises(error_class) as caught:
-            thread.call(crash())
-        assert caught.value.__cause__ is cause
+            thread.call(fail())
+        assert type(caught.value.__cause__) is cause
+    assert pending.has_ended
+    with mock.patch.object(core_of(client).target, "detach") as detach:
+        thread.close()
+    detach.assert_called_once()
+
+
+def test_closing_returns_if_the_loop_fails_in_the_meantime(
+    thread: LoopThread, client: AsyncClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The loop stops while the client is being closed, so the shutdown never has a result."""
+
+    async def stop() -> None:
+        loop.stop()
+        await asyncio.sleep(HANG_S)
+
+    loop = thread.start()
+    monkeypatch.setattr(loop_thread, "WAIT_MAX_S", 0.01)
+    monkeypatch.setattr(client, "close", stop)
+    thread.close()
+
+
+@pytest.mark.parametrize(
+    ("code", "fd", "has_failed"),
+    [(errno.EBADF, 0, True), (errno.EBADF, -1, False), (errno.EAGAIN, 7, False)],
+    ids=["closed by the program", "closed by the loop", "full"],
+)
+def test_a_failed_wakeup_ends_the_calls_only_if_the_program_has_closed_the_socket(
+    thread: LoopThread, code: int, fd: int, has_failed: bool
+) -> None:
+    """A burst of calls can fill the socket that wakes the loop. That must not disable a client."""
+    socket = mock.Mock(send=mock.Mock(side_effect=OSError(code, "")), fileno=lambda: fd)
+    with mock.patch.dict(client_loop.failures):
+        client_loop._wake_loop(weakref.ref(thread.start()), socket)
+        with pytest.raises(Unavailable) if has_failed else contextlib.nullcontext():
+            thread.call(current_thread())
+
+
+def test_the_loop_can_import_while_its_caller_holds_the_import_lock(thread: LoopThread) -> None:
+    """A signal handler makes a call during two nested imports, which must get their lock back."""
+
+    async def take_import_lock() -> None:
+        _imp.acquire_lock()
+        _imp.release_lock()
+
+    _imp.acquire_lock()
+    _imp.acquire_lock()
+    try:
+        thread.call(take_import_lock())
+    finally:
+        _imp.release_lock()  # raises unless this thread holds the lock
+        _imp.release_lock()

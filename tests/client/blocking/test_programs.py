@@ -112,12 +112,14 @@ def test_a_signal_handler_can_close_the_client_during_an_import(endpoints: str) 
 def test_a_lock_is_released_between_the_exit_handlers_after_and_before_the_import(
     endpoints: str,
 ) -> None:
-    """Both handlers are older than the first client. The lock's TTL outlasts the test."""
+    """Both handlers are older than the first client. The handler of multiprocessing runs before
+    them, and must not release the lock. The lock's TTL outlasts the test."""
     source = f"""
         import atexit
         atexit.register(lambda: print("before the import:", lock.held, lock.locked()))
         import quorate
         atexit.register(lambda: print("after the import:", lock.held, lock.locked()))
+        import multiprocessing.util
         lock = quorate.Client(timeout={HANG_S}).lock("instance", ttl=600)
         lock.acquire()
     """
