@@ -481,6 +481,18 @@ async def test_a_lock_belongs_to_the_task_that_calls_acquire(world: World) -> No
         assert not await lock.locked()
 
 
+@simulate(seeds=1)
+async def test_a_call_from_outside_a_task_belongs_to_the_task_that_runs_it(world: World) -> None:
+    """No task is running in a callback, just as none is in `asyncio.run(lock.acquire())`."""
+    lock, loop = lock_on(scripted_core()), asyncio.get_running_loop()
+    call = loop.create_future()
+    loop.call_soon(lambda: call.set_result(lock.acquire()))
+    assert await (await asyncio.wait_for(call, 1))
+    with pytest.raises(UsageError):
+        await in_another_task(lock.release)
+    await lock.release()
+
+
 def test_a_mock_of_a_lock_can_be_awaited() -> None:
     """`acquire` and `release` are plain functions, but users' tests replace them as coroutines."""
     lock = mock.MagicMock(AsyncLock)

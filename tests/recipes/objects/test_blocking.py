@@ -4,6 +4,8 @@ import contextvars
 import decimal
 import functools
 import gc
+import inspect
+import sys
 import threading
 import traceback
 import weakref
@@ -17,9 +19,10 @@ import pytest
 
 import quorate
 from quorate.client.blocking.client import loop_of
+from quorate.client.timeout_guard import rejects_timeout
 from quorate.recipes.objects.commit import document
 from quorate.testing import temporary_store
-from support.recipes.bank import Bank
+from support.recipes.bank import Bank, Counter
 from support.waiting import HANG_S, wait_until
 
 
@@ -192,6 +195,21 @@ def test_a_read_on_the_loop_is_rejected_even_if_it_needs_no_request(
         bank.wait_until(lambda _bank: bank.read(Bank.balance, "b"))
 
 
+def test_a_read_sees_the_calls_of_another_client(
+    client: quorate.Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """After five calls, the store holds back further ones for up to 60 s, unless the reader asks.
+    The second read of each pair needs no request, and must work without gevent."""
+    monkeypatch.setitem(sys.modules, "gevent", None)
+    with quorate.Client(timeout=HANG_S) as other:
+        reader = other.replicated("shared", Bank, refresh_interval=60)
+        writer = client.replicated("shared", Bank)
+        for total in 0, 10, 20:
+            assert [reader.read(Bank.balance, "a") for _ in range(2)] == [total, total]
+            for _ in range(10):
+                writer.call(Bank.deposit, "a", 1)
+
+
 def test_a_read_waits_for_tentative_calls(client: quorate.Client, tmp_path: Path) -> None:
     """The store's revision has not changed yet when each read begins."""
     with client.replicated("tentative", Bank, offline_directory=tmp_path) as bank:
@@ -211,16 +229,20 @@ def test_blocks_end_if_the_loop_thread_closes_their_generator(client: quorate.Cl
             client.watch(),
             client.replicated("exported", Bank) as bank,
             bank.changes(),
+            visits,
         ):
             yield client.put("exporting", "", lease=lease)
 
     async def collect() -> None:
         rows.close()
 
+    visits = client.state_machine("visits", Counter())
     next(rows := export())
     loop_of(client).call(collect())
     wait_until(lambda: not (client.locks() or client.members("exporters")))
     assert wait_until(lambda: client.get("exporting") is None)
+    with pytest.raises(quorate.Unavailable):
+        visits.read(bool)
 
 
 def test_a_copy_does_not_keep_the_context_of_its_first_caller(client: quorate.Client) -> None:
@@ -269,3 +291,22 @@ def test_the_error_for_a_timeout_names_the_right_arguments(client: Any) -> None:
                 create("a", timeout=1)
         with pytest.raises(TypeError, match="wait="):
             each.replicated("a", Bank).wait_until(bool, timeout=1)
+
+
+def test_a_method_that_rejects_a_timeout_is_otherwise_unchanged() -> None:
+    """The error mentions only parameters that the method has, and a traceback has no new frame."""
+
+    def lock(ttl: float) -> None:
+        raise LookupError
+
+    async def wait_until() -> None: ...
+
+    for method in lock, wait_until:
+        guarded: Any = rejects_timeout(method)
+        assert inspect.iscoroutinefunction(guarded) == (method is wait_until)
+        with pytest.raises(TypeError) as rejected:
+            guarded(timeout=1)
+        assert ("ttl=" in str(rejected.value)) == (method is lock)
+    with pytest.raises(LookupError) as raised:
+        rejects_timeout(lock)(ttl=1)
+    assert {frame.filename for frame in traceback.extract_tb(raised.tb)} == {__file__}

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
+import psutil
 import pytest
 from msgspec.structs import replace
 
@@ -28,7 +29,9 @@ from quorate.store.replication.paxos.proposals import Proposals
 from quorate.store.replication.watchers import Watchers
 from quorate.store.transports.kinds import find_target
 from support.client.helpers import spy
+from support.interrupts import TimeLimit, raise_time_limit
 from support.recipes.bank import Bank
+from support.recipes.objects import copy_of
 from support.waiting import HANG_S
 
 
@@ -65,6 +68,19 @@ def test_the_file_of_a_server_that_has_ended_is_not_believed() -> None:
     with publishing(1, 7):
         assert published() == (1, 7)
     assert published() is None
+
+
+def test_no_descriptor_stays_open_even_after_an_interrupt() -> None:
+    """The interrupt is an OSError, but must not be taken for a failed read."""
+    descriptors = psutil.Process().num_fds()
+    with publishing(1, 7) as publisher:
+        with (
+            mock.patch.object(published_revision.files, "read_at", raise_time_limit),
+            pytest.raises(TimeLimit),
+        ):
+            published()
+        publisher.withdraw()
+        assert psutil.Process().num_fds() == descriptors
 
 
 @pytest.mark.parametrize("outcome", [OSError(), 0])
@@ -116,10 +132,12 @@ def with_bank(scenario: Callable[..., Any]) -> Callable[[Path], None]:
 
 
 async def requests_for_reads(bank: Any) -> int:
-    """Read three times, and count the requests."""
+    """Read three times, and count the requests. A blocking client must foresee if none is due."""
+    is_up_to_date = copy_of(bank).is_up_to_date()
     with spy(MachineLog, "read_head") as read_head:
         for _ in range(3):
             await bank.read(Bank.balance, "ada")
+    assert is_up_to_date is not read_head.called
     return int(read_head.call_count)
 
 
