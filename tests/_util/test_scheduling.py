@@ -93,6 +93,15 @@ async def test_no_connection_waits_if_the_loop_does_other_work_in_between(port: 
 
 
 @on_port
+async def test_a_server_is_busy_once_a_client_has_to_wait(port: Port) -> None:
+    """One request fits into a slice of 5 ms, but 100 requests do not."""
+    client = Client(port, account="alice").send(1)
+    assert not port.scheduler.load.note_response()
+    client.send(100)
+    assert port.scheduler.load.note_response()
+
+
+@on_port
 async def test_an_account_gains_nothing_from_more_connections(port: Port) -> None:
     many = [Client(port, account="mallory").send(1_000) for _ in range(50)]
     one = Client(port, account="alice").send(100)

@@ -13,13 +13,14 @@ import msgspec
 import pytest
 
 from quorate import AsyncClient, Client, Fenced, LocalCluster, Unavailable, fence_file
+from quorate.admin.backup import _Inbox
 from quorate.admin.store_admin import admin_of
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.recipes.keys.core import ClientCore
 from quorate.server.data_directory import write_data_directory
-from quorate.store.api.messages import Grant, MemberAction, Put, RaiseTokens
+from quorate.store.api.messages import Busy, Grant, MemberAction, Put, RaiseTokens, ReadSnapshot
 from quorate.store.config.files import Members, Replica
 from quorate.store.state import cursor
 from quorate.store.state.backup_file import BackupWriter, read_backup
@@ -118,6 +119,19 @@ async def test_a_backup_begins_again_at_the_successor_of_a_frozen_leader(world: 
         assert (await saving).revision == len(KEYS)
     assert 10 < world.now - began_at < 11
     assert asyncio.all_tasks() <= tasks_before
+
+
+@simulate(seeds=1)
+async def test_a_late_part_from_a_former_leader_does_not_enter_the_backup(world: World) -> None:
+    """Only the first response on the present link counts, and a notice of load is no response."""
+
+    def respond(_request: object) -> None:
+        inbox.receive(mock.Mock(), "from the former leader")
+        for message in Busy(), "first", "second":
+            inbox.receive(link, message)
+
+    inbox, link = _Inbox(), mock.Mock(write=respond, lost=asyncio.Event())
+    assert await inbox.ask(link, ReadSnapshot()) == "first"
 
 
 @simulate(seeds=1)

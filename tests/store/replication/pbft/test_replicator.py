@@ -10,10 +10,18 @@ import pytest
 from msgspec.structs import replace
 
 from quorate.properties.replication import Prepared
-from quorate.protocols.byzantine.pbft.messages import Checkpoint, Ordered, StateNeeded, Tick
-from quorate.protocols.byzantine.pbft.state import own_digest
+from quorate.protocols.byzantine.pbft.messages import (
+    Checkpoint,
+    Ordered,
+    Queried,
+    Read,
+    StateNeeded,
+    Tick,
+)
+from quorate.protocols.byzantine.pbft.state import Operation, own_digest
 from quorate.store.api.auth_tokens import hash_token, token_id
 from quorate.store.api.messages import Put, ReadSnapshot, ReplicaRole, SetUser
+from quorate.store.api.pbft.busy_notice import ReplicaBusy
 from quorate.store.api.users import User
 from quorate.store.replication.invariant_checker import InvariantChecker
 from quorate.store.replication.pbft.replicator import DIGEST_BYTES_SHOWN
@@ -108,6 +116,19 @@ async def test_a_simulation_checks_the_store_after_each_batch_and_each_restore(
         replica.order()
         await restore(replica, StateMachine())
     assert check.call_count == 2
+
+
+@pytest.mark.parametrize("is_busy", [False, True])
+def test_a_busy_replica_tells_the_clients_that_write_or_read_but_not_its_peers(
+    is_busy: bool,
+) -> None:
+    """Root has an operation in the batch, and so has the replica n2. Alice only reads."""
+    replica = LoneReplica()
+    replica.node.transport.scheduler.load.note_response.return_value = is_busy
+    replica.order(Operation(ROOT, 1, b""), Operation("n2", 1, b""))
+    replica.replicator.on_output("n1", Queried(ALICE, Read(1, b"")))
+    told = [node for node, message in replica.node.told if isinstance(message, ReplicaBusy)]
+    assert told == ([ROOT, ALICE] if is_busy else [])
 
 
 def test_an_output_that_only_serves_the_properties_is_ignored() -> None:

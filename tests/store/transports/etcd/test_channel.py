@@ -107,6 +107,7 @@ async def test_a_member_that_responds_again_keeps_its_connection(world: World) -
             await asyncio.sleep(10)
             assert channel.connection is connection
             assert transport_of(client).is_connected
+            assert not transport_of(client).is_suspected
             assert "etcd at" not in channel.timeout_message
 
 
@@ -163,8 +164,9 @@ async def test_a_client_that_closes_during_a_search_leaves_no_task(world: World)
 @simulate(seeds=1)
 async def test_only_renewals_and_revocations_pass_the_limit_on_calls(world: World) -> None:
     """The limit is 2, and two writes wait for a silent member for 15 s. A third write is never
-    sent. The lease must outlive its 5 s on the next member, and then be revoked. Once the two
-    writes have failed, their places are free, and a read that has waited gets one."""
+    sent, and its timeout frees no place for a retry. The lease must outlive its 5 s on the next
+    member, and then be revoked. Once the two writes have failed, their places are free, and a read
+    that has waited gets one."""
     start_service(world, etcd=True)
     with reserving_nothing(), mock.patch.object(transport, "CALLS_MAX", 2):
         async with quorate.AsyncClient(URL, timeout=30) as client:
@@ -172,8 +174,9 @@ async def test_only_renewals_and_revocations_pass_the_limit_on_calls(world: Worl
             silence_connection(world, client)
             writes = [asyncio.ensure_future(client.put("key", "value")) for _ in range(2)]
             await asyncio.sleep(0.1)
-            with pytest.raises(quorate.Unavailable):
-                await client.put("third", "value", timeout=2)
+            for timeout_s in 0.1, 2:
+                with pytest.raises(quorate.Unavailable):
+                    await client.put("third", "value", timeout=timeout_s)
             for _ in range(6):
                 await lease.keep_alive()
                 await asyncio.sleep(1)
