@@ -176,7 +176,7 @@ def nightly_offline(session: Session) -> None:
 @part
 def nightly_embedded(session: Session) -> None:
     """After changing embedded replicas. ARGS: how often each fault is injected."""
-    record(session, "embedded-faults", "-m", "campaigns.embedded", *sized(session, "1"))
+    record(session, "embedded-faults", "-m", "campaigns.embedded", *sized(session, "3"))
     record(session, "embedded-users", "-m", "campaigns.embedded_users")
 
 

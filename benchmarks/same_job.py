@@ -229,7 +229,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("part", choices=PARTS)
     parser.add_argument("--processes", type=int, nargs="+", help="the numbers of processes")
-    parser.add_argument("--rounds", type=int, default=2, help="rounds for each figure")
+    parser.add_argument("--rounds", type=int, default=3, help="rounds for each figure")
     parser.add_argument("--seconds", type=float, help="the duration of a round")
     options, began_at = parser.parse_args(), time.monotonic()
     usual = PARTS[options.part]
