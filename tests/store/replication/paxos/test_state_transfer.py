@@ -25,6 +25,7 @@ from quorate.store.replication.paxos.state_transfer import RETRY_S, SILENCE_S_MI
 from quorate.store.replication.snapshots import (
     FetchRecord,
     Record,
+    SnapshotStore,
 )
 from quorate.store.state import cursor
 from quorate.store.state.state_machine import StateMachine
@@ -128,6 +129,41 @@ def test_a_new_member_reports_how_much_of_the_snapshot_it_has_copied(
     assert run.error is None
 
 
+def test_a_replica_restarts_after_a_failed_fetch(monkeypatch: pytest.MonkeyPatch) -> None:
+    """n3 crashes before it has stored that the last write is decided, so it applies that write from
+    its vote at the next start. By then, 20 more writes have made the others truncate their logs.
+    n3 fails to fetch their snapshot and crashes again. It must still have a log to start from."""
+    monkeypatch.setattr(log_compaction, "LOG_BYTES_MIN", 1 << 10)
+
+    async def write(count: int) -> None:
+        async with AsyncClient(ENDPOINTS, timeout=20) as client:
+            for number in range(count):
+                await client.put(str(number), bytes(500))
+        await asyncio.sleep(1)  # of simulated time, in which the followers apply the writes
+
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        n3 = world.host("n3")
+        await write(1)
+        n3.crash()
+        await write(20)
+        for name in ("n1", "n2"):  # or else they would still have the writes queued for n3
+            world.host(name).crash()
+            world.host(name).restart()
+        with mock.patch.object(SnapshotStore, "fetch", return_value=None) as fetch:
+            n3.restart()
+            await asyncio.sleep(2)
+            n3.crash()
+        assert fetch.called
+        n3.restart()
+        await asyncio.sleep(2)
+        assert [event.what for event in world.events if event.what.startswith("exits")] == []
+        assert (await status("n3:7001")).role == "follower"
+
+    if (error := run_seed(scenario, 0).error) is not None:
+        raise error
+
+
 # Which fetched snapshots are installed, and which responses belong to a request.
 
 
@@ -170,7 +206,7 @@ async def test_a_snapshot_is_installed_only_if_it_is_ahead_of_the_store(
     await follower.receive(Record(slot, 0, b"header", 10, 20))
     assert follower.transfer.progress == SnapshotTransfer("n2", 10, 20)
     await follower.receive(Record(slot, 10, b"", 20, 20))
-    assert follower.node.submitted == [SnapshotRestored(max(slot, 3), b"members")]
+    assert follower.node.submitted == [SnapshotRestored(slot, b"members")]
     assert follower.events.count(EventKind.SNAPSHOT) == 1 + is_installed
     assert follower.transfer.progress is None
 
@@ -201,7 +237,7 @@ async def test_a_silent_source_is_asked_again_and_then_abandoned() -> None:
     await follower.fetch(4)
     await asyncio.sleep(SILENCE_S_MIN + RETRY_S)
     assert len(follower.node.told) == SILENCE_S_MIN / RETRY_S
-    assert follower.node.submitted == [SnapshotRestored(3, b"members")]
+    assert follower.node.submitted == [SnapshotRestored(0, b"")]
 
 
 @in_virtual_time

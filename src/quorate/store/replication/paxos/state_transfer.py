@@ -84,11 +84,19 @@ class StateTransfer:
                 log_progress(f"copying a snapshot from {source}", record.next, record.size_bytes)
             return record
 
+        # The protocol truncates its log up to the slot that is reported here, so a snapshot on disk
+        # must have that slot. The store's own slot would not do: after a crash, the store may be
+        # ahead of the protocol, with writes that only the log has. If a failed fetch truncated
+        # those, the next start would find a gap between the snapshot and the log, and would exit.
+        done = reconfigurable_paxos.SnapshotRestored(0, b"")
         try:
             fetched = await self._snapshots.fetch(ask, slot)
+            if fetched is None:
+                return
+            done = reconfigurable_paxos.SnapshotRestored(fetched.slot, fetched.members)
             # The store may have advanced through the log during the transfer. Installing an older
             # snapshot would undo entries that the protocol will not deliver a second time.
-            if fetched is not None and fetched.slot > self._machine.slot:
+            if fetched.slot > self._machine.slot:
                 self._install(fetched)
                 text = f"installed a snapshot of slot {self._machine.slot} from {source}"
                 self._events.record(EventKind.SNAPSHOT, text)
@@ -99,7 +107,6 @@ class StateTransfer:
         finally:
             self.progress = None
             # The protocol waits for this even after a failure, and then asks again.
-            done = reconfigurable_paxos.SnapshotRestored(self._machine.slot, self._machine.members)
             self._node.submit(self._me, done)
 
     async def _request(self, source: NodeId, began: float, request: FetchRecord) -> Record | None:
