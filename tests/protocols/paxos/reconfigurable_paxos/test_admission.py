@@ -37,7 +37,7 @@ def test_a_copy_needs_all_voters_and_the_longest_log() -> None:
     assert is_ready(by_all, 7)
     assert not is_ready(by_all, 6)
     assert not is_ready(by_majority, 7)
-    assert not is_ready(replace(by_all, ready=True).original_seen("n3"), 7)
+    assert not is_ready(replace(by_all, ready=True).withdrawn("n3"), 7)
 
 
 @pytest.mark.parametrize(

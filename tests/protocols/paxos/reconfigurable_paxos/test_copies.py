@@ -9,11 +9,20 @@ from msgspec.structs import replace
 
 from quorate.kernel import Ballot, Map, NodeId
 from quorate.properties.log import Decided
-from quorate.protocols.paxos.multi_paxos import Propose, ReplicaState, Snapshot, Vote
+from quorate.protocols.paxos.multi_paxos import (
+    Learn,
+    Promise,
+    Propose,
+    ReplicaState,
+    Snapshot,
+    Vote,
+)
 from quorate.protocols.paxos.reconfigurable_paxos import (
     Begin,
+    Greet,
     Member,
     MembersChanged,
+    OriginalSeen,
     Welcome,
     value_of,
 )
@@ -88,3 +97,54 @@ def test_only_copies_continue_after_a_snapshot_that_is_ahead_of_its_log(
     start(cast, storage, "n1", "n2")
     assert [actor.decided for actor in cast.actors.values()] == [decided] * 3
     assert (("n3", MembersChanged(7, members)) in cast.emitted) == (storage == "copy")
+
+
+def started_beside_a_blank_disk() -> Cast:
+    """Return the copies of n1 and n2, which n3 has confirmed from a blank disk.
+
+    The copy of n3 has not begun yet. It is the latest, and alone has decided "old" in slot 1.
+    """
+    cast = stopped(promised=LATE, votes=Map({1: Vote(LATE, b"old")}), decided=1)
+    for name in ("n1", "n2"):
+        cast.say(name, name, Begin(f"restart of {name}", "copy"))
+        cast.say("n3", name, Greet("blank", (), "blank", "", 0, ""))
+    cast.run(lost=lambda _, to, __: to == "n3")
+    assert cast.actors["n1"].ready
+    assert cast.actors["n2"].ready
+    return cast
+
+
+def test_copies_wait_for_a_later_copy_that_replaces_a_blank_disk() -> None:
+    """n3 returns on its copy before the first election. The others confirm that copy, but n3 is
+    cut off before its log arrives. n1 then tries to lead, and must not choose a second value for
+    slot 1. Once n3 is reachable again, the others learn its value, and may vote."""
+    cast = started_beside_a_blank_disk()
+    cast.say("n3", "n3", Begin("restart of n3", "copy"))
+    cast.run(lost=lambda _, __, message: isinstance(message, Learn))
+    assert cast.actors["n3"].ready
+    cast.ring("n1", "election")
+    cast.run(lost=lambda src, to, _: "n3" in (src, to))
+    cast.say("n1", "n1", Propose(b"new"))
+    cast.run(lost=lambda src, to, _: "n3" in (src, to))
+    assert cast.outputs(Decided) == []
+    for name in ("n1", "n2") * 2:  # one greeting fetches the log, and the next is confirmed
+        cast.ring(name, "greet")
+        cast.run()
+    assert cast.outputs(Decided) == [("n1", Decided(1, b"old")), ("n2", Decided(1, b"old"))]
+    assert all(actor.ready for actor in cast.actors.values())
+
+
+@pytest.mark.parametrize("is_original", [False, True])
+def test_a_copy_ends_its_election_when_a_blank_disk_is_replaced(is_original: bool) -> None:
+    """n2's promise is on its way to n1 when n3 returns, on its copy or on its original."""
+    cast = started_beside_a_blank_disk()
+    cast.ring("n1", "election")
+    cast.run(lost=lambda _, to, message: to == "n3" or isinstance(message, Promise))
+    [promise] = [letter for letter in cast.sent if isinstance(letter[2], Promise)]
+    if is_original:
+        cast.say("n1", "n1", OriginalSeen("n3"))
+    else:
+        cast.say("n3", "n3", Begin("restart of n3", "copy"))
+        cast.say("n3", "n1", cast.actors["n3"].greeting())
+    cast.say(*promise)
+    assert cast.actors["n1"].state is ReplicaState.FOLLOWER

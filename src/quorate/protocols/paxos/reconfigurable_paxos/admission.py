@@ -78,8 +78,8 @@ class Admission(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         is_copy = disk.is_copy_at(self.storage)
         return replace(self, confirmed=self.confirmed | {src}) if is_copy else self
 
-    def original_seen(self, src: NodeId) -> Self:
-        """Withdraw the confirmation of a peer that runs on its original disk again."""
+    def withdrawn(self, src: NodeId) -> Self:
+        """Withdraw the confirmation of a peer that may run on another disk by now."""
         # n3 starts without its volume, and so confirms the copies on n1 and n2. Then the operator
         # mounts n3's original. If the confirmation still counted, the copies would elect a leader
         # that lacks the original's last writes, and would overwrite its log.

@@ -330,7 +330,7 @@ class CopiesNeedOnlyMajority(Admission, frozen=True):
 class IgnoresReturnedOriginal(Admission, frozen=True):
     """A confirmation from a blank disk still counts after that node's original has returned."""
 
-    def original_seen(self, src: NodeId) -> Self:
+    def withdrawn(self, src: NodeId) -> Self:
         return self
 
 
