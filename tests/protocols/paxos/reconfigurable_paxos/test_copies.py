@@ -23,6 +23,10 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
     Member,
     MembersChanged,
     OriginalSeen,
+    Outdated,
+    Provenance,
+    SwitchTimeline,
+    Timeline,
     Welcome,
     value_of,
 )
@@ -148,3 +152,60 @@ def test_a_copy_ends_its_election_when_a_blank_disk_is_replaced(is_original: boo
         cast.say("n3", "n1", cast.actors["n3"].greeting())
     cast.say(*promise)
     assert cast.actors["n1"].state is ReplicaState.FOLLOWER
+
+
+def test_a_leader_does_not_continue_under_a_promise_that_it_adopts() -> None:
+    """n1 leads, and is told that its disk is outdated. A late confirmation then brings the ballot
+    of n3, under which only n3 may propose values."""
+    cast = stopped()
+    start(cast, "copy")
+    cast.ring("n1", "election")
+    cast.run()
+    cast.say("n2", "n1", Outdated("restart of n1"))
+    assert cast.actors["n1"].state is ReplicaState.LEADER
+    cast.say("n3", "n1", Welcome("restart of n1", b"", 0, LATE))
+    assert cast.actors["n1"].state is ReplicaState.FOLLOWER
+
+
+@pytest.mark.parametrize(("version", "confirms"), [(0, True), (2, False)])
+def test_a_node_that_is_no_member_confirms_a_copy_only_from_a_blank_disk(
+    version: int, confirms: bool
+) -> None:
+    """If n4 knows version 2 of the members, it has joined the originals since they were copied."""
+    cast = stopped()
+    cast.say("n1", "n1", Begin("restart of n1", "copy"))
+    cast.say("n4", "n1", Greet("disk of n4", (), "disk of n4", "", version, ""))
+    assert ("n4" in cast.actors["n1"].admission.confirmed) == confirms
+
+
+@pytest.mark.parametrize(
+    ("storage", "started", "is_in_use", "keeps_name", "provenance"),
+    [
+        ("copy", ("n1",), True, False, Provenance.ORIGINAL),
+        ("copy", ("n1",), False, True, Provenance.COPY),
+        ("copy", ("n1", "n2", "n3"), True, True, Provenance.ORIGINAL),
+        ("original", ("n1",), True, True, Provenance.ORIGINAL),
+    ],
+)
+def test_only_an_unconfirmed_copy_joins_a_store_in_use_as_a_new_disk(
+    storage: str, started: tuple[str, ...], is_in_use: bool, keeps_name: bool, provenance: int
+) -> None:
+    """n1 is confirmed only if its peers have started too. Its host then finds that the log
+    continues in store 2, which is in use unless only another copy has that id."""
+    cast = stopped()
+    cast.actors = {name: cast.actors[name] for name in started}
+    name = cast.actors["n1"].disk.name
+    start(cast, storage)
+    cast.say("n1", "n1", SwitchTimeline(Timeline(2), is_in_use))
+    disk = cast.actors["n1"].disk
+    assert (disk.name == name, disk.provenance) == (keeps_name, provenance)
+
+
+def test_a_copy_introduces_itself_to_a_peer_that_it_confirms() -> None:
+    """The first greetings of n1 are lost. n2 must learn of n1's start together with the
+    confirmation, or else it could later confirm another copy of n1's disk."""
+    cast = stopped()
+    cast.say("n1", "n1", Begin("restart of n1", "copy"))
+    cast.post.clear()
+    start(cast, "copy", "n2")
+    assert cast.actors["n2"].disk.peers["n1"][1] == "restart of n1"

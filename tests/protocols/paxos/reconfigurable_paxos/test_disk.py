@@ -26,7 +26,9 @@ def test_a_copy_that_votes_under_its_old_name_is_a_fork_permanently() -> None:
     assert (COPY.provenance, COPY.is_copy_at("elsewhere")) == (Provenance.COPY, True)
     fork = COPY.after_vote("elsewhere")
     assert (fork.provenance, fork.is_copy_at("elsewhere")) == (Provenance.FORK, False)
-    assert fork.started(Begin("c", "a third place"), is_blank=False).provenance is Provenance.FORK
+    further = fork.started(Begin("c", "a third place"), is_blank=False)
+    assert further.provenance is Provenance.FORK
+    assert not further.after_vote("a third place").is_copy_at("a third place")
 
 
 def test_a_copy_that_is_admitted_as_a_new_disk_is_an_original() -> None:
