@@ -18,12 +18,14 @@ from quorate.protocols.paxos.multi_paxos import (
     Learn,
     Nack,
     Prepare,
+    Promise,
     Propose,
     ReadIndex,
     ReadIndexReady,
     ReplicaState,
     Snapshot,
     Truncate,
+    Vote,
 )
 from quorate.protocols.paxos.reconfigurable_paxos import (
     AddLearner,
@@ -336,3 +338,33 @@ def test_a_sole_replica_without_a_host_creates_its_own_membership() -> None:
     [blank] = replicas(("n1",), ())
     started, _ = blank.step(Start(False))
     assert (blank.members.version, started.members.version) == (0, 1)
+
+
+def test_a_candidate_keeps_all_reported_votes_until_a_quorum_has_promised() -> None:
+    """n2 reports a change of members in slot 1, which would make its vote in slot 2 void. But n3
+    then reports a later vote for slot 1, so the value in slot 2 may have been chosen."""
+    cast = with_leader(5)
+    n1, ballot = cast.actors["n1"], cast.actors["n1"].ballot
+    n1.state, n1.promises = ReplicaState.CANDIDATE, frozenset(["n1"])
+    change = value_of(msgspec.structs.replace(n1.members, version=2))
+    earlier, later = Ballot(0, "n2"), Ballot(0, "n3")
+    cast.say("n2", "n1", Promise(ballot, ((1, Vote(earlier, change)), (2, Vote(later, b"kept")))))
+    cast.say("n3", "n1", Promise(ballot, ((1, Vote(later, b"no change")),)))
+    assert [it.value for it in cast.actors["n1"].in_flight] == [b"no change", b"kept"]
+
+
+def test_a_served_replica_restarts_from_the_snapshot_of_its_host() -> None:
+    """The host names the members as of slot 1, and the replica must not put in later ones. A crash
+    then loses the lazy write of `decided`, but the snapshot's slot still counts as decided."""
+    cast = with_leader()
+    members = value_of(cast.actors["n1"].members)
+    cast.say("n1", "n1", Propose(b"value"))
+    settle(cast)
+    cast.say("n1", "n1", AddLearner("n4", "address"))
+    settle(cast)
+    cast.actors["n2"].served = True
+    cast.say("n2", "n2", Truncate(1, members))
+    assert cast.actors["n2"].snapshot == Snapshot(1, members)
+    cast.actors["n2"].decided = 0
+    cast.take("n2", Start(recovered=True))
+    assert cast.actors["n2"].decided == 1

@@ -93,13 +93,13 @@ class StateTransfer:
             fetched = await self._snapshots.fetch(ask, slot)
             if fetched is None:
                 return
-            done = reconfigurable_paxos.SnapshotRestored(fetched.slot, fetched.members)
             # The store may have advanced through the log during the transfer. Installing an older
             # snapshot would undo entries that the protocol will not deliver a second time.
             if fetched.slot > self._machine.slot:
                 self._install(fetched)
                 text = f"installed a snapshot of slot {self._machine.slot} from {source}"
                 self._events.record(EventKind.SNAPSHOT, text)
+            done = reconfigurable_paxos.SnapshotRestored(fetched.slot, fetched.members)
         except (OSError, QuorateError) as error:
             text = f"cannot save the snapshot from {source}: {error}"
             self._events.record(EventKind.DISK, text, logging.ERROR)
