@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from quorate._util.name_cache import is_confirmed, remember, resolve, wait_for_lookup
+from quorate._util.name_cache import has_moved, is_confirmed, remember, resolve, wait_for_lookup
 from support.simulator.loop import Loop
 from support.virtual_time import in_virtual_time
 
@@ -60,6 +60,7 @@ async def test_a_withdrawn_address_is_forgotten(
         server.errno = error
         with pytest.raises(socket.gaierror):
             await resolve("db")
+        await wait_for_lookup("db")  # only the result of a lookup that has succeeded is reused
 
 
 @in_virtual_time
@@ -88,6 +89,7 @@ async def test_a_name_is_looked_up_in_advance_once_and_an_ip_address_never(
     for name in "db", "db", "10.0.0.7", "::1":
         await remember(name)
     assert (await resolve("::1"), is_confirmed("::1", "::1")) == (["::1"], True)
+    assert not await has_moved("0:0::1", "::1")  # the socket spells the address differently
     assert server.queries == 1
     server.ip = ""
     await remember("another")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import socket
 from unittest import mock
 
 import pytest
@@ -13,6 +14,7 @@ from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import Link
 from quorate.store.transports.native.connection_pool import SPREAD_S
 from quorate.store.transports.native.followers import BUSY_QUERIES
+from quorate.store.transports.native.leader_search import LeaderSearch
 from quorate.store.transports.native.replica_records import RECONNECT_MAX_S, RECONNECT_S
 from support.simulator import World, simulate
 from support.simulator.loop import Loop
@@ -282,6 +284,7 @@ async def test_a_kept_connection_is_not_used_after_its_name_has_moved(world: Wor
     """DNS has given the name n2 to a new host, but the former one still runs and claims to lead."""
     (n1, n2, _), search = start_cluster(world), Search(*NAMES)
     Greeter(world, "new", leads=True, cluster="c")
+    world.link("scenario", "new").delay(0.01, 0.01)  # the kept connection would win a race
     await connect_to_all(search)
     n1.host.crash(), n2.change(leads=True)
     look_up = Loop.getaddrinfo
@@ -304,16 +307,54 @@ async def test_news_of_a_leader_shortens_only_one_pause(world: World) -> None:
 
 @simulate(seeds=1)
 async def test_nothing_is_dialled_in_the_background_during_a_search(world: World) -> None:
-    """A young client suspects n1, and its pass connects to both followers. A second connection
-    would replace one that the search is using. Not even news of the members may start one."""
+    """A young client suspects n1, and its pass connects to both followers, whose connections are
+    then reset. A dial in the background could replace a connection that the next pass is using. Not
+    even news of the members may start one."""
     (n1, n2, n3), search = start_cluster(world), Search(*NAMES)
     await search.find_link(1)
     n1.change(leads=False), search.suspect()
     await search.passes(1)
+    for name in "n2", "n3":
+        world.link("scenario", name).reset_connections()
     await n1.announce()
     await asyncio.sleep(CONNECTED_S)
-    assert [(it.connections, it.open) for it in (n2, n3)] == [(1, 1)] * 2
+    assert (n2.connections, n3.connections) == (1, 1)
     await search.close()
+
+
+@simulate(seeds=1)
+async def test_a_closed_search_dials_nothing(world: World) -> None:
+    """The link outlives the search, as when a program cancels all tasks. A timer for a late ping
+    may then still fire, and the leader may still announce the members."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    await search.find_link(1)
+    await search.close()
+    search.prepare_search(), await n1.announce()
+    await asyncio.sleep(CONNECTED_S)
+    assert n2.connections == 0
+
+
+@simulate(seeds=1)
+async def test_a_search_without_a_listener_also_follows_an_announcement(world: World) -> None:
+    """A backup uses a search without a connection manager."""
+    (n1, _, n3), search = start_cluster(world), Search(*NAMES)
+    search.on_announcement = None
+    await connect_to_all(search)
+    n1.host.pause(), await n3.announce(leads=True, term=6)
+    assert (await search.passes(1), n3.connections) == ("n3", 1)
+
+
+@simulate(seeds=1)
+async def test_a_folder_is_not_dialled_again_while_its_server_starts(world: World) -> None:
+    """Each further attempt would start another server. This start takes 5 s."""
+
+    async def start(_: object) -> None:
+        await asyncio.sleep(5)
+        raise ConnectionRefusedError
+
+    with mock.patch.object(LeaderSearch, "_open", side_effect=start) as attempts:
+        assert await LeaderSearch([("/folder", 0)], ClusterPin()).connect(mock.Mock()) is None
+    assert attempts.call_count == 1
 
 
 @simulate(seeds=1)
@@ -368,3 +409,25 @@ async def test_a_relay_is_left_although_a_suspicion_has_interrupted_that(world: 
     search.end_search()
     await asyncio.sleep(2 * RECONNECT_S + 0.1)
     assert search.on_announcement.call_count == 2
+
+
+@simulate(seeds=1)
+async def test_a_relay_survives_when_its_replica_is_named_as_the_leader(world: World) -> None:
+    """Only a pending request for a relay is abandoned then. The link in use is closed by nobody but
+    the connection manager, which knows whether a successor has been found."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    n2.relayed_hello = n1.hello
+    link = await relayed(world, search)
+    n1.change(leads=False, leader="n2:7001"), search.suspect(), search.redirect("n1:7001")
+    await search.passes(2)
+    assert not link.lost.is_set()
+
+
+@simulate(seeds=1)
+async def test_a_kept_connection_is_closed_when_its_name_is_withdrawn(world: World) -> None:
+    """Only the first pass asks DNS. If the connection stayed, the second pass would use it."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    await connect_to_all(search)
+    n1.host.crash(), n2.change(leads=True)
+    with mock.patch.object(Loop, "getaddrinfo", side_effect=socket.gaierror(socket.EAI_NONAME, "")):
+        assert await search.passes(2) is None

@@ -154,7 +154,7 @@ class ConnectionPool:
         if pin.store_id not in (None, hello.store_id):
             return
         if source is link:
-            link.hello = replace(link.hello, leads=hello.leads, leader=hello.leader)
+            link.hello = replace(link.hello, leader=hello.leader)
             pin.members.learn(hello, pin.store_id)
             if not self._is_paused:
                 self.resume(source)
@@ -216,9 +216,7 @@ class ConnectionPool:
         async def wait_for(kept: ReplicaConnection) -> ReplicaConnection | None:
             return kept if await kept.refresh_hello(DIAL_S) else None
 
-        attempts = Attempts[ReplicaConnection](
-            lambda unused: None if unused is kept else unused.abort()
-        )
+        attempts = Attempts[ReplicaConnection](ReplicaConnection.abort)
         if kept is not None:
             attempts.start(kept, wait_for(kept))
         try:

@@ -95,10 +95,9 @@ class LeaderSearch(Connector):
         self.is_redirected = replica is not None
 
     def prepare_search(self) -> None:
-        assert self._link is not None
-        hello = self._link.hello
-        if hello.leader and not hello.leads:  # the replica has handed over, so the election is over
-            self.redirect(hello.leader)
+        # A leader that has handed over names its successor, so the election is already over.
+        if self._link is not None and (successor := self._link.hello.leader):
+            self.redirect(successor)
         else:
             self._pool.probe()
 
