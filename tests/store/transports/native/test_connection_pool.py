@@ -10,9 +10,10 @@ import pytest
 
 from quorate.store.api.messages import Hello
 from quorate.store.config.connection_string import Credentials
+from quorate.store.transports.native import leader_search
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import Link
-from quorate.store.transports.native.connection_pool import SPREAD_S
+from quorate.store.transports.native.connection_pool import SPREAD_S, STALE_S
 from quorate.store.transports.native.followers import BUSY_QUERIES
 from quorate.store.transports.native.leader_search import LeaderSearch
 from quorate.store.transports.native.replica_records import RECONNECT_MAX_S, RECONNECT_S
@@ -358,7 +359,7 @@ async def test_a_folder_is_not_dialled_again_while_its_server_starts(world: Worl
 
 
 @simulate(seeds=1)
-async def test_a_busy_replica_that_has_responded_in_this_search_is_waited_for(world: World) -> None:
+async def test_a_late_response_of_a_leader_ends_the_pause(world: World) -> None:
     """n2 needs 2 s for its second response, which outlasts the pass and ends the next pause."""
     (n1, n2, _), search = start_cluster(world), Search(*NAMES)
     n1.change(leads=False)
@@ -366,7 +367,53 @@ async def test_a_busy_replica_that_has_responded_in_this_search_is_waited_for(wo
     n2.change(leads=True), n2.host.pause()
     asyncio.get_running_loop().call_later(2, n2.host.resume)
     await search.passes(1), await search.pause(60)
-    assert (await search.passes(1), n2.connections, world.now < 3) == ("n2", 1, True)
+    assert (await search.passes(1), world.now < 3) == ("n2", True)
+
+
+@pytest.mark.parametrize("is_dropped", [False, True])
+@simulate(seeds=1)
+async def test_a_later_pass_dials_only_if_a_response_is_late(
+    world: World, is_dropped: bool
+) -> None:
+    """n2 is 0.1 s away, which alone is no reason to dial. If its connection dies during the search,
+    the client waits for 0.175 s, and then needs two round trips for a new one."""
+    (n1, n2, _), search = start_cluster(world), Search(*NAMES)
+    world.link("scenario", "n2").delay(0.05, 0.05)
+    n1.change(leads=False)
+    await search.passes(1)
+    if is_dropped:
+        world.link("scenario", "n2").drop_connections()
+    n2.change(leads=True)
+    began = world.now
+    with mock.patch.object(leader_search, "connect", wraps=leader_search.connect) as dials:
+        assert await search.passes(5) == "n2"
+    assert (dials.call_count, world.now - began < 0.7) == (is_dropped, True)
+
+
+@simulate(seeds=1)
+async def test_the_loss_of_a_relay_makes_the_client_wait_for_no_election(world: World) -> None:
+    """The connection to the other follower is dead, and the search dials beside it at once."""
+    (n1, n2, n3), search = start_cluster(world), Search("n3", "n2", "n1")
+    n2.relayed_hello = n1.hello
+    link = await relayed(world, search)
+    world.link("scenario", "n1").partition()
+    await asyncio.sleep(CONNECTED_S + RECONNECT_S)
+    world.heal(), world.link("scenario", "n3").drop_connections()
+    n1.change(leads=False), n3.change(leads=True), link.abort(), search.prepare_search()
+    began = world.now
+    assert (await search.connect(mock.Mock())).hello.node == "n3"
+    assert world.now - began < STALE_S
+
+
+@simulate(seeds=1)
+async def test_a_second_announcement_does_not_end_the_pass_for_the_first(world: World) -> None:
+    """The link to n1 still works. n3 announces itself while the pass waits 0.1 s for n2."""
+    (_, n2, n3), search = start_cluster(world), Search(*NAMES)
+    await connect_to_all(search)
+    await n2.announce(leads=True, term=6)
+    world.link("scenario", "n2").delay(0.05, 0.05)
+    link, _ = await asyncio.gather(search.connect(mock.Mock()), n3.announce(leads=True, term=7))
+    assert link is not None
 
 
 @simulate(seeds=1)
@@ -428,6 +475,6 @@ async def test_a_kept_connection_is_closed_when_its_name_is_withdrawn(world: Wor
     """Only the first pass asks DNS. If the connection stayed, the second pass would use it."""
     (n1, n2, _), search = start_cluster(world), Search(*NAMES)
     await connect_to_all(search)
-    n1.host.crash(), n2.change(leads=True)
+    n1.host.crash(), n2.change(leads=True), search.prepare_search()
     with mock.patch.object(Loop, "getaddrinfo", side_effect=socket.gaierror(socket.EAI_NONAME, "")):
         assert await search.passes(2) is None

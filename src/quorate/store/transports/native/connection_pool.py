@@ -90,9 +90,9 @@ class ConnectionPool:
 
     def probe(self) -> None:
         """Test all connections, because the replicas are probably about to elect a leader."""
-        self._probed_at = asyncio.get_running_loop().time()
         for replica in self.others:
             if replica.connection is not None:
+                self._probed_at = asyncio.get_running_loop().time()
                 replica.connection.request_hello()
 
     @property
@@ -161,7 +161,7 @@ class ConnectionPool:
         elif source is replica.connection:
             pin.members.note_node(replica.address, hello.node)
             if hello.leads and self._outranks_link(hello):
-                replica.greeted_at = source.heard_at
+                replica.announced_at = source.heard_at
                 self._on_announcement(replica)
 
     def _outranks_link(self, hello: Hello) -> bool:
@@ -177,7 +177,7 @@ class ConnectionPool:
     async def greet(self, replica: ReplicaRecord) -> ReplicaConnection:
         """Return a connection with the replica's current Hello. Raises what `dial` raises."""
         now = asyncio.get_running_loop().time()
-        is_first = replica.stage is Stage.UNTRIED
+        is_first, wait_s = replica.stage is Stage.UNTRIED, self._wait_s(replica, now)
         replica.stage, replica.asked_at = Stage.ACCEPTED, now
         # The address may lead to another replica next time, as that of a load balancer does. So a
         # replica that is cut off from the leader must not be asked forever.
@@ -189,7 +189,7 @@ class ConnectionPool:
             replica.disconnect()
 
         connection = kept = replica.connection
-        if connection is None or not await connection.refresh_hello(self._wait_s(replica, now)):
+        if connection is None or not await connection.refresh_hello(wait_s):
             connection = await self._dial_beside(replica)
         if connection is kept and is_first and await connection.has_moved():
             replica.disconnect()
@@ -201,9 +201,11 @@ class ConnectionPool:
 
     def _wait_s(self, replica: ReplicaRecord, now: float) -> float:
         """Return how long the kept connection may take to respond, before the client also dials."""
-        # A replica that has just sent a Hello is merely busy, and a handshake adds to its work.
-        if now < replica.greeted_at + DIAL_S:
+        # A new leader that is late is busy with its clients, and a handshake adds to its work.
+        if now < replica.announced_at + DIAL_S:
             return DIAL_S
+        if replica.stage is not Stage.UNTRIED:  # a distant replica must not be dialled in each pass
+            return STALE_S + replica.detector.round_trip_s(now)
         # A firewall or a reboot may have ended the connection unnoticed, so the client may wait for
         # it only during an election, when no leader could be found anyway. At any other time, the
         # client dials at once. If the kept connection responds, the new one is abandoned early.

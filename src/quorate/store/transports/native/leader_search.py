@@ -75,7 +75,8 @@ class LeaderSearch(Connector):
     def _on_announcement(self, replica: ReplicaRecord) -> None:
         self._named = replica
         self._has_news.set()
-        self._attempts.end_wait()  # the pass may be waiting for a former leader that has vanished
+        if not self._has_working_link:  # a pass may be waiting for a leader that has vanished
+            self._attempts.end_wait()
         if self.on_announcement is not None:
             self.on_announcement()
 
@@ -95,8 +96,9 @@ class LeaderSearch(Connector):
         self.is_redirected = replica is not None
 
     def prepare_search(self) -> None:
-        # A leader that has handed over names its successor, so the election is already over.
-        if self._link is not None and (successor := self._link.hello.leader):
+        if self._link is None or self._link.is_relayed:  # the loss of a relay causes no election
+            return
+        if successor := self._link.hello.leader:  # the leader has handed over before it stopped
             self.redirect(successor)
         else:
             self._pool.probe()
@@ -135,8 +137,8 @@ class LeaderSearch(Connector):
         self._pool.pause()
         # Perhaps only the link was reset. Then a dead connection to a follower must not delay the
         # return to the leader. If the leader has crashed, the followers would name it anyway.
-        if self._pool.is_probing and self._link is not None and not self._link.is_relayed:
-            self._named = self._named or self._leader
+        if self._pool.is_probing and (leader := self._leader) and leader not in self._attempts:
+            self._attempts.start(leader, self._ask(leader))
         if self._has_working_link and self._named is not None:
             self._attempts.start(self._named, self._ask(self._named))
             found = await self._attempts.wait(None)

@@ -40,7 +40,7 @@ class ReplicaRecord:
         relayed_at: When this replica last began to relay for the client, on the event loop's clock.
         stage: How far the latest attempt has come.
         asked_at: When that attempt began, on the event loop's clock.
-        greeted_at: When the replica last responded to an attempt, or announced itself.
+        announced_at: When the replica last announced itself as the leader.
         leaderless_since: Since when the replica at the end of the connection has lacked a leader.
         redials: How often the address was dialled again in the hope of another replica.
         is_suspected: Whether the link in use leads to this replica, and is silent.
@@ -107,7 +107,7 @@ class ReplicaRecord:
         self.leaderless_since = math.inf
         self.redials = 0
         self.stage = Stage.UNTRIED
-        self.asked_at = self.greeted_at = -math.inf
+        self.asked_at = self.announced_at = -math.inf
         self.is_suspected = False
         self.was_named = False
         self.has_other_store = False
@@ -126,7 +126,6 @@ class ReplicaRecord:
         """Record that the replica has sent a Hello."""
         self.stage, self.failure, self.has_timed_out = Stage.ENDED, None, False
         self.detector.add_sample(link.round_trip_s, link.hello_at)
-        self.greeted_at = link.hello_at
         since = min(self.leaderless_since, link.hello_at)
         self.leaderless_since = since if link.hello.problem else math.inf
 
