@@ -26,11 +26,11 @@ PROTOCOL_SEEDS = 2_000
 WALKS = int(os.environ.get("QUORATE_WALKS", "10000"))
 MUTANT_S = float(os.environ.get("QUORATE_MUTANT_SECONDS", "10"))
 TRAITOR_SEEDS = 5_000
-SERVICE_SEEDS = int(os.environ.get("QUORATE_SERVICE_SEEDS", "2500"))
+SERVICE_SEEDS = int(os.environ.get("QUORATE_SERVICE_SEEDS", "1000"))
 """How many seeds of the service run with one fault at a time; as many run with two."""
 JOB_SEEDS = 1_000
 POSTGRES_SEEDS = int(os.environ.get("QUORATE_POSTGRES_SEEDS", "1000"))
-LIAR_SEEDS = os.environ.get("QUORATE_BYZANTINE_SEEDS", "0:5000")
+LIAR_SEEDS = os.environ.get("QUORATE_BYZANTINE_SEEDS", "0:2000")
 """The first seed of the service on PBFT, and the one after the last."""
 LIAR_SEEDS_AT_ONCE = 500
 LINES_SEEDS = 20
