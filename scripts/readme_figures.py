@@ -71,11 +71,11 @@ def _speed() -> dict[str, Any]:
     comparison = clusters()
     crowd = load_result("overload-crowd")
     lookups = object_jobs.comparison(load_result("objects-lookups"))
-    changes_per_s = lookups["best_rates"]["1 × change any record"]
+    changes_per_s = [rates for mix, rates in lookups["best_rates"].items() if "change" in mix]
     return {
         "clusters": comparison,
         "failures": _failures(comparison),
-        "sqlite_ratio": round(changes_per_s["SQLite"] / changes_per_s["Quorate on a folder"]),
+        "sqlite_ratio": span(row["SQLite"] / row["Quorate on a folder"] for row in changes_per_s),
         "crowd": span((row["clients"] for row in crowd["rows"]), ","),
         "crowd_s": span((row["longest_s"] for row in crowd["rows"]), ".1f"),
     }
