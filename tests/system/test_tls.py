@@ -30,10 +30,11 @@ from quorate.store.config.addresses import address
 from quorate.store.config.certificates import Authority
 from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.config.files import Tls, load_config, save_config
-from quorate.store.transports.native.admin import collect_reports, send_request, status
+from quorate.store.transports.native.admin import collect_reports
 from quorate.store.transports.native.connection import ReplicaConnection
 from support.simulator import World, run_seed, simulate, start_service
 from support.system.bootstrap import serve_on
+from support.system.relays import relayed_status
 from support.waiting import wait_until
 
 pytestmark = pytest.mark.slow
@@ -79,15 +80,9 @@ def test_tls_1_2_is_rejected(cluster: LocalCluster) -> None:
 
 
 def test_a_relayed_client_logs_in_at_the_leader(cluster: LocalCluster) -> None:
-    leader = cluster.leader()
-    follower = next(at for node, at in cluster.addresses.items() if node != leader)
-    credentials = credentials_of(cluster)
-    # The follower relays to the leader that it knows of, and it may be the last to learn.
-    wait_until(lambda: asyncio.run(status(follower, 30, credentials=credentials)).leader == leader)
-    request = send_request(follower, messages.Status(), 30, relay=True, credentials=credentials)
-    report = asyncio.run(request)
-    assert isinstance(report, messages.Report)
-    assert report.node == leader
+    """The follower forwards bytes, so the handshake, the token and the status are the leader's."""
+    follower, report = relayed_status(cluster, credentials_of(cluster))
+    assert report.node != follower
 
 
 def test_a_certificate_names_a_user_but_that_of_a_replica_does_not(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 import json
 import os
@@ -20,11 +19,10 @@ import pytest
 
 from quorate import Client, LocalCluster, TlsError, Unauthenticated
 from quorate.cli import run
-from quorate.store.api import messages
 from quorate.store.config.connection_string import ConnectionString
-from quorate.store.transports.native.admin import send_request, status
 from support.prerequisites import program
-from support.waiting import HANG_S, wait_until
+from support.system.relays import relayed_status
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 
@@ -87,12 +85,8 @@ def test_rotation_and_revocation_under_paxos(
             assert operator("rotate ca secret") == 0
         assert put_from_a_new_process(old) == 0
 
-        credentials = ConnectionString.parse(old).credentials
-        leader = cluster.leader()
-        node, at = next(each for each in cluster.addresses.items() if each[0] != leader)
-        wait_until(lambda: asyncio.run(status(at, HANG_S, credentials=credentials)).leader)
-        relayed = send_request(at, messages.Status(), HANG_S, relay=True, credentials=credentials)
-        assert asyncio.run(relayed).node != node
+        node, report = relayed_status(cluster, ConnectionString.parse(old).credentials)
+        assert report.node != node
 
         pem, where = tmp_path / "root.pem", ["--dir", str(operator.directory)]
         capsys.readouterr()
