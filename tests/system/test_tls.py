@@ -83,6 +83,7 @@ def test_a_relayed_client_logs_in_at_the_leader(cluster: LocalCluster) -> None:
     """The follower forwards bytes, so the handshake, the token and the status are the leader's."""
     follower, report = relayed_status(cluster, credentials_of(cluster))
     assert report.node != follower
+    assert report.node == cluster.leader()
 
 
 def test_a_certificate_names_a_user_but_that_of_a_replica_does_not(
