@@ -10,6 +10,7 @@ import sys
 from typing import Any
 
 from quorate.cli import run
+from quorate.cli.service.failures import UNAVAILABLE
 from support.system.conformance.stage import Stage
 from support.waiting import HANG_S, eventually
 
@@ -20,12 +21,26 @@ def _options(stage: Stage) -> list[str]:
     return ["--endpoints", stage.where, "--timeout", str(HANG_S)]
 
 
-async def _output(*words: str) -> Any:
+async def _run(*words: str) -> tuple[int, bytes]:
     """Run a command in this process, which is cheaper. Only one scenario may: stdout is shared."""
     stdout = io.TextIOWrapper(io.BytesIO(), write_through=True)
     with contextlib.redirect_stdout(stdout):
-        assert await asyncio.to_thread(run, words) == 0, words
-    return json.loads(stdout.buffer.getvalue())
+        code = await asyncio.to_thread(run, words)
+    return code, stdout.buffer.getvalue()
+
+
+async def _output(*words: str) -> Any:
+    code, output = await _run(*words)
+    assert code == 0, words
+    return json.loads(output)
+
+
+async def _is_shown_as_available(stage: Stage) -> bool:
+    """`quorate status` does not wait for a leader, and a busy machine can cause an election."""
+    code, output = await _run("status", "--endpoints", stage.where, "--json")
+    assert code in (0, UNAVAILABLE)
+    assert json.loads(output)
+    return code == 0
 
 
 async def commands_show_keys_locks_and_jobs(stage: Stage) -> None:
@@ -35,7 +50,7 @@ async def commands_show_keys_locks_and_jobs(stage: Stage) -> None:
         return await _output(*words, *_options(stage), "--json")
 
     revision = await _output("put", key, "green", *_options(stage))
-    await _output("status", "--endpoints", stage.where, "--json")
+    await eventually(lambda: _is_shown_as_available(stage))
     item = await quorate("get", key)
     assert (item["value"], item["mod_revision"]) == ("green", revision)
     assert await quorate("range", stage.prefix, "--prefix") == [item]
