@@ -15,9 +15,8 @@ from support.waiting import HANG_S, wait_until
 def relayed_status(cluster: LocalCluster, credentials: Credentials) -> tuple[str, Report]:
     """Return the name of a follower, and the status that a client got through that follower.
 
-    A follower rejects the client while it knows of no leader, so the request is retried. Even a
-    cluster without faults can be between leaders just after its start: a link that comes up late
-    may deliver a pre-vote that was granted before the first election, and so cause a second one.
+    A follower rejects the client while it knows of no leader, so the request is retried. Just after
+    the start of a cluster, the follower's link to the leader may not be up yet.
     """
 
     def attempt() -> tuple[str, Report] | None:
