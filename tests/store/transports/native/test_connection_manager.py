@@ -11,7 +11,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.store.api.messages import Hello, Info, Ping, Pong
+from quorate.store.api.messages import Hello, Info, Ping, Pong, ReadResponse
 from quorate.store.transports.native import connection_manager
 from quorate.store.transports.native.connection import Receiver
 from quorate.store.transports.native.connector import Connector
@@ -267,6 +267,20 @@ async def test_an_announcement_starts_one_pass_and_no_suspicion(leader: str) -> 
     assert (cluster.passes, cluster.detector.timeout_s(now())) == (2, 0.25)
     assert cluster.links[0].lost.is_set() == bool(leader) != cluster.end_search.called
     assert dispatcher.connections.link.hello.node == (leader or "n1")
+    await dispatcher.close()
+
+
+@in_virtual_time
+async def test_an_announcement_closes_the_link_of_an_idle_client_and_starts_no_pass() -> None:
+    """The client's only read was served a second ago."""
+    cluster, dispatcher = await connected()
+    query = await cluster.links[0].asked.get()
+    cluster.links[0].answer(ReadResponse(query.id, 0, 1, [None]))
+    await asyncio.sleep(1)
+    assert dispatcher.is_connected
+    assert cluster.on_announcement() is False
+    assert await cluster.passes_within(1) == 0
+    assert (cluster.links[0].lost.is_set(), dispatcher.is_connected) == (True, False)
     await dispatcher.close()
 
 

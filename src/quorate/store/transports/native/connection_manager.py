@@ -136,14 +136,17 @@ class ConnectionManager:
             self._search.cancel()
         self._search, self.is_suspected = None, False
 
-    def _on_announcement(self) -> None:
-        if self.link is not None and not (self.link.lost.is_set() or self._is_searching):
-            self._search = spawn_detached(self._follow_announcement(self.link))
-        elif not self.wanted.is_set():
-            # An idle client makes one pass, too. Now the connection is known to work, and the news
-            # is current. At the client's next call, neither may be true.
-            self.wanted.set()
-            self.wanted.clear()
+    def _on_announcement(self) -> bool:
+        """Leave the link for the announced leader. Returns whether the client asks that one now."""
+        if (link := self.link) is not None and not link.lost.is_set():
+            if not self.wanted.is_set():
+                # An idle client leaves the search to its next call. If the client took a new link
+                # now, a firewall could drop that link unnoticed. The next call would then wait for
+                # a suspicion, and a write with a short timeout would have an unknown outcome.
+                link.abort()
+            elif not self._is_searching:
+                self._search = spawn_detached(self._follow_announcement(link))
+        return self.wanted.is_set()
 
     async def _follow_announcement(self, link: Link) -> None:
         """Make one pass. An announcement is only a hint, so the link is not suspected."""

@@ -161,7 +161,7 @@ class ConnectionPool:
         elif source is replica.connection:
             pin.members.note_node(replica.address, hello.node)
             if hello.leads and self._outranks_link(hello):
-                replica.announced_at = source.heard_at
+                self._probed_at = -math.inf  # the election is over
                 self._on_announcement(replica)
 
     def _outranks_link(self, hello: Hello) -> bool:

@@ -22,13 +22,14 @@ class Connector:
         intact_store_ids: The store ids under which the client is known to have seen no write that
             was lost later.
         followers: The followers that can confirm reads, if the store is a Paxos cluster.
-        on_announcement: Called when `connect` may offer a better link than the one in use.
+        on_announcement: Called when `connect` may offer a better link than the one in use. Returns
+            False if the client is idle, and so calls `connect` only for its next request.
     """
 
     followers: Followers | None = None
     intact_store_ids: frozenset[int] = frozenset()
     is_redirected = False
-    on_announcement: Callable[[], None] | None = None
+    on_announcement: Callable[[], bool] | None = None
     _store_id: int | None = None  # of the previous link, and so of the dispatcher's session
     _discontinuity: str | None = None
 

@@ -77,8 +77,10 @@ class LeaderSearch(Connector):
         self._has_news.set()
         if not self._has_working_link:  # a pass may be waiting for a leader that has vanished
             self._attempts.end_wait()
-        if self.on_announcement is not None:
-            self.on_announcement()
+        if self.on_announcement is not None and self.on_announcement():
+            replica.announced_at = asyncio.get_running_loop().time()
+        else:  # the next call begins there, but cannot rely on the connection by then
+            self._go_to(replica)
 
     @property
     def _has_working_link(self) -> bool:

@@ -40,7 +40,7 @@ class ReplicaRecord:
         relayed_at: When this replica last began to relay for the client, on the event loop's clock.
         stage: How far the latest attempt has come.
         asked_at: When that attempt began, on the event loop's clock.
-        announced_at: When the replica last announced itself as the leader.
+        announced_at: When the replica last announced itself to a client that was not idle.
         leaderless_since: Since when the replica at the end of the connection has lacked a leader.
         redials: How often the address was dialled again in the hope of another replica.
         is_suspected: Whether the link in use leads to this replica, and is silent.
