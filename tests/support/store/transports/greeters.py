@@ -94,6 +94,7 @@ class Search(LeaderSearch):
         """Make passes at intervals of 0.1 s. Returns the link to the leader, if one is found."""
         for _ in range(passes):
             await asyncio.sleep(0.1)
+            self._redirected_at += 0.1  # a client with a call follows a redirect without this delay
             if (link := await self.connect(lambda *_: None)) is not None:
                 self.on_link_in_use(link)
                 return link

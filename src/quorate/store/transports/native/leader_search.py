@@ -8,6 +8,7 @@ The passes ask over the connections of the `ConnectionPool`, so a failover seldo
 from __future__ import annotations
 
 import asyncio
+import math
 from collections.abc import Sequence
 
 from quorate._util.attempts import STAGGER_S, Attempts
@@ -25,7 +26,7 @@ from quorate.store.transports.native.connection import (
     connect,
     version_mismatch,
 )
-from quorate.store.transports.native.connection_pool import ConnectionPool
+from quorate.store.transports.native.connection_pool import STALE_S, ConnectionPool
 from quorate.store.transports.native.connector import Connector
 from quorate.store.transports.native.followers import Followers
 from quorate.store.transports.native.replica_records import ReplicaRecord, ReplicaRecords
@@ -46,6 +47,7 @@ class LeaderSearch(Connector):
             lambda found: found[1].abort()
         )
         self._named: ReplicaRecord | None = None  # as the leader, and so the next to be asked
+        self._redirected_at = -math.inf
         self._leader: ReplicaRecord | None = None  # behind the latest link
         self._link: ReplicaConnection | None = None
         self._found: tuple[ReplicaRecord, ReplicaConnection] | None = None
@@ -94,7 +96,7 @@ class LeaderSearch(Connector):
         self._go_to(self._leader)
 
     def _go_to(self, replica: ReplicaRecord | None) -> None:
-        self._named = replica
+        self._named, self._redirected_at = replica, asyncio.get_running_loop().time()
         self.is_redirected = replica is not None
 
     def prepare_search(self) -> None:
@@ -134,6 +136,10 @@ class LeaderSearch(Connector):
 
         While the link in use works, the pass asks only the replica that has announced itself.
         """
+        # An idle client follows a redirect only at its next call. The named replica may have fallen
+        # silent since then, so the pass asks that replica first, but does not wait for it.
+        is_late = asyncio.get_running_loop().time() > self._redirected_at + STALE_S
+        doubtful = self._named if self.is_redirected and is_late else None
         self.is_redirected = False
         self._has_news.clear()
         self._pool.pause()
@@ -145,7 +151,7 @@ class LeaderSearch(Connector):
             self._attempts.start(self._named, self._ask(self._named))
             found = await self._attempts.wait(None)
         else:
-            found = await self._attempts.wait(0) or await self._ask_in_turn()
+            found = await self._attempts.wait(0) or await self._ask_in_turn(doubtful)
         return found and self._accept(*found, receiver)
 
     async def pause(self, delay_s: float) -> None:
@@ -156,14 +162,16 @@ class LeaderSearch(Connector):
         await wait_for_event(self._has_news, delay_s + STAGGER_S * is_election)
         self._has_news.clear()  # a subclass may skip the next pass, and must not spin then
 
-    async def _ask_in_turn(self) -> tuple[ReplicaRecord, ReplicaConnection] | None:
+    async def _ask_in_turn(
+        self, doubtful: ReplicaRecord | None
+    ) -> tuple[ReplicaRecord, ReplicaConnection] | None:
         asked: set[ReplicaRecord] = set()
         while (replica := self._next_replica(asked)) is not None:
             asked.add(replica)
             if replica is self._named:
                 self._named = None
-            # A replica that has been silent must not delay the next pass over the others.
-            is_silent = replica.is_suspected or replica.has_timed_out
+            # A replica that may be silent must not delay the next pass over the others.
+            is_silent = replica.is_suspected or replica.has_timed_out or replica is doubtful
             self._attempts.start(replica, self._ask(replica))
             if found := await self._attempts.wait(0 if is_silent else STAGGER_S):
                 return found
