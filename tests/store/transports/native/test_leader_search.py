@@ -551,6 +551,21 @@ async def test_a_leader_that_loses_a_second_connection_is_tried_through_a_relay(
 
 
 @simulate(seeds=1)
+async def test_a_pass_does_not_wait_for_the_suspected_leader(world: World) -> None:
+    """n1 falls silent, and n2 has no leader yet. The pass ends after n2's round trips, so that the
+    next pass can ask n2 again. A wait for n1 would take 0.25 s."""
+    Greeter(world, "n1", leads=True), Greeter(world, "n2", problem="no leader")
+    search = Search("n1", "n2")
+    assert await search.passes(1) == "n1"
+    world.link("scenario", "n1").partition()
+    search.suspect()
+    began = world.now
+    assert await search.connect(mock.Mock()) is None
+    assert world.now - began < 0.1
+    await search.close()
+
+
+@simulate(seeds=1)
 async def test_a_suspected_leader_that_was_replaced_needs_no_relay_later(world: World) -> None:
     """n1 stalls, n2 takes over, and n2 later hands back to n1."""
     Greeter(world, "n1", leads=True)
