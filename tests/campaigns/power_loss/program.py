@@ -21,6 +21,9 @@ SIZES = 10, 10, 500, 4_000, 5_000, 60_000
 """The large values make replicas write snapshots and truncate their logs now and then."""
 FOREVER_S = 3_600
 """The ttl and the timeout: no lock expires, and no release returns without a response."""
+START_S = 60
+"""The timeout of the first call. A folder's server that rejects a damaged log is no child of the
+campaign, so only the error of that call tells the campaign about the damage."""
 
 
 def emit(line: Contents | Event) -> None:
@@ -67,6 +70,7 @@ async def take_lock(client: AsyncClient, task: int, name: str) -> None:
 async def main(store: str, seed: str) -> None:
     random.seed(seed)
     async with AsyncClient(store, timeout=FOREVER_S) as client, asyncio.TaskGroup() as tasks:
+        await client.get("start", timeout=START_S)
         contents = await read_contents(client)
         for entry in await client.locks():
             await client.break_lock(entry.lock)
