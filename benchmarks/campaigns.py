@@ -72,11 +72,11 @@ def traitors() -> dict[str, Any]:
     rows = []
     for node, strategy in product(("r1", "r2", "r3", "r4"), ("twins", "mutator")):
         settings = ["--set", "operations=1", "--set", "unsafe_ms=600"]
-        attack = ["--adversary", f"{strategy}={node}", "--seeds", str(TRAITOR_SEEDS), *settings]
+        attack = ["--adversary", f"{node}={strategy}", "--seeds", str(TRAITOR_SEEDS), *settings]
         command, data = simulate("pbft", *attack)
         kept = ("seeds", "steps", "deliveries", "cpu_seconds", "failures", "bounded")
         rows.append(
-            {"adversary": f"{strategy}={node}", "command": command}
+            {"adversary": f"{node}={strategy}", "command": command}
             | {name: data[name] for name in kept}
         )
     return {"machine": describe_machine(), "rows": rows}

@@ -98,9 +98,9 @@ def test_a_scenario_can_be_printed_as_json_and_write_a_trace(
         ("paxos --scenario leader-crash --seeds 3", "--seeds"),
         (
             "paxos --adversary silent",
-            "NAME=NODE",
+            "NODE=NAME",
         ),
-        ("paxos --adversary silent=x", "'x'"),
+        ("paxos --adversary x=silent", "'x'"),
     ],
 )
 def test_bad_arguments_are_named(
@@ -124,10 +124,10 @@ def test_a_scenario_file_may_only_set_faults(
 
 
 def test_a_failure_with_an_adversary_can_be_run_again(capsys: pytest.CaptureFixture[str]) -> None:
-    code, out, _ = call(capsys, "paxos --seeds 20 --adversary equivocator=p1")
+    code, out, _ = call(capsys, "paxos --seeds 20 --adversary p1=equivocator")
     assert code == 1
     command = " ".join(offered_command(out, r"seed \d+ violates .*")[1:])
-    assert "--adversary equivocator=p1" in command
+    assert "--adversary p1=equivocator" in command
     assert call(capsys, command)[0] == 1
 
 

@@ -66,7 +66,7 @@ Adversaries = Annotated[
     list[str],
     Option(
         "--adversary",
-        metavar="NAME=NODE",
+        metavar="NODE=NAME",
         help=f"Give a node a Byzantine strategy: {', '.join(STRATEGIES)}. Can be repeated.",
     ),
 ]
@@ -288,12 +288,12 @@ def _split_settings(
 
 
 def _parse_adversaries(pairs: list[str]) -> tuple[tuple[str, str], ...]:
-    """Parse the NAME=NODE values of --adversary into pairs of (node, strategy)."""
+    """Parse the NODE=NAME values of --adversary into pairs of (node, strategy)."""
     found = []
     for pair in pairs:
-        name, equals, node = pair.partition("=")
+        node, equals, name = pair.partition("=")
         if not (name and equals and node):
-            raise UsageError(f"--adversary must be NAME=NODE, such as silent=n1, got {pair!r}")
+            raise UsageError(f"--adversary must be NODE=NAME, such as n1=silent, got {pair!r}")
         found.append((node, name))
     return tuple(found)
 

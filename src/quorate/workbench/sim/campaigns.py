@@ -84,7 +84,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         if self.mutant:
             words += ["--mutant", self.mutant]
         for node, strategy in self.adversaries:
-            words += ["--adversary", f"{strategy}={node}"]
+            words += ["--adversary", f"{node}={strategy}"]
         for name, value in (self.settings | self.fault_settings).items():
             words += ["--set", f"{name}={format_setting(value)}"]
         if self.waves:

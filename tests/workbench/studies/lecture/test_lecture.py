@@ -239,7 +239,7 @@ def test_only_two_phase_commit_blocks_when_its_coordinator_is_cut_off() -> None:
 
 
 def test_a_long_command_is_printed_in_lines_that_the_shell_joins() -> None:
-    command = "quorate simulate pbft --seeds 60 --adversary equivocator=r1 --set signed=True"
+    command = "quorate simulate pbft --seeds 60 --adversary r1=equivocator --set signed=True"
     text = shell.continued(command, 40, "    ")
     assert max(map(len, text.splitlines())) <= 40
     assert shlex.split(text.replace("\\\n", "")) == command.split()
