@@ -57,6 +57,7 @@ def test_the_path_in_an_option_may_begin_with_a_tilde(
         (("check",), "`quorate protocols`"),
         (("simulate", "paxos", "--seed", "0", "--seeds", "5"), "--seed or --scenario"),
         (("simulate",), "--all"),
+        (("check", "paxos", "--max-depth", "5"), "'--depth-max'? "),
         (("check", "paxo"), "'paxo'. Did you mean paxos"),
         (("check", "PBFT"), "'PBFT'. Did you mean pbft"),
         (

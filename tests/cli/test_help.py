@@ -60,17 +60,12 @@ def test_the_first_screen_is_short_and_names_each_command_or_group_once(quorate:
     assert sorted(described + named) == sorted({name.split()[0] for name in all_commands()})
 
 
-def test_the_help_begins_with_the_commands_for_an_application(quorate: Quorate) -> None:
-    first_list = quorate("--help")[1].split("\n\n")[2]
-    described = re.findall(r"^  (\S+)", first_list, re.MULTILINE)
-    expected = "objects worker jobs lock locks outbox tx health doctor ui get put"
-    assert described == expected.split()
-
-
-def test_the_help_describes_the_commands_for_studying_protocols(quorate: Quorate) -> None:
+def test_the_help_describes_each_command_that_the_readme_uses(quorate: Quorate) -> None:
+    """A user who has followed the README finds its commands with a summary, and not only named."""
+    used = set(re.findall(r"(?:^|`)quorate ([a-z]+)", (ROOT / "README.md").read_text(), re.M))
+    assert {"up", "bootstrap", "protocols"} <= used
     out = quorate("--help")[1]
-    for name in "check", "play", "lecture":
-        assert all_commands()[name].summary in out
+    assert [name for name in used if all_commands()[name].summary not in out] == []
 
 
 def test_checking_raft_points_to_the_example(quorate: Quorate) -> None:

@@ -177,13 +177,17 @@ def _with_advice(error: click.ClickException, command: click.Command, has_separa
             if _runs_a_program(command)
             else "a value that starts with a hyphen"
         )
-        message = f"{message.rstrip('.')}. Put -- before {what}."
+        message = f"{_as_sentence(message)} Put -- before {what}."
 
     takes_settings = any("--set" in parameter.opts for parameter in command.params)
     if takes_settings and (is_unknown_option or "unexpected extra" in message):
         advice = "Use --set NAME=VALUE for settings, without spaces around the ="
-        message = f"{message.rstrip('.')}. {advice}"
+        message = f"{_as_sentence(message)} {advice}"
     return message
+
+
+def _as_sentence(message: str) -> str:
+    return message if message.endswith((".", "?", "?)")) else f"{message}."
 
 
 def _expand_home(word: str) -> str:

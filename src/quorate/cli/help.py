@@ -13,10 +13,10 @@ OPTIONS = {
 }
 """The options of `quorate` itself, for completion. The help has them in its usage line."""
 EXAMPLES = [
-    "quorate objects show bank",
-    "quorate worker app:client",
-    "quorate lock migrate -- python manage.py migrate",
-    "quorate check paxos --mutant quorum_too_small",
+    "quorate objects show tickets",
+    "quorate init host1 host2 host3 --embedded",
+    "quorate lecture paxos",
+    "quorate check paxos --mutant ignores_votes",
 ]
 
 
