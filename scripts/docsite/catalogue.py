@@ -10,23 +10,18 @@ from docsite.lecture import link_to
 from docsite.markup import block, escape, fill, link_to_source, notice, table
 from docsite.playground import play_link
 from quorate.kernel.cost import sentence
-from quorate.protocols import Protocol, all_protocols, chapters, paragraphs, settings_of
+from quorate.protocols import (
+    Protocol,
+    all_protocols,
+    chapters,
+    families,
+    find,
+    paragraphs,
+    settings_of,
+)
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.lecture import claims
-
-CHAPTER_TITLES = {
-    "links": "Nodes, messages and networks",
-    "detectors": "Failure detectors",
-    "consensus": "Consensus",
-    "commit": "Atomic commit",
-    "paxos": "Paxos",
-    "leases": "Mutual exclusion and leases",
-    "byzantine": "Byzantine faults",
-    "groups": "Group communication",
-    "replication": "Replicated data",
-}
-"""The heading for each folder of the catalogue, in the order of the lecture."""
 
 
 def pages(*, with_playground: bool = False) -> dict[str, str]:
@@ -34,12 +29,8 @@ def pages(*, with_playground: bool = False) -> dict[str, str]:
 
     Only the site has a playground to which the pages can link.
     """
-    protocols = sorted(all_protocols(), key=lambda protocol: protocol.title.lower())
-    by_chapter: dict[str, list[Protocol]] = {chapter: [] for chapter in CHAPTER_TITLES}
-    chapter_of = chapters()
-    for protocol in protocols:
-        by_chapter[chapter_of[protocol.name]].append(protocol)
-    sections = [_chapter(chapter, members) for chapter, members in by_chapter.items()]
+    protocols = all_protocols()
+    sections = [_family(title, names) for title, names in families().items()]
     index = fill("protocols/index.md", count=len(protocols), chapters="\n".join(sections))
     return {"protocols/index.md": index} | {
         _path(protocol): _page(protocol, with_playground) for protocol in protocols
@@ -67,12 +58,12 @@ def _notice(protocol: Protocol) -> str:
     return notice(f"the protocol {protocol.name} by scripts/docsite/catalogue.py")
 
 
-def _chapter(folder: str, protocols: list[Protocol]) -> str:
+def _family(title: str, names: list[str]) -> str:
     rows: list[tuple[str, ...]] = [
         (f"[{protocol.title}]({protocol.name}.md)", escape(protocol.summary))
-        for protocol in protocols
+        for protocol in map(find, names)
     ]
-    return _section(CHAPTER_TITLES[folder], ("Protocol", "Summary"), rows)
+    return _section(title, ("Protocol", "Summary"), rows)
 
 
 def _page(protocol: Protocol, with_playground: bool) -> str:

@@ -22,7 +22,7 @@ def explode(*_: Any) -> None:
 def test_an_unexpected_error_is_one_line_and_shows_a_traceback_only_on_request(
     quorate: Quorate, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(protocols_module, "all_protocols", explode)
+    monkeypatch.setattr(protocols_module, "families", explode)
     code, _, err = quorate("protocols")
     assert code == CRASH
     assert "boom" in err
@@ -37,7 +37,7 @@ def interrupt(*_: Any) -> None:
 
 
 def test_an_interrupted_command_says_so(quorate: Quorate, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(protocols_module, "all_protocols", interrupt)
+    monkeypatch.setattr(protocols_module, "families", interrupt)
     code, _, err = quorate("protocols")
     assert (code, err.split()[-1]) == (INTERRUPTED, "interrupted")
 

@@ -1,8 +1,7 @@
 """The catalogue of protocols. Each protocol is a module or a package, and is found by its name.
 
-The folders correspond to the chapters of the lecture. The docstring of each folder says what to
-read first. The order of the chapters is: `links`, `detectors`, `consensus`, `commit`, `paxos`,
-`leases`, `byzantine`, `groups` and `replication`.
+Each folder has a family of protocols, and `FAMILY_TITLES` lists the folders in the order of the
+lecture. The docstring of each folder says what to read first.
 
 A protocol declares its entry, a `Protocol`, at the end of its module.
 """
@@ -16,6 +15,7 @@ import importlib
 import importlib.util
 import inspect
 import pkgutil
+import re
 import sys
 import traceback
 from collections.abc import Iterable, Mapping, Sequence
@@ -37,9 +37,22 @@ from quorate.kernel.records import is_frozen_record
 
 __all__ = [
     "Protocol", "all_protocols", "allowed_file", "build_world", "chapters", "class_at",
-    "configured", "find", "full_name", "load_module", "names", "paragraphs", "settings_of",
-    "sources", "unknown", "world_maker", "worlds_of",
+    "configured", "families", "find", "full_name", "load_module", "names", "paragraphs",
+    "settings_of", "sources", "unknown", "world_maker", "worlds_of",
 ]  # fmt: skip
+
+FAMILY_TITLES = {
+    "links": "Nodes, messages and networks",
+    "consensus": "Consensus",
+    "detectors": "Failure detectors",
+    "leases": "Mutual exclusion and leases",
+    "commit": "Atomic commit",
+    "paxos": "Paxos",
+    "groups": "Group communication",
+    "byzantine": "Byzantine faults",
+    "replication": "Replicated data",
+}
+"""The title of each folder, in the order in which the lecture first treats its subject."""
 
 WITHIN_MAX = 6
 LISTED_MAX = 60
@@ -141,6 +154,21 @@ def chapters() -> dict[str, str]:
         )
         if not protocol.name.startswith("_")  # shared by the protocols of a chapter
     }
+
+
+def families() -> dict[str, list[str]]:
+    """Return the names of the protocols by the title of their family, in the order of the lecture.
+
+    Within a family, the order is that in which the folder's docstring recommends reading them.
+    Protocols that it does not mention come last.
+    """
+    folders = chapters()
+    found = {}
+    for folder, title in FAMILY_TITLES.items():
+        advice = importlib.import_module(f"{__name__}.{folder}").__doc__ or ""
+        ordered = dict.fromkeys([*re.findall(r"`(\w+)`", advice), *folders])
+        found[title] = [name for name in ordered if folders.get(name) == folder]
+    return found
 
 
 def sources(protocol: Protocol) -> tuple[Path, ...]:

@@ -12,15 +12,18 @@ from quorate.protocols import names
 from support.cli.runner import Quorate
 
 
-def test_the_protocols_are_listed(quorate: Quorate) -> None:
+def test_the_protocols_are_listed_by_family(quorate: Quorate) -> None:
+    """Each protocol appears once, and a family begins with the protocol to read first."""
     code, out, _ = quorate("protocols")
     assert code == 0
-    entries = [line for line in out.partition("\n\n")[0].splitlines() if line[2] != " "]
-    assert [entry.split()[0] for entry in entries] == list(names())
+    entries = re.findall(r"^  (\w+)", out, re.MULTILINE)
+    assert sorted(entries) == list(names())
+    assert out.index("Atomic commit\n  two_phase_commit ") < out.index("Paxos\n  paxos ")
     assert max(map(len, out.splitlines())) <= 80
     listed = msgspec.json.decode(quorate("protocols", "--json")[1])
-    assert [each["name"] for each in listed] == list(names())
+    assert [each["name"] for each in listed] == entries
     paxos = next(each for each in listed if each["name"] == "paxos")
+    assert paxos["family"] == "Paxos"
     assert "Paxos: Properties" in paxos["lecture"]
     assert all(each["model"] and each["quorum"] and each["cost"] for each in listed)
 

@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from quorate.kernel import Header
+from quorate.protocols import names
 from quorate.workbench.playground.links import Playthrough, fragment_of
 from quorate.workbench.playground.server import PlaygroundServer
 from support.workbench.playground.player import GAMES, TIMEOUT_MS, Player, block_two_phase_commit
@@ -33,6 +34,15 @@ def player(browser: Browser, server: PlaygroundServer) -> Iterator[Player]:
 @pytest.mark.parametrize("game", GAMES)
 def test_by_clicks_alone(game: Callable[[Player], None], player: Player) -> None:
     game(player)
+
+
+def test_the_menu_groups_the_protocols_by_family(player: Player) -> None:
+    """The page opens on Paxos, which must be selected although it is inside a group."""
+    menu = player.page.locator("#protocol")
+    expect(menu).to_have_value("paxos")
+    expect(menu.locator("option")).to_have_count(len(names()))
+    commit = menu.locator("optgroup[label='Atomic commit'] option")
+    expect(commit.first).to_have_text("two_phase_commit")
 
 
 def test_a_link_reproduces_a_run_and_one_can_try_another_future(player: Player) -> None:

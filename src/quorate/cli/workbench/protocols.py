@@ -12,7 +12,7 @@ from quorate.kernel import Kind
 from quorate.kernel.cost import QUANTITIES, formulas, sentence
 from quorate.protocols import (
     Protocol,
-    all_protocols,
+    families,
     find,
     paragraphs,
     settings_of,
@@ -28,18 +28,18 @@ from quorate.workbench.traces.text_diagram import text_diagram
 
 
 def protocols(json: Json = False) -> None:
-    """List the protocols, each with a summary."""
-    known = all_protocols()
+    """List the protocols by family, in the order of the lecture, each with a summary."""
+    known = families().items()
     if json:
-        return terminal.print_json([_listed(protocol) for protocol in known])
-    column = max(len(protocol.name) for protocol in known)
-    for protocol in known:
-        terminal.entry(protocol.name, protocol.summary, column)
-    print()
+        return terminal.print_json(
+            [_listed(find(name), family) for family, names in known for name in names]
+        )
+    for family, names in known:
+        _entries(family, {name: find(name).summary for name in names})
     terminal.say("Describe one, with its messages, cost and a run: quorate show PROTOCOL")
 
 
-def _listed(protocol: Protocol) -> dict[str, Any]:
+def _listed(protocol: Protocol, family: str) -> dict[str, Any]:
     # Imported here because it takes a while to load, and no other command in this file needs it.
     from quorate.workbench.studies.lecture import claims
 
@@ -47,6 +47,7 @@ def _listed(protocol: Protocol) -> dict[str, Any]:
     return {
         "name": protocol.name,
         "summary": protocol.summary,
+        "family": family,
         "lecture": list(dict.fromkeys(sections)),
         "model": protocol.model,
         "quorum": protocol.quorum,

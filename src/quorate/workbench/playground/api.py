@@ -64,7 +64,8 @@ class Playground:
     def __init__(self, first: Playthrough = FIRST_RUN) -> None:
         self._first = first
         own = protocols.full_name(first.header.protocol)
-        self._protocols = tuple(dict.fromkeys((*protocols.names(), own)))
+        self._menu = protocols.families() | ({"Your file": [own]} if own.endswith(".py") else {})
+        self._protocols = [name for family in self._menu.values() for name in family]
         self._latest: tuple[object, Session] | None = None
 
     def call(self, request: str | bytes) -> str:
@@ -181,7 +182,7 @@ class Playground:
         mutants = {mutant.name: mutant.summary for mutant in find_mutants(name)}
         settings = protocols.settings_of(maker) | header.settings
         setup: Data = {
-            "protocols": self._protocols,
+            "families": self._menu,
             "worlds": list(protocols.worlds_of(name)),
             "mutants": list(mutants),
             "settings": {key: _as_typed(value) for key, value in settings.items()},

@@ -84,11 +84,11 @@ function drawPictures(duration) {
 
 function drawSetup() {
   const { setup, run: { header } } = state;
-  const offer = (id, names, chosen) =>
-    $(id).replaceChildren(...names.map((name) => new Option(name || "none", name, false, name === chosen)));
-  offer("#protocol", setup.protocols, header.protocol);
-  offer("#world", setup.worlds, header.world);
-  offer("#mutant", ["", ...setup.mutants], header.mutant ?? "");
+  const options = (names, chosen) => names.map((name) => new Option(name || "none", name, false, name === chosen));
+  $("#protocol").replaceChildren(
+    ...Object.entries(setup.families).map(([label, names]) => html("optgroup", { label }, options(names, header.protocol))));
+  $("#world").replaceChildren(...options(setup.worlds, header.world));
+  $("#mutant").replaceChildren(...options(["", ...setup.mutants], header.mutant ?? ""));
   $("#settings").replaceChildren(
     ...Object.entries(setup.settings).map(([name, value]) => html("label", {}, name, html("input", { name, value }))),
     html("button", { class: "primary" }, "Apply"));
