@@ -15,7 +15,7 @@ from quorate.workbench.studies.lecture import Claim, claims, find_claim
 from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY, chapter_of
 
 INDEX = "lecture/index.md"
-LAB_OF = {"Consistent, available, partitioned": "replicated_store"}
+LAB_OF = {"The CAP theorem": "replicated_store"}
 """Chapters without a lab of their own, with the lab of another chapter that applies their idea."""
 
 

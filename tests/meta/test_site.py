@@ -26,7 +26,7 @@ from support.workbench.playground.player import GAMES, Player
 
 pytestmark = pytest.mark.slow
 TIMEOUT_MS = 120_000
-PLAYED_CLAIM = "safety-and-liveness"
+PLAYED_CLAIM = "agreement-is-safety-termination-is-liveness"
 
 
 @pytest.fixture(scope="module")

@@ -12,7 +12,7 @@ from support.paths import ROOT
 
 POINTS = {
     "paxos": ("check paxos --mutant ignores_votes", r"│ Promise\(.*Vote\(.*v1"),
-    "generals": ("lecture two-generals", r"✗─+ Letter\((number=)?4\)"),
+    "generals": ("lecture two-generals-cannot-be-certain", r"✗─+ Letter\((number=)?4\)"),
     "views": (
         "check views --mutant skips_the_flush",
         r"(?s)^The checker has found.*\n\nWhat went wrong",
@@ -21,16 +21,31 @@ POINTS = {
         "check lease --set drift_ppm=240000",
         r"assumes a drift of at most 24%.* actually\sdrift by 25%",
     ),
-    "log": ("lecture a-log-of-decisions", r"s3  log (\[.=.\]){5}  state x=5, y=4"),
-    "flp": ("lecture an-undeciding-schedule", r"(?s)after 30 stages.*══ still possible: v1 or v2"),
-    "consensus": ("lecture consensus", r"n1  proposes v1  fails\n +n2  proposes v2  decides v1"),
-    "point": ("lecture the-point-of-no-return", r"Accepted.*\n +══ the point of no return"),
-    "traitor": ("lecture four-generals", r"(?s)2:1:v ─+◆.*◆ received by a traitor"),
+    "log": ("lecture consensus-replicates-state-machines", r"s3  log (\[.=.\]){5}  state x=5, y=4"),
+    "flp": (
+        "lecture flp-delays-can-prevent-a-decision",
+        r"(?s)after 30 stages.*══ still possible: v1 or v2",
+    ),
+    "consensus": (
+        "lecture consensus-decides-a-proposed-value",
+        r"n1  proposes v1  fails\n +n2  proposes v2  decides v1",
+    ),
+    "point": (
+        "lecture majority-acceptance-is-the-point-of-no-return",
+        r"Accepted.*\n +══ the point of no return",
+    ),
+    "traitor": (
+        "lecture four-generals-tolerate-one-traitor",
+        r"(?s)2:1:v ─+◆.*◆ received by a traitor",
+    ),
     "commit": (
         "lecture 3pc-breaks-when-partitioned",
         r"Paxos Commit, rm1 cut off for good\n  rm2 has committed, and rm1 waits\n",
     ),
-    "cap": ("lecture choose-two", r"(?s)✓ AP[^✓]*merged.*✓ CA[^✓]*conflict"),
+    "cap": (
+        "lecture partitions-cost-consistency-or-availability",
+        r"(?s)✓ AP[^✓]*merged.*✓ CA[^✓]*conflict",
+    ),
 }
 
 
@@ -48,7 +63,9 @@ def test_a_command_makes_its_point(quorate: Quorate, system: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("claim", ["an-undeciding-schedule", "accept-commit-reply"])
+@pytest.mark.parametrize(
+    "claim", ["flp-delays-can-prevent-a-decision", "pbft-prepares-commits-and-replies"]
+)
 def test_a_run_that_loses_nothing_shows_no_loss(quorate: Quorate, claim: str) -> None:
     _, out, _ = quorate("lecture", claim)
     assert "○ still in transit" in out

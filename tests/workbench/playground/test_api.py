@@ -317,7 +317,7 @@ def test_every_run_of_the_lecture_opens() -> None:
 
 
 def test_a_message_that_a_recorded_run_has_lost_is_not_in_flight() -> None:
-    trace = find_claim("two-generals").show()[0].trace
+    trace = find_claim("two-generals-cannot-be-certain").show()[0].trace
     assert trace is not None
     page = Playground().respond(Request(run=run_of(trace)))
     assert page["in_flight"] == []

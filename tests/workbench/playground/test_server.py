@@ -53,7 +53,9 @@ def test_only_its_own_page_is_served(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("arguments", [["bug.json"], ["--claim", "three-generals:2"]])
+@pytest.mark.parametrize(
+    "arguments", [["bug.json"], ["--claim", "three-generals-cannot-identify-a-traitor:2"]]
+)
 def test_the_command_opens_a_recorded_run_until_ctrl_c(
     arguments: list[str], tmp_path: Path
 ) -> None:
@@ -81,6 +83,6 @@ def test_the_command_reports_mistakes_before_it_serves(server: PlaygroundServer)
     with pytest.raises(UsageError, match=r"\bpaxos\b"):
         play_command("paxoss")
     with pytest.raises(UsageError, match="--world, --set"):
-        play_command(claim="three-generals", world="small")
+        play_command(claim="2pc-blocks", world="small")
     with pytest.raises(UsageError, match="--port 0"):
         play_command("paxos", port=server.server_port)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from quorate.protocols import build_world
-from quorate.workbench.studies.lecture.rational_nodes import spared
+from quorate.workbench.studies.lecture.rational_nodes import omittable_messages
 
 UNTIL_MS = 2_000
 
@@ -30,4 +30,4 @@ UNTIL_MS = 2_000
 def test_work_that_a_rational_node_can_skip(
     protocol: str, settings: dict[str, object], node: str, kinds: set[str]
 ) -> None:
-    assert spared(build_world(protocol, settings=settings), node, UNTIL_MS) == kinds
+    assert omittable_messages(build_world(protocol, settings=settings), node, UNTIL_MS) == kinds

@@ -185,7 +185,7 @@ def _cases(world: str, *traitors: str) -> tuple[Case, ...]:
 LAB = Lab(
     name="generals",
     title="The Byzantine generals",
-    chapter="Traitors",
+    chapter="Byzantine fault tolerance",
     protocol="byzantine_generals",
     handout=HANDOUT,
     skeleton=SKELETON,

@@ -288,7 +288,7 @@ def _cases(*traitors: NodeId) -> tuple[Case, ...]:
 LAB = Lab(
     name="pbft",
     title="PBFT with a lying primary",
-    chapter="Traitors",
+    chapter="Byzantine fault tolerance",
     protocol="pbft_normal_case",
     handout=HANDOUT,
     skeleton=SKELETON,

@@ -31,11 +31,11 @@ from support.paths import ROOT
     except_for=[
         "agents-log-before-they-respond",
         "ballots-are-unique",
-        "commit-if-unanimous",
-        "four-generals",
-        "three-generals",
-        "two-generals",
-        "a-minority-may-fail",
+        "2pc-commits-if-unanimous",
+        "four-generals-tolerate-one-traitor",
+        "three-generals-cannot-identify-a-traitor",
+        "two-generals-cannot-be-certain",
+        "paxos-tolerates-a-failed-minority",
     ]
 )
 @pytest.mark.slow
@@ -78,7 +78,7 @@ def test_examples_are_run_only_for_a_claim_without_a_run_and_violations_come_fir
     violated = replace(holds, found="violated", example=lambda: Example(trace, "b"))
 
     def captions(*findings: Finding) -> list[str]:
-        claim = replace(find_claim("consensus"), show=lambda: findings)
+        claim = replace(find_claim("consensus-decides-a-proposed-value"), show=lambda: findings)
         return [each.caption for each in claim.findings()]
 
     assert captions(holds) == ["a"]
@@ -108,20 +108,23 @@ class TakesOldestVote(Proposer):
 
 
 @pytest.mark.nightly(
-    except_for=["ballots-are-unique-ReusesBallot", "commit-if-unanimous-CommitsWithoutAllVotes"]
+    except_for=[
+        "ballots-are-unique-ReusesBallot",
+        "2pc-commits-if-unanimous-CommitsWithoutAllVotes",
+    ]
 )
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "broken"),
     [
-        ("a-suitable-value", TakesOldestVote),
+        ("leaders-adopt-the-latest-accepted-value", TakesOldestVote),
         ("paxos-is-safe", TakesOldestVote),
         ("ballots-are-unique", paxos.ReusesBallot),
         ("agents-log-before-they-respond", paxos.ForgetsPromise),
         ("agents-deny-old-ballots", paxos.AcceptsBelowPromise),
-        ("nodes-restart", paxos.ForgetsVote),
-        ("log-locally-commit-globally", two_phase_commit.CoordinatorForgetsDecision),
-        ("commit-if-unanimous", two_phase_commit.CommitsWithoutAllVotes),
+        ("restarts-keep-only-stable-storage", paxos.ForgetsVote),
+        ("2pc-logs-before-it-sends", two_phase_commit.CoordinatorForgetsDecision),
+        ("2pc-commits-if-unanimous", two_phase_commit.CommitsWithoutAllVotes),
     ],
 )
 def test_a_claim_fails_if_the_real_protocol_is_broken(
@@ -167,6 +170,15 @@ def test_a_claim_fails_if_one_run_has_another_outcome() -> None:
     assert verdict_of((good, bad)) == "violated"
 
 
+@pytest.mark.slow
+def test_a_verdict_says_that_the_mutant_fails_and_the_real_protocol_does_not() -> None:
+    """This claim's only finding is a mutant, for which the real protocol is searched as well."""
+    (finding,) = find_claim("ballots-are-unique").show()
+    mutant, real = finding.detail.split("; ")
+    assert mutant.startswith("the mutant violates")
+    assert real.startswith("the real protocol does not")
+
+
 def test_an_unknown_claim_is_rejected_with_suggestions(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
@@ -177,7 +189,7 @@ def test_an_unknown_claim_is_rejected_with_suggestions(
 def test_the_name_of_a_protocol_selects_its_claims(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["lecture", "ricart_agrawala"]) == 0
     out = capsys.readouterr().out
-    assert "Coordination and consensus\n  ✓ mutual-exclusion\n" in out
+    assert "Coordination and consensus\n  ✓ permissions-give-mutual-exclusion\n" in out
     assert out.count("✓") == 1
 
 
@@ -185,7 +197,7 @@ def test_the_name_of_a_system_selects_its_claims(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Each row of the table works as it is printed, and in lower case with hyphens. FLP's slide has
-    four claims. "consensus" is also the name of a claim, and must still select only that one."""
+    four claims."""
 
     def selected(name: str) -> list[str]:
         assert run(["lecture", name, "--json"]) == 0
@@ -196,12 +208,12 @@ def test_the_name_of_a_system_selects_its_claims(
         assert system.introduction in selected(title)
         assert system.introduction in selected(title.lower().replace(" ", "-"))
     assert len(selected("flp")) == 4
-    assert selected("consensus") == ["consensus"]
 
 
 def test_the_bare_command_lists_the_systems_of_the_readme(
-    capsys: pytest.CaptureFixture[str],
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setenv("COLUMNS", "120")
     assert run(["lecture"]) == 0
     listed = re.findall(r"^(\w.*?) +(quorate \S+ \S+)", capsys.readouterr().out, re.MULTILINE)
     assert ("Two-phase commit", "quorate lecture 2pc-blocks") in listed

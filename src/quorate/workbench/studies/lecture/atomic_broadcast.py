@@ -16,16 +16,16 @@ from quorate.workbench.trace_world import world_of
 
 SEQUENCER = "abcast_by_sequencer"
 TOKEN = "abcast_by_token"
-STAMPS = "abcast_by_timestamps"
-FORTH = "abcast_by_consensus"
-BACK = "consensus_by_abcast"
-TURNOVER = {"members": 2, "speakers": 1, "views": 2, "crashing": 1, "crashes": 1}
+TIMESTAMPS = "abcast_by_timestamps"
+ABCAST_BY_CONSENSUS = "abcast_by_consensus"
+CONSENSUS_BY_ABCAST = "consensus_by_abcast"
+ONE_VIEW_CHANGE = {"members": 2, "speakers": 1, "views": 2, "crashing": 1, "crashes": 1}
 CHANDRA = "Chandra and Toueg, Unreliable Failure Detectors, JACM 43(2) 1996, section 7"
-BSS = "Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, TOCS 1991"
+BIRMAN = "Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, TOCS 1991"
 NODES = 5
 
 
-def _price(protocol: str, what: str, expected: str) -> Finding:
+def _uniformity_cost(protocol: str, what: str, expected: str) -> Finding:
     """Measure the messages and delays of one multicast, without and with uniformity."""
     found = []
     for uniform in (False, True):
@@ -75,18 +75,18 @@ CLAIMS = (
         name="uniformity-is-costly",
         section="Ken Birman on Paxos",
         says="Dynamic uniformity is costly: without it, ABCAST by token passing is far cheaper.",
-        source=BSS,
-        protocols=(TOKEN, SEQUENCER, STAMPS),
+        source=BIRMAN,
+        protocols=(TOKEN, SEQUENCER, TIMESTAMPS),
         show=lambda: (
-            _price(TOKEN, "a token that the sender holds", "4 in 1, 12 in 3"),
-            _price(SEQUENCER, "a sequencer", "8 in 2, 23 in 4"),
-            _price(STAMPS, "timestamps", "12 in 3, 24 in 5"),
+            _uniformity_cost(TOKEN, "a token that the sender holds", "4 in 1, 12 in 3"),
+            _uniformity_cost(SEQUENCER, "a sequencer", "8 in 2, 23 in 4"),
+            _uniformity_cost(TIMESTAMPS, "timestamps", "12 in 3, 24 in 5"),
             checked("all still deliver in one order", TOKEN, "total order", "holds",
-                    settings=TURNOVER),
+                    settings=ONE_VIEW_CHANGE),
         ),
     ),
     Claim(
-        name="cash-that-nobody-remembers",
+        name="external-actions-need-uniform-abcast",
         section="Paxos vs. ABCAST",
         says="Issue cash only once no crash can erase the withdrawal: dynamic uniformity.",
         source="Hadzilacos and Toueg, Fault-Tolerant Broadcasts and Related Problems, 1994",
@@ -98,14 +98,14 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="consensus-on-each-next-message",
+        name="repeated-consensus-gives-abcast",
         section="Paxos vs. ABCAST",
         says="To order messages of many senders, run an instance of consensus for each position.",
         source=CHANDRA,
-        protocols=(FORTH,),
+        protocols=(ABCAST_BY_CONSENSUS,),
         show=lambda: (
-            checked("every schedule", FORTH, "uniform total order", "holds"),
-            simulated("random crashes, partitions and message loss", FORTH, 30),
+            checked("every schedule", ABCAST_BY_CONSENSUS, "uniform total order", "holds"),
+            simulated("random crashes, partitions and message loss", ABCAST_BY_CONSENSUS, 30),
         ),
     ),
     Claim(
@@ -113,12 +113,12 @@ CLAIMS = (
         section="Keith Marzullo on Paxos",
         says="Consensus and dynamically uniform ABCAST are equivalent: each provides the other.",
         source=CHANDRA,
-        protocols=(FORTH, BACK),
+        protocols=(ABCAST_BY_CONSENSUS, CONSENSUS_BY_ABCAST),
         show=lambda: (
-            checked("ABCAST from consensus", FORTH, "uniform total order", "holds"),
-            checked("consensus from uniform ABCAST", BACK, "agreement", "holds"),
-            checked("consensus from non-uniform ABCAST", BACK, "agreement", "violated",
-                    mutant="uses_non_uniform_broadcast"),
+            checked("ABCAST from consensus", ABCAST_BY_CONSENSUS, "uniform total order", "holds"),
+            checked("consensus from uniform ABCAST", CONSENSUS_BY_ABCAST, "agreement", "holds"),
+            checked("consensus from non-uniform ABCAST", CONSENSUS_BY_ABCAST, "agreement",
+                    "violated", mutant="uses_non_uniform_broadcast"),
         ),
     ),
     Claim(

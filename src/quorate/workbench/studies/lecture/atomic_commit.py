@@ -20,29 +20,29 @@ from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated
 from quorate.workbench.traces.cost import measure
 
-BANK = "examples/bank"
+BANK_EXAMPLE = "examples/bank"
 TWO_PHASE = "two_phase_commit"
 GRAY_LAMPORT = "gray_lamport_commit"
 THREE_PHASE = "three_phase_commit"
 PAXOS_COMMIT = "paxos_commit"
-REPLICATED = "replicated_commit"
-DYNAMIC = "dynamic_paxos_commit"
+REPLICATED_COMMIT = "replicated_commit"
+DYNAMIC_COMMIT = "dynamic_paxos_commit"
 COOPERATIVE = "cooperative_termination"
 PRESUMED_ABORT = "presumed_abort"
 PRESUMED_COMMIT = "presumed_commit"
 MOHAN = "Mohan, Lindsay and Obermarck, Transaction Management in R*, TODS 1986"
 GRAY = "Gray and Lamport, Consensus on Transaction Commit, TODS 2006"
 BERNSTEIN = "Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery, 1987"
-AGREE = "AC1 agreement"
-STABLE = "AC2 stability"
-UNANIMOUS = "AC3 unanimity"
-BLOCKED = "no participant is blocked"
-WAITS = "no participant waits for what another knows"
+AGREEMENT = "AC1 agreement"
+STABILITY = "AC2 stability"
+UNANIMITY = "AC3 unanimity"
+NON_BLOCKING = "no participant is blocked"
+NO_NEEDLESS_WAIT = "no participant waits for what another knows"
 LATE_MS = 5_000
 BOTH_WAIT = "blocks: rm1 and rm2 wait"
 ONLY_RM1_WAITS = "rm2 has committed, and rm1 waits"
-BOTH: dict[str, Any] = {"participants": 2}
-APART: dict[str, Any] = {"participants": 2, "apart": True}
+TWO_PARTICIPANTS: dict[str, Any] = {"participants": 2}
+SEPARATE_NODES: dict[str, Any] = {"participants": 2, "apart": True}
 RANDOM_FAULTS = "random crashes, partitions and message loss"
 
 
@@ -51,7 +51,7 @@ def crash(node: str, event: str, nth: int = 1, **how: Any) -> Crash:
     return Crash(at=Moment(node=node, event=event, nth=nth), **how)
 
 
-def as_the_formula_says(protocol: str) -> Finding:
+def _cost_matches_formula(protocol: str) -> Finding:
     """Check that a protocol costs what its formula gives, at every size."""
     rows = tuple(cost_rows(find(protocol), {"participants": (2, 5, 8), "faults": range(4)}))
     wrong = [row for row in rows if row.measured != row.formula]
@@ -65,7 +65,7 @@ def as_the_formula_says(protocol: str) -> Finding:
     )
 
 
-def _unasked(participants: int) -> Finding:
+def _messages_without_prepare(participants: int) -> Finding:
     """Count the messages of two-phase commit if all participants prepare without a request."""
     settings = {"participants": participants, "spontaneous": True}
     cost = measure(failure_free_diagram(find(GRAY_LAMPORT), settings))
@@ -76,12 +76,12 @@ def _unasked(participants: int) -> Finding:
     )
 
 
-LATE = Delivery(arrives_ms=(LATE_MS,), message="PreCommit", to="rm1", in_order=True)
-ALONE = Partition(side=frozenset({"rm1"}), since_ms=3)
-ALONE_FOR_LONG = Partition(side=frozenset({"rm1"}), since_ms=3, until_ms=LATE_MS)
+LATE_PRECOMMIT = Delivery(arrives_ms=(LATE_MS,), message="PreCommit", to="rm1", in_order=True)
+RM1_CUT_OFF = Partition(side=frozenset({"rm1"}), since_ms=3)
+RM1_CUT_OFF_TEMPORARILY = Partition(side=frozenset({"rm1"}), since_ms=3, until_ms=LATE_MS)
 
 
-STOPS = (
+PERMANENT_FAILURES = (
     ("the leader fails for good before it asks anybody", (crash("l1", "Inquire", before=True),)),
     ("the leader fails for good when it has all votes", (crash("l1", "Accepted", before=True),)),
     ("the leader fails for good before it tells anybody", (crash("l1", "Accepted", 2, sent=0),)),
@@ -93,7 +93,7 @@ STOPS = (
 )
 
 
-def _degenerate() -> tuple[Finding, ...]:
+def _single_acceptor_costs() -> tuple[Finding, ...]:
     """Compare the cost of Paxos Commit with a single acceptor to that of two-phase commit."""
 
     def cost(protocol: str, **settings: int) -> Cost:
@@ -125,14 +125,14 @@ def _without_a_veto() -> Finding:
         assert isinstance(proposer, Proposer)
         proposer.value = vote
     veto = always(
-        UNANIMOUS,
+        UNANIMITY,
         lambda state: all(decided.value != "commit" for _, decided in state.outputs(Decided)),
     )
     result = check(msgspec.structs.replace(world, properties=(veto,)))
     return Finding(
-        what=f"plain Paxos, in which one proposes commit and another abort: {UNANIMOUS}",
+        what=f"plain Paxos, in which one proposes commit and another abort: {UNANIMITY}",
         expected="violated",
-        found=next(verdict.verdict for verdict in result.verdicts if verdict.name == UNANIMOUS),
+        found=next(verdict.verdict for verdict in result.verdicts if verdict.name == UNANIMITY),
         detail="the first leader to control a majority dictates the value",
     )
 
@@ -158,15 +158,20 @@ def _with_a_veto() -> tuple[Finding, ...]:
         ),
     )
     return (
-        *(scripted(what, REPLICATED, end, *faults, settings=APART) for what, end, faults in runs),
-        checked("every schedule", REPLICATED, UNANIMOUS, "holds", settings={"participants": 1}),
-        simulated(RANDOM_FAULTS, REPLICATED, 30),
+        *(
+            scripted(what, REPLICATED_COMMIT, end, *faults, settings=SEPARATE_NODES)
+            for what, end, faults in runs
+        ),
+        checked(
+            "every schedule", REPLICATED_COMMIT, UNANIMITY, "holds", settings={"participants": 1}
+        ),
+        simulated(RANDOM_FAULTS, REPLICATED_COMMIT, 30),
     )
 
 
 CLAIMS = (
     Claim(
-        name="log-locally-commit-globally",
+        name="2pc-logs-before-it-sends",
         section="Commit is a Consensus Problem",
         says="Participants and the coordinator must log each vote or decision before sending it.",
         source=f"{BERNSTEIN}, section 7.4",
@@ -175,14 +180,14 @@ CLAIMS = (
             checked(
                 "a participant that forgets that it prepared",
                 TWO_PHASE,
-                AGREE,
+                AGREEMENT,
                 "violated",
                 mutant="participant_forgets_vote",
             ),
             checked(
                 "a coordinator that forgets its decision",
                 TWO_PHASE,
-                STABLE,
+                STABILITY,
                 "violated",
                 mutant="coordinator_forgets_decision",
             ),
@@ -199,22 +204,28 @@ CLAIMS = (
                 "PreCommit is late, and the participant without it decides alone",
                 THREE_PHASE,
                 "inconsistent",
-                LATE,
+                LATE_PRECOMMIT,
                 settings={"participants": 2, "asks": False},
                 shown=True,
             ),
             scripted(
-                "that participant asks the others", THREE_PHASE, "commits", LATE, settings=BOTH
+                "that participant asks the others",
+                THREE_PHASE,
+                "commits",
+                LATE_PRECOMMIT,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "it asks, but the responses are late",
                 THREE_PHASE,
                 "inconsistent",
-                LATE,
+                LATE_PRECOMMIT,
                 Delivery(arrives_ms=(LATE_MS,), message="State", in_order=True),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
-            checked("links that may be slow", THREE_PHASE, AGREE, "violated", world="asynchronous"),
+            checked(
+                "links that may be slow", THREE_PHASE, AGREEMENT, "violated", world="asynchronous"
+            ),
         ),
     ),
     Claim(
@@ -229,75 +240,75 @@ CLAIMS = (
                 "three-phase commit, rm1 cut off for good",
                 THREE_PHASE,
                 "inconsistent",
-                ALONE,
-                settings=BOTH,
+                RM1_CUT_OFF,
+                settings=TWO_PARTICIPANTS,
                 shown=True,
             ),
             scripted(
                 "two-phase commit, rm1 cut off for good",
                 TWO_PHASE,
                 ONLY_RM1_WAITS,
-                msgspec.structs.replace(ALONE, since_ms=2),
-                settings=BOTH,
+                msgspec.structs.replace(RM1_CUT_OFF, since_ms=2),
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "two-phase commit, rm1 cut off for a while",
                 TWO_PHASE,
                 "commits",
-                msgspec.structs.replace(ALONE_FOR_LONG, since_ms=2),
-                settings=BOTH,
+                msgspec.structs.replace(RM1_CUT_OFF_TEMPORARILY, since_ms=2),
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "Paxos Commit, rm1 cut off for good",
                 PAXOS_COMMIT,
                 ONLY_RM1_WAITS,
-                ALONE,
-                settings=APART,
+                RM1_CUT_OFF,
+                settings=SEPARATE_NODES,
             ),
             scripted(
                 "Paxos Commit, rm1 cut off for a while",
                 PAXOS_COMMIT,
                 "commits",
-                ALONE_FOR_LONG,
-                settings=APART,
+                RM1_CUT_OFF_TEMPORARILY,
+                settings=SEPARATE_NODES,
             ),
             scripted(
                 "two-phase commit, the coordinator cut off for good",
                 TWO_PHASE,
                 BOTH_WAIT,
                 Partition(side=frozenset({"tm"}), since_ms=2),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "Paxos Commit, the leader cut off for good",
                 PAXOS_COMMIT,
                 "commits",
                 Partition(side=frozenset({"l1"}), since_ms=3),
-                settings=APART,
+                settings=SEPARATE_NODES,
             ),
         ),
     ),
     Claim(
-        name="commit-if-unanimous",
+        name="2pc-commits-if-unanimous",
         section="2PC: Phase 2",
         says="A transaction commits if all participants vote to; otherwise, it aborts everywhere.",
         source=f"{BERNSTEIN}, section 7.4",
         protocols=(TWO_PHASE,),
         show=lambda: (
-            checked("every schedule with a crash", TWO_PHASE, UNANIMOUS, "holds"),
-            checked("every schedule with a crash", TWO_PHASE, AGREE, "holds"),
-            checked("one participant votes to abort", TWO_PHASE, AGREE, "holds", world="veto"),
+            checked("every schedule with a crash", TWO_PHASE, UNANIMITY, "holds"),
+            checked("every schedule with a crash", TWO_PHASE, AGREEMENT, "holds"),
+            checked("one participant votes to abort", TWO_PHASE, AGREEMENT, "holds", world="veto"),
             checked(
                 "a coordinator that does not wait for every vote",
                 TWO_PHASE,
-                UNANIMOUS,
+                UNANIMITY,
                 "violated",
                 mutant="commits_without_all_votes",
             ),
         ),
     ),
     Claim(
-        name="a-participant-fails-early",
+        name="2pc-aborts-if-a-participant-fails-early",
         section="Handling Failures in 2PC",
         says="If a participant fails before it prepares, it or the coordinator aborts.",
         source=f"{BERNSTEIN}, section 7.4",
@@ -308,26 +319,26 @@ CLAIMS = (
                 TWO_PHASE,
                 "aborts",
                 crash("rm2", "Prepare", before=True),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "it fails before it prepares, and recovers",
                 TWO_PHASE,
                 "aborts",
                 crash("rm2", "Prepare", before=True, restart_ms=100),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "it fails for good after it prepares, but before it votes",
                 TWO_PHASE,
                 "aborts",
                 crash("rm2", "Prepare", sent=0),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             checked(
                 "it prepares although it has aborted",
                 TWO_PHASE,
-                AGREE,
+                AGREEMENT,
                 "violated",
                 mutant="prepares_after_abort",
             ),
@@ -340,84 +351,89 @@ CLAIMS = (
         says="If the coordinator fails before it commits, participants wait until it recovers.",
         source=f"{BERNSTEIN}, section 7.4",
         protocols=(TWO_PHASE,),
-        example=BANK,
+        example=BANK_EXAMPLE,
         show=lambda: (
             scripted(
                 "it fails when all have voted, before it commits",
                 TWO_PHASE,
                 BOTH_WAIT,
                 crash("tm", "Vote", 2, before=True),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "it fails at that point, and recovers",
                 TWO_PHASE,
                 "aborts",
                 crash("tm", "Vote", 2, before=True, restart_ms=500),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
                 shown=True,
             ),
             checked(
                 "a coordinator that stops for good",
                 TWO_PHASE,
-                BLOCKED,
+                NON_BLOCKING,
                 "violated",
                 world="blocking",
             ),
             checked(
-                "a working coordinator", TWO_PHASE, BLOCKED, "holds", world="blocking", crashes=0
+                "a working coordinator",
+                TWO_PHASE,
+                NON_BLOCKING,
+                "holds",
+                world="blocking",
+                crashes=0,
             ),
             checked(
                 "a participant that does not wait",
                 TWO_PHASE,
-                AGREE,
+                AGREEMENT,
                 "violated",
                 mutant="aborts_while_prepared",
             ),
         ),
     ),
     Claim(
-        name="carry-out-the-decision",
+        name="2pc-completes-after-recovery",
         section="Handling Failures in 2PC, continued",
         says="A node that fails after the outcome is determined carries it out on recovery.",
         source=f"{BERNSTEIN}, section 7.4",
         protocols=(TWO_PHASE,),
-        example=BANK,
+        example=BANK_EXAMPLE,
         show=lambda: (
             scripted(
                 "a participant fails before it learns the outcome, and recovers",
                 TWO_PHASE,
                 "commits",
                 crash("rm2", "Commit", before=True, restart_ms=100),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "the coordinator fails once it has committed, before it tells anybody",
                 TWO_PHASE,
                 BOTH_WAIT,
                 crash("tm", "Vote", 2, sent=0),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "the coordinator fails once it has told one participant",
                 TWO_PHASE,
                 "rm1 has committed, and rm2 waits",
                 crash("tm", "Vote", 2, sent=1),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "the coordinator fails at that point, and recovers",
                 TWO_PHASE,
                 "commits",
                 crash("tm", "Vote", 2, sent=1, restart_ms=LATE_MS),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
-            checked("every schedule with a crash", TWO_PHASE, STABLE, "holds"),
+            checked("every schedule with a crash", TWO_PHASE, STABILITY, "holds"),
             simulated(RANDOM_FAULTS, TWO_PHASE, 200, settings={"participants": 5}),
         ),
     ),
     Claim(
-        name="participants-may-ask-each-other",
+        name="cooperative-termination-blocks-less",
         section="Handling Failures in 2PC, continued",
         says="A participant that can ask the others waits only while none knows the outcome.",
         source=f"{BERNSTEIN}, section 7.4, the cooperative termination protocol",
@@ -428,7 +444,7 @@ CLAIMS = (
                 COOPERATIVE,
                 "commits",
                 crash("tm", "commit", sent=1),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
                 shown=True,
             ),
             scripted(
@@ -437,14 +453,14 @@ CLAIMS = (
                 "blocks: rm2 waits",
                 crash("tm", "commit", sent=1),
                 crash("rm1", "Commit"),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "the coordinator fails when it has all votes",
                 COOPERATIVE,
                 BOTH_WAIT,
                 crash("tm", "Prepared", 2),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "the coordinator fails before all have voted",
@@ -452,28 +468,30 @@ CLAIMS = (
                 "aborts",
                 crash("tm", "Prepared"),
                 crash("rm2", "Prepare", before=True, restart_ms=100),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
-            checked("every schedule with a crash", COOPERATIVE, WAITS, "holds"),
+            checked("every schedule with a crash", COOPERATIVE, NO_NEEDLESS_WAIT, "holds"),
             checked(
                 "a coordinator that stops for good",
                 COOPERATIVE,
-                BLOCKED,
+                NON_BLOCKING,
                 "violated",
                 world="blocking",
             ),
         ),
     ),
     Claim(
-        name="prepare-is-a-suggestion",
+        name="2pc-prepare-message-is-optional",
         section="Notes on 2PC",
         says="Any participant can prepare at any time, without being asked.",
         source=f"{GRAY}, section 3",
         protocols=(GRAY_LAMPORT,),
         show=lambda: (
-            checked("all participants prepare unasked", GRAY_LAMPORT, AGREE, "holds", world="tla"),
             checked(
-                "all participants prepare unasked", GRAY_LAMPORT, UNANIMOUS, "holds", world="tla"
+                "all participants prepare unasked", GRAY_LAMPORT, AGREEMENT, "holds", world="tla"
+            ),
+            checked(
+                "all participants prepare unasked", GRAY_LAMPORT, UNANIMITY, "holds", world="tla"
             ),
             scripted(
                 "all participants prepare unasked, but one fails",
@@ -482,31 +500,31 @@ CLAIMS = (
                 crash("rm2", "prepare", before=True),
                 settings={"participants": 2, "spontaneous": True},
             ),
-            *(_unasked(participants) for participants in (2, 3, 5)),
+            *(_messages_without_prepare(participants) for participants in (2, 3, 5)),
         ),
     ),
     Claim(
-        name="variants-that-write-or-send-less",
+        name="presumed-outcomes-make-2pc-cheaper",
         section="Notes on 2PC",
         says="A presumed outcome needs no record or acknowledgement; readers can leave early.",
         source=f"{MOHAN}, sections 3 to 5",
         protocols=(PRESUMED_ABORT, PRESUMED_COMMIT),
         show=lambda: (
-            as_the_formula_says(PRESUMED_ABORT),
-            as_the_formula_says(PRESUMED_COMMIT),
-            checked("every schedule with a crash", PRESUMED_ABORT, AGREE, "holds"),
-            checked("every schedule with a crash", PRESUMED_COMMIT, AGREE, "holds"),
+            _cost_matches_formula(PRESUMED_ABORT),
+            _cost_matches_formula(PRESUMED_COMMIT),
+            checked("every schedule with a crash", PRESUMED_ABORT, AGREEMENT, "holds"),
+            checked("every schedule with a crash", PRESUMED_COMMIT, AGREEMENT, "holds"),
             checked(
                 "forgetting too early",
                 PRESUMED_ABORT,
-                AGREE,
+                AGREEMENT,
                 "violated",
                 mutant="forgets_before_all_acks",
             ),
             checked(
                 "the coordinator asks participants before it has recorded them",
                 PRESUMED_COMMIT,
-                UNANIMOUS,
+                UNANIMITY,
                 "violated",
                 mutant="skips_collecting_record",
             ),
@@ -518,7 +536,7 @@ CLAIMS = (
         says="Two-phase commit takes 3n messages, or 3n - 1 if a participant begins.",
         source=f"{GRAY}, section 3.1",
         protocols=(TWO_PHASE, GRAY_LAMPORT),
-        show=lambda: (as_the_formula_says(TWO_PHASE), as_the_formula_says(GRAY_LAMPORT)),
+        show=lambda: (_cost_matches_formula(TWO_PHASE), _cost_matches_formula(GRAY_LAMPORT)),
     ),
     Claim(
         name="3pc-does-not-block",
@@ -532,14 +550,14 @@ CLAIMS = (
                 THREE_PHASE,
                 "aborts",
                 crash("tm", "Prepared", 2),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             scripted(
                 "the coordinator fails after it has sent one PreCommit",
                 THREE_PHASE,
                 "commits",
                 crash("tm", "commit", sent=1),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
                 shown=True,
             ),
             scripted(
@@ -548,46 +566,46 @@ CLAIMS = (
                 "commits",
                 crash("tm", "Ack", 2, sent=1),
                 crash("rm1", "Commit"),
-                settings=BOTH,
+                settings=TWO_PARTICIPANTS,
             ),
             simulated("nodes that stop at any point, even within a step", THREE_PHASE, 1_000),
             simulated(
                 "the same, with five participants", THREE_PHASE, 500, settings={"participants": 5}
             ),
-            as_the_formula_says(THREE_PHASE),
+            _cost_matches_formula(THREE_PHASE),
         ),
     ),
     Claim(
-        name="someone-else-can-take-over",
+        name="replicated-commit-does-not-block",
         section="Paxos vs. 2PC",
         says="A leader that fails blocks two-phase commit, unless a quorum knows what it decided.",
         source=f"{GRAY}, section 4",
-        protocols=(TWO_PHASE, REPLICATED),
-        example=BANK,
+        protocols=(TWO_PHASE, REPLICATED_COMMIT),
+        example=BANK_EXAMPLE,
         show=lambda: (
             checked(
                 "a coordinator that stops for good",
                 TWO_PHASE,
-                BLOCKED,
+                NON_BLOCKING,
                 "violated",
                 world="blocking",
             ),
             checked(
                 "acceptors vote on its decision",
-                REPLICATED,
-                AGREE,
+                REPLICATED_COMMIT,
+                AGREEMENT,
                 "holds",
                 settings={"participants": 1},
             ),
             checked(
                 "it announces a decision before a quorum has accepted it",
-                REPLICATED,
-                AGREE,
+                REPLICATED_COMMIT,
+                AGREEMENT,
                 "violated",
                 mutant="announces_before_replicating",
             ),
-            simulated(RANDOM_FAULTS, REPLICATED, 100),
-            as_the_formula_says(REPLICATED),
+            simulated(RANDOM_FAULTS, REPLICATED_COMMIT, 100),
+            _cost_matches_formula(REPLICATED_COMMIT),
         ),
     ),
     Claim(
@@ -598,51 +616,55 @@ CLAIMS = (
         protocols=(PAXOS_COMMIT,),
         show=lambda: (
             *(
-                scripted(words, PAXOS_COMMIT, "commits", *faults, settings=APART)
-                for words, faults in STOPS
+                scripted(words, PAXOS_COMMIT, "commits", *faults, settings=SEPARATE_NODES)
+                for words, faults in PERMANENT_FAILURES
             ),
-            checked("every schedule of two participants", PAXOS_COMMIT, AGREE, "holds"),
-            checked("every schedule of two participants", PAXOS_COMMIT, UNANIMOUS, "holds"),
+            checked("every schedule of two participants", PAXOS_COMMIT, AGREEMENT, "holds"),
+            checked("every schedule of two participants", PAXOS_COMMIT, UNANIMITY, "holds"),
             simulated(RANDOM_FAULTS, PAXOS_COMMIT, 200),
             simulated(
                 "the same, with the faster variant", PAXOS_COMMIT, 200, settings={"faster": True}
             ),
-            as_the_formula_says(PAXOS_COMMIT),
+            _cost_matches_formula(PAXOS_COMMIT),
         ),
     ),
     Claim(
-        name="2pc-is-the-degenerate-case",
+        name="2pc-is-degenerate-paxos-commit",
         section="From 2PC to Paxos Commit",
         says="Two-phase commit is Paxos Commit with a single coordinator, which must be working.",
         source=f"{GRAY}, section 5",
         protocols=(GRAY_LAMPORT, PAXOS_COMMIT),
-        show=_degenerate,
+        show=_single_acceptor_costs,
     ),
     Claim(
-        name="multiple-choice-voting",
+        name="paxos-can-support-a-veto",
         section="From 2PC to Paxos Commit",
         says="Paxos gains a veto if commit may be proposed only after a unanimous vote.",
         source=f"The lecture's exercise; {GRAY}, section 4",
-        protocols=("paxos", REPLICATED),
+        protocols=("paxos", REPLICATED_COMMIT),
         show=lambda: (_without_a_veto(), *_with_a_veto()),
     ),
     Claim(
-        name="who-takes-part",
+        name="paxos-commit-can-decide-its-participants",
         section="From 2PC to Paxos Commit",
         says="A coordinator must know who takes part; Paxos Commit can decide that like a vote.",
         source=f"{GRAY}, section 6",
-        protocols=(DYNAMIC,),
+        protocols=(DYNAMIC_COMMIT,),
         show=lambda: (
-            checked("every schedule of two nodes that may join", DYNAMIC, UNANIMOUS, "holds"),
-            checked("every schedule of two nodes that may join", DYNAMIC, AGREE, "holds"),
+            checked(
+                "every schedule of two nodes that may join", DYNAMIC_COMMIT, UNANIMITY, "holds"
+            ),
+            checked(
+                "every schedule of two nodes that may join", DYNAMIC_COMMIT, AGREEMENT, "holds"
+            ),
             checked(
                 "nodes can join after the vote on who takes part",
-                DYNAMIC,
-                UNANIMOUS,
+                DYNAMIC_COMMIT,
+                UNANIMITY,
                 "violated",
                 mutant="allows_late_joins",
             ),
-            simulated(RANDOM_FAULTS, DYNAMIC, 100),
+            simulated(RANDOM_FAULTS, DYNAMIC_COMMIT, 100),
         ),
     ),
 )

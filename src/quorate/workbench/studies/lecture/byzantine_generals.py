@@ -71,24 +71,24 @@ def exchange_orders(generals: int, traitor: NodeId, order: str, lies: Lies) -> O
     )
 
 
-def _says(what: str, expected: str, told: OrderExchange) -> Finding:
+def _exchanged_messages(what: str, expected: str, told: OrderExchange) -> Finding:
     notation = '3:1:u means "p3 says that p1 says u"'
     return Finding(what=what, expected=expected, found=told.said, detail=notation, trace=told.trace)
 
 
-def _three() -> tuple[Finding, ...]:
+def _three_generals() -> tuple[Finding, ...]:
     """Show that, among three generals, a lieutenant cannot tell who the traitor is."""
     subordinate = exchange_orders(3, "p3", "v", {("p3", "p2"): "u"})
     commander = exchange_orders(3, "p1", "v", {("p1", "p2"): "w", ("p1", "p3"): "x"})
     alike = exchange_orders(3, "p1", "v", {("p1", "p3"): "u"})
     same = subordinate.told["p2"] == alike.told["p2"]
     return (
-        _says(
+        _exchanged_messages(
             "p3 is faulty",
             "p1→p2 1:v, p1→p3 1:v, p2→p3 2:1:v, p3→p2 3:1:u",
             subordinate,
         ),
-        _says(
+        _exchanged_messages(
             "p1, the commander, is faulty",
             "p1→p2 1:w, p1→p3 1:x, p2→p3 2:1:w, p3→p2 3:1:x",
             commander,
@@ -102,7 +102,7 @@ def _three() -> tuple[Finding, ...]:
     )
 
 
-def _impossible() -> tuple[Finding, ...]:
+def _impossibility() -> tuple[Finding, ...]:
     """Show that no protocol for three generals tolerates a traitor."""
     found = census()
     headers = [
@@ -143,26 +143,26 @@ def _impossible() -> tuple[Finding, ...]:
     )
 
 
-def _four() -> tuple[Finding, ...]:
+def _four_generals() -> tuple[Finding, ...]:
     """Show that four generals agree, whether the traitor is a lieutenant or the commander."""
     subordinate = exchange_orders(4, "p3", "v", {("p3", "p2"): "u", ("p3", "p4"): "w"})
     lies = {("p1", "p2"): "u", ("p1", "p3"): "w", ("p1", "p4"): "v"}
     commander = exchange_orders(4, "p1", "v", lies)
     return (
-        _says(
+        _exchanged_messages(
             "p3 is faulty",
             "p1→p2 1:v, p1→p3 1:v, p1→p4 1:v, p2→p3 2:1:v, p2→p4 2:1:v, "
             "p3→p2 3:1:u, p3→p4 3:1:w, p4→p2 4:1:v, p4→p3 4:1:v",
             subordinate,
         ),
-        _obey("by majority vote", subordinate, "p2: v, p4: v"),
-        _says(
+        _obeyed_orders("by majority vote", subordinate, "p2: v, p4: v"),
+        _exchanged_messages(
             "p1, the commander, is faulty",
             "p1→p2 1:u, p1→p3 1:w, p1→p4 1:v, p2→p3 2:1:u, p2→p4 2:1:u, "
             "p3→p2 3:1:w, p3→p4 3:1:w, p4→p2 4:1:v, p4→p3 4:1:v",
             commander,
         ),
-        _obey("without a majority", commander, "p2: retreat, p3: retreat, p4: retreat"),
+        _obeyed_orders("without a majority", commander, "p2: retreat, p3: retreat, p4: retreat"),
         *(
             checked(
                 f"any behaviour of {traitor}",
@@ -178,14 +178,14 @@ def _four() -> tuple[Finding, ...]:
     )
 
 
-def _obey(what: str, told: OrderExchange, expected: str) -> Finding:
+def _obeyed_orders(what: str, told: OrderExchange, expected: str) -> Finding:
     found = ", ".join(f"{name}: {order}" for name, order in told.obeyed.items())
     return Finding(
         what=f"orders that the loyal lieutenants obey, {what}", expected=expected, found=found
     )
 
 
-def _messages() -> tuple[Finding, ...]:
+def _message_counts() -> tuple[Finding, ...]:
     calm = Faults(unsafe_ms=0, delay_us=(1_000, 1_000))
     findings = []
     for faults in (1, 2):
@@ -221,33 +221,34 @@ def _generals_needed() -> Finding:
 
 CLAIMS = (
     Claim(
-        name="one-third-is-too-many",
+        name="byzantine-consensus-needs-3f-plus-1-nodes",
         section="Lamport’s 1982 Result, Generalized by Pease",
         says="Three generals cannot agree if one may lie, even with synchronous messages.",
         source=f"{LAMPORT}, section 2; Fischer, Lynch and Merritt, Easy Impossibility Proofs, 1986",
         protocols=(GENERALS,),
-        show=_impossible,
+        show=_impossibility,
     ),
     Claim(
-        name="three-generals",
+        name="three-generals-cannot-identify-a-traitor",
         section="Impossibility with three byzantine generals",
         says="A subordinate cannot tell a faulty commander from a faulty subordinate.",
         source=f"{LAMPORT}, section 1, figures 1 and 2",
         protocols=(GENERALS,),
-        show=_three,
+        show=_three_generals,
     ),
     Claim(
-        name="four-generals",
+        name="four-generals-tolerate-one-traitor",
         section="Solution with four byzantine generals",
         says="Four generals can tolerate one liar: the others vote.",
         source=f"{LAMPORT}, section 3, figures 3 and 4",
         protocols=(GENERALS,),
-        show=_four,
+        show=_four_generals,
     ),
     Claim(
-        name="less-than-one-third",
+        name="3f-plus-1-generals-tolerate-f-traitors",
         no_run="The bound is about every way to lie, for each number of generals. The claims "
-        "three-generals and four-generals have a run on each side of it.",
+        "three-generals-cannot-identify-a-traitor and four-generals-tolerate-one-traitor have a "
+        "run on each side of it.",
         section="Summary: Byzantine Consensus",
         says="A solution exists if fewer than one third are faulty: n > 3f.",
         source=f"{LAMPORT}, theorem 1",
@@ -255,7 +256,7 @@ CLAIMS = (
         show=lambda: (_generals_needed(),),
     ),
     Claim(
-        name="only-in-step",
+        name="byzantine-generals-need-synchrony",
         section="Summary: Byzantine Consensus",
         says="It works only if communication is synchronous.",
         source=f"{LAMPORT}, section 3, assumption A3",
@@ -274,7 +275,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="one-round-more-than-traitors",
+        name="byzantine-generals-need-f-plus-1-rounds",
         section="Summary: Byzantine Consensus",
         says="As in fail-stop consensus, f faults take f + 1 rounds.",
         source="Dolev and Strong, Authenticated Algorithms for Byzantine Agreement, 1983",
@@ -307,15 +308,15 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="exponentially-many-messages",
+        name="oral-messages-grow-exponentially",
         section="Summary: Byzantine Consensus",
         says="The number of messages grows exponentially with the number of rounds.",
         source=f"{LAMPORT}, section 3",
         protocols=(GENERALS,),
-        show=_messages,
+        show=_message_counts,
     ),
     Claim(
-        name="signatures-make-it-easier",
+        name="signatures-tolerate-more-traitors",
         section="Summary: Byzantine Consensus",
         says="With signed messages and synchronous rounds, even three can withstand one traitor.",
         source=f"{LAMPORT}, section 4",

@@ -20,8 +20,8 @@ from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, simulated
 
-EXAMPLES = "CAP Examples"
-CA = "CAP: CA"
+EXAMPLES_SECTION = "CAP Examples"
+CA_SECTION = "CAP: CA"
 PAXOS = "multi_paxos"
 BAYOU = "bayou"
 CODA = "read_one_write_all"
@@ -31,14 +31,14 @@ GILBERT = (
     "Partition-Tolerant Web Services, SIGACT News 33(2) 2002"
 )
 TERRY = "Terry et al., Managing Update Conflicts in Bayou, SOSP 1995"
-SATYA = "Satyanarayanan et al., Coda, IEEE Trans. Computers 39(4) 1990"
+SATYANARAYANAN = "Satyanarayanan et al., Coda, IEEE Trans. Computers 39(4) 1990"
 REORDERED = "merged, in another order than clients saw"
 LOST = "in conflict, and some are lost"
 PLAN = Plan()
-UNCUT = Plan(cut=15, mend=15)
+NO_PARTITION = Plan(cut=15, mend=15)
 MINORITY = Partition(side=frozenset({"s3", "c3"}))
 MINORITY_CAPTION = "a smaller workload, in which s3 and its client c3 are cut off"
-CUT_OFF = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
+FREQUENT_PARTITIONS = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
 
 
 @functools.cache
@@ -47,7 +47,7 @@ def _result_of(kind: str, plan: Plan) -> StoreResult:
     return summed_up(store, [simulate_store(store, plan, seed) for seed in range(RUNS)])
 
 
-def _minority(kind: str, expected: str) -> Finding:
+def _minority_availability(kind: str, expected: str) -> Finding:
     """Measure the share of calls that are served on the smaller side of a partition."""
     return Finding(
         what=f"{kind}: calls served on the minority side during a partition",
@@ -60,7 +60,7 @@ def _minority(kind: str, expected: str) -> Finding:
     )
 
 
-def _consistent(kind: str, expected: str, what: str, plan: Plan = PLAN) -> Finding:
+def _linearizability(kind: str, expected: str, what: str, plan: Plan = PLAN) -> Finding:
     """Check whether the store behaves like a single copy to its clients."""
     row = _result_of(kind, plan)
     return Finding(
@@ -99,53 +99,53 @@ def _write_with_one_replica(votes: int, expected: str) -> Finding:
 
 CLAIMS = (
     Claim(
-        name="choose-two",
+        name="partitions-cost-consistency-or-availability",
         section="Final Thoughts: CAP",
         says="A partitioned store either rejects some clients or is inconsistent.",
         source=GILBERT,
         protocols=(PAXOS, BAYOU, CODA),
         show=lambda: (
-            _minority("CP", "0%"),
-            _consistent("CP", "holds", "partitioned and healed"),
-            _minority("AP", "100%"),
-            _consistent("AP", "violated", "never partitioned", UNCUT),
+            _minority_availability("CP", "0%"),
+            _linearizability("CP", "holds", "partitioned and healed"),
+            _minority_availability("AP", "100%"),
+            _linearizability("AP", "violated", "never partitioned", NO_PARTITION),
             _after_healing("AP", REORDERED),
-            _minority("CA", "100%"),
-            _consistent("CA", "holds", "never partitioned", UNCUT),
+            _minority_availability("CA", "100%"),
+            _linearizability("CA", "holds", "never partitioned", NO_PARTITION),
             _after_healing("CA", LOST),
         ),
     ),
     Claim(
         name="paxos-is-consistent-and-may-reject",
-        section=EXAMPLES,
+        section=EXAMPLES_SECTION,
         says="Paxos is consistent even in a partition, but denies service without a quorum.",
         source="Lamport, Paxos Made Simple, 2001",
         protocols=(PAXOS,),
         show=lambda: (
-            simulated("partitions that come and go", PAXOS, 30, faults=CUT_OFF),
-            _minority("CP", "0%"),
+            simulated("partitions that come and go", PAXOS, 30, faults=FREQUENT_PARTITIONS),
+            _minority_availability("CP", "0%"),
         ),
     ),
     Claim(
-        name="bayou-serves-everybody",
-        section=EXAMPLES,
+        name="bayou-stays-available",
+        section=EXAMPLES_SECTION,
         says="Any reachable replica is enough, but it may be behind even without a partition.",
         source=TERRY,
         protocols=(BAYOU,),
         show=lambda: (
-            _minority("AP", "100%"),
-            _consistent("AP", "violated", "never partitioned", UNCUT),
+            _minority_availability("AP", "100%"),
+            _linearizability("AP", "violated", "never partitioned", NO_PARTITION),
         ),
     ),
     Claim(
-        name="bayou-agrees-in-the-end",
-        section=EXAMPLES,
+        name="bayou-is-eventually-consistent",
+        section=EXAMPLES_SECTION,
         says="After partitions, all replicas hold the same writes, in the primary's order.",
         source="Petersen et al., Flexible Update Propagation for Weakly Consistent Replication, "
         "SOSP 1997",
         protocols=(BAYOU,),
         show=lambda: (
-            simulated("partitions that come and go", BAYOU, 50, faults=CUT_OFF),
+            simulated("partitions that come and go", BAYOU, 50, faults=FREQUENT_PARTITIONS),
             checked("every schedule", BAYOU, "one commit order", "holds"),
             checked(
                 "other replicas than the primary commit",
@@ -157,13 +157,13 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="a-session-keeps-what-it-saw",
-        section=EXAMPLES,
+        name="bayou-gives-session-guarantees",
+        section=EXAMPLES_SECTION,
         says="A client that switches replicas can still see all that it wrote or read before.",
         source="Terry et al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994",
         protocols=(BAYOU,),
         show=lambda: (
-            simulated("all four guarantees", BAYOU, 20, faults=CUT_OFF),
+            simulated("all four guarantees", BAYOU, 20, faults=FREQUENT_PARTITIONS),
             *(
                 checked(f"a replica that {does}", BAYOU, guarantee, "violated", mutant=mutant)
                 for does, guarantee, mutant in (
@@ -182,13 +182,19 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="a-room-for-everybody",
-        section=EXAMPLES,
+        name="bayou-merges-conflicts",
+        section=EXAMPLES_SECTION,
         says="If both sides of a partition book the same hour, the later booking is moved.",
         source=f"{TERRY}, section 3",
         protocols=(BAYOU,),
         show=lambda: (
-            simulated("bookings with a merge procedure", BAYOU, 50, world="rooms", faults=CUT_OFF),
+            simulated(
+                "bookings with a merge procedure",
+                BAYOU,
+                50,
+                world="rooms",
+                faults=FREQUENT_PARTITIONS,
+            ),
             simulated(
                 "bookings without one",
                 BAYOU,
@@ -200,28 +206,28 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="a-split-brain",
-        section=CA,
+        name="partitions-cause-split-brain",
+        section=CA_SECTION,
         says="Read-one-write-all-available acts like a single copy, until a partition splits it.",
-        source=SATYA,
+        source=SATYANARAYANAN,
         protocols=(CODA,),
         show=lambda: (
             checked("only failed replicas are silent", CODA, "atomic", "holds"),
             checked("messages may be lost", CODA, "atomic", "violated", network=Network.SET),
-            _consistent("CA", "holds", "never partitioned", UNCUT),
-            _consistent("CA", "violated", "partitioned and healed"),
+            _linearizability("CA", "holds", "never partitioned", NO_PARTITION),
+            _linearizability("CA", "violated", "partitioned and healed"),
         ),
     ),
     Claim(
-        name="a-vote-makes-it-cp",
-        section=CA,
+        name="quorums-prevent-split-brain",
+        section=CA_SECTION,
         says="Quorum voting prevents a split brain, but denies service without a quorum.",
         source="Gifford, Weighted Voting for Replicated Data, SOSP 1979",
         protocols=(CODA,),
         show=lambda: (
             simulated("any faults", CODA, 50, settings={"votes": 2}),
-            _consistent("CA, voting", "holds", "partitioned and healed"),
-            _minority("CA, voting", "0%"),
+            _linearizability("CA, voting", "holds", "partitioned and healed"),
+            _minority_availability("CA, voting", "0%"),
             _write_with_one_replica(1, "is served"),
             _write_with_one_replica(2, "is denied"),
         ),

@@ -14,11 +14,11 @@ BG = "command_consensus"
 IC = "interactive_consistency"
 COMMIT = "two_phase_commit"
 COULOURIS = "Coulouris, Dollimore and Kindberg, Distributed Systems, 2012, section 15.5.1"
-UNIFORM = "agreement"
-PLAIN = "agreement of correct nodes"
-FAILURES = "every schedule with a failure"
-STOPS = "nodes that stop at any point, even within a step"
-THREE = Header(protocol=C, settings={"nodes": 3, "faults": 1}, executor="sim")
+UNIFORM_AGREEMENT = "agreement"
+NON_UNIFORM_AGREEMENT = "agreement of correct nodes"
+ALL_SCHEDULES = "every schedule with a failure"
+RANDOM_CRASHES = "nodes that stop at any point, even within a step"
+THREE_NODES = Header(protocol=C, settings={"nodes": 3, "faults": 1}, executor="sim")
 UNANIMOUS = Header(protocol=C, world="patient", settings={"votes": "bbb"}, executor="sim")
 
 
@@ -48,16 +48,22 @@ def _decisions(
 
 CLAIMS = (
     Claim(
-        name="all-decide-the-same",
+        name="consensus-is-live-safe-and-valid",
         section="Properties for Correct Consensus",
         says="In the end, all correct processes decide, agree, and choose a valid value.",
         source=COULOURIS,
         protocols=(C,),
         show=lambda: (
-            checked(FAILURES, C, "termination of all", "holds"),
-            checked(FAILURES, C, PLAIN, "holds"),
-            checked(FAILURES, C, "validity", "holds"),
-            checked("one round too few", C, PLAIN, "violated", mutant="runs_one_round_less"),
+            checked(ALL_SCHEDULES, C, "termination of all", "holds"),
+            checked(ALL_SCHEDULES, C, NON_UNIFORM_AGREEMENT, "holds"),
+            checked(ALL_SCHEDULES, C, "validity", "holds"),
+            checked(
+                "one round too few",
+                C,
+                NON_UNIFORM_AGREEMENT,
+                "violated",
+                mutant="runs_one_round_less",
+            ),
         ),
     ),
     Claim(
@@ -67,53 +73,53 @@ CLAIMS = (
         source="Charron-Bost and Schiper, Uniform Consensus is Harder, J. Algorithms 51 2004",
         protocols=(BG,),
         show=lambda: (
-            checked("links that preserve the order", BG, UNIFORM, "holds"),
+            checked("links that preserve the order", BG, UNIFORM_AGREEMENT, "holds"),
             checked(
                 "news of a failure overtakes earlier messages",
                 BG,
-                PLAIN,
+                NON_UNIFORM_AGREEMENT,
                 "holds",
                 network=Network.MULTISET,
             ),
             checked(
                 "news of a failure overtakes earlier messages",
                 BG,
-                UNIFORM,
+                UNIFORM_AGREEMENT,
                 "violated",
                 network=Network.MULTISET,
             ),
             checked(
                 "a commander that decides before it sends its order",
                 BG,
-                UNIFORM,
+                UNIFORM_AGREEMENT,
                 "violated",
                 mutant="commander_decides_before_sending",
             ),
         ),
     ),
     Claim(
-        name="consensus",
+        name="consensus-decides-a-proposed-value",
         section="Variant I: Consensus (C)",
         says="If all propose the same value, it is decided; otherwise any proposed value may be.",
         source="Lynch, Distributed Algorithms, 1996, section 6.2.1",
         protocols=(C, IC),
         show=lambda: (
             _decisions("all nodes propose the same value", "b", UNANIMOUS),
-            _decisions("each node proposes a different value", "v1", THREE),
+            _decisions("each node proposes a different value", "v1", THREE_NODES),
             _decisions(
                 "n1 fails before it has sent its value",
                 "v2",
-                THREE,
+                THREE_NODES,
                 Crash(at=Moment(node="n1", event="start"), sent=0),
             ),
             _decisions(
                 "n1 fails when it has sent its value only to n2, which passes it on",
                 "v1",
-                THREE,
+                THREE_NODES,
                 Crash(at=Moment(node="n1", event="start"), sent=1),
                 shown=True,
             ),
-            checked(FAILURES, C, UNIFORM, "holds"),
+            checked(ALL_SCHEDULES, C, UNIFORM_AGREEMENT, "holds"),
             checked(
                 "two of three nodes propose the same value",
                 IC,
@@ -123,36 +129,38 @@ CLAIMS = (
                 settings={"faults": 0},
                 crashes=0,
             ),
-            simulated(STOPS, C, 200),
+            simulated(RANDOM_CRASHES, C, 200),
         ),
     ),
     Claim(
-        name="command-consensus",
+        name="command-consensus-obeys-a-correct-leader",
         section="Variant II: Command Consensus (BG)",
         says="If the leader is correct, all decide its value; otherwise they still agree.",
         source=COULOURIS,
         protocols=(BG,),
         show=lambda: (
-            checked(FAILURES, BG, "obedience", "holds"),
-            checked(FAILURES, BG, UNIFORM, "holds"),
+            checked(ALL_SCHEDULES, BG, "obedience", "holds"),
+            checked(ALL_SCHEDULES, BG, UNIFORM_AGREEMENT, "holds"),
             checked(
                 "lieutenants that do not compare their orders",
                 BG,
-                PLAIN,
+                NON_UNIFORM_AGREEMENT,
                 "violated",
                 mutant="lieutenant_skips_consensus",
             ),
         ),
     ),
     Claim(
-        name="interactive-consistency",
+        name="interactive-consistency-decides-a-vector",
         section="Variant III: Interactive Consistency (IC)",
         says="All decide one vector, which reflects the values of all correct participants.",
         source="Pease, Shostak and Lamport, Reaching Agreement in the Presence of Faults, 1980",
         protocols=(IC,),
         show=lambda: (
             checked("two nodes, one failure", IC, "completeness", "holds", settings={"nodes": 2}),
-            checked("two nodes, one failure", IC, UNIFORM, "holds", settings={"nodes": 2}),
+            checked(
+                "two nodes, one failure", IC, UNIFORM_AGREEMENT, "holds", settings={"nodes": 2}
+            ),
             checked("three nodes", IC, "completeness", "holds", settings={"faults": 0}, crashes=0),
             checked(
                 "a node that omits its own value",
@@ -164,16 +172,16 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="one-variant-gives-all",
+        name="consensus-variants-are-equivalent",
         section="Equivalence of Consensus Variants",
         says="Each variant can be built from another: BG runs C, IC runs BG, and C runs IC.",
         source=COULOURIS,
         protocols=(C, BG, IC),
         show=lambda: (
-            simulated(f"BG from C: {STOPS}", BG, 100),
-            simulated(f"IC from BG from C: {STOPS}", IC, 50),
+            simulated(f"BG from C: {RANDOM_CRASHES}", BG, 100),
+            simulated(f"IC from BG from C: {RANDOM_CRASHES}", IC, 50),
             simulated(
-                f"C from IC from BG from C: {STOPS}",
+                f"C from IC from BG from C: {RANDOM_CRASHES}",
                 IC,
                 50,
                 world="consensus",
@@ -190,7 +198,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="the-faulty-may-outvote-the-correct",
+        name="consensus-by-vote-needs-a-correct-majority",
         section="Equivalence of Consensus Variants",
         says="Deriving C from IC by majority takes more than twice as many nodes as may fail.",
         source=COULOURIS,
@@ -217,7 +225,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="safety-and-liveness",
+        name="agreement-is-safety-termination-is-liveness",
         section="Properties of Distributed Algorithms",
         says="Agreement must hold in every state, and termination must hold eventually.",
         source="Alpern and Schneider, Defining Liveness, IPL 21(4) 1985",

@@ -19,8 +19,8 @@ SNAPSHOT = "chandy_lamport"
 REGISTER = "quorum_register"
 BAYOU = "bayou"
 GIFFORD = "Gifford, Weighted Voting for Replicated Data, SOSP 1979"
-DOWN = 0.01
-EXAMPLES = (
+DOWN_PROBABILITY = 0.01
+GIFFORD_EXAMPLES = (
     ("100", 1, 1, "1 %, 1 %"),
     ("211", 2, 3, "0.02 %, 1 %"),
     ("111", 1, 3, "0.0001 %, 3 %"),
@@ -28,7 +28,7 @@ EXAMPLES = (
 """Gifford's table: the votes, how many a read and a write need, and how often they lack them."""
 
 
-def blocked(quorum: QuorumSystem, down: float = DOWN) -> float:
+def unavailability(quorum: QuorumSystem, down: float = DOWN_PROBABILITY) -> float:
     """Return the probability, in percent, that no quorum is available.
 
     Each node is down independently, with probability `down`.
@@ -41,9 +41,9 @@ def blocked(quorum: QuorumSystem, down: float = DOWN) -> float:
     )
 
 
-def _examples() -> tuple[Finding, ...]:
+def _weighted_voting_examples() -> tuple[Finding, ...]:
     findings = []
-    for votes, reading, writing, expected in EXAMPLES:
+    for votes, reading, writing, expected in GIFFORD_EXAMPLES:
         settings = {"votes": votes, "reading": reading, "writing": writing}
         client = build_world(REGISTER, "weighted", settings).processes[0]
         assert isinstance(client, Client)
@@ -52,8 +52,9 @@ def _examples() -> tuple[Finding, ...]:
                 what=f"votes {', '.join(votes)}, {reading} to read and {writing} to write: how "
                 "often a read must wait, and a write",
                 expected=expected,
-                found=f"{blocked(client.reading):.1g} %, {blocked(client.writing):.1g} %",
-                detail=f"each replica is down {DOWN:.0%} of the time",
+                found=f"{unavailability(client.reading):.1g} %, "
+                f"{unavailability(client.writing):.1g} %",
+                detail=f"each replica is down {DOWN_PROBABILITY:.0%} of the time",
             )
         )
     return tuple(findings)
@@ -72,7 +73,7 @@ def _messages_per_entry() -> Finding:
 
 CLAIMS = (
     Claim(
-        name="data-consistency",
+        name="quorums-give-data-consistency",
         section=SECTION,
         says="Replicas that are read and written by quorums behave like a single copy.",
         source="Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, "
@@ -97,7 +98,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="update-propagation",
+        name="updates-propagate-to-all-replicas",
         section=SECTION,
         says="A write accepted by one replica reaches all: any replica can pass it on.",
         source="Petersen et al., Flexible Update Propagation for Weakly Consistent Replication, "
@@ -121,7 +122,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="mutual-exclusion",
+        name="permissions-give-mutual-exclusion",
         section=SECTION,
         says="Nodes enter one at a time, earliest first, with permission from all others.",
         source="Ricart and Agrawala, An Optimal Algorithm for Mutual Exclusion in Computer "
@@ -141,7 +142,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="consistent-global-states",
+        name="snapshots-are-consistent-global-states",
         section=SECTION,
         says="Nodes can record a consistent global state without stopping.",
         source="Chandy and Lamport, Distributed Snapshots, TOCS 3(1) 1985",
@@ -168,7 +169,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="event-ordering",
+        name="logical-clocks-order-events",
         section=SECTION,
         says="Simple counters can order events: a cause has an earlier time than its effect.",
         source="Lamport, Time, Clocks, and the Ordering of Events, CACM 21(7) 1978; Mattern, "
@@ -195,13 +196,13 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="quorum-consensus",
+        name="quorum-votes-may-be-weighted",
         section=SECTION,
         says="Votes may be weighted, so that either reads or writes need few replicas.",
         source=GIFFORD,
         protocols=(REGISTER,),
         show=lambda: (
-            *_examples(),
+            *_weighted_voting_examples(),
             checked(
                 "votes 2, 1; 2 to read and 2 to write",
                 REGISTER,

@@ -24,6 +24,7 @@ CONTROL_STATES = 20_000
 """The real protocol is searched for this many more states than it took to catch its mutant."""
 POSSIBLE = "can happen"
 """The result for a satisfied `sometimes` property. "holds" would suggest "in every run"."""
+MUTANT_VIOLATES = "the mutant violates the property"
 
 
 def checked(
@@ -63,6 +64,8 @@ def checked(
     elif result.bounds:
         detail += f"; {', '.join(result.bounds)}"
 
+    if found == "violated" and mutant:
+        detail = f"{MUTANT_VIOLATES} {'' if verdict.trace else 'within '}{detail}"
     if found == "violated" and mutant and (control := _control(protocol, mutant, settings, built)):
         real = search(_with_only(control, judged), states_max=result.distinct + CONTROL_STATES)
         if any(
@@ -71,7 +74,9 @@ def checked(
             found = "violated by the real protocol, too"
         else:
             extent = "the first" if real.stop_reason else "any of its"
-            detail += f"; by the real protocol, not in {extent} {real.distinct:,} states"
+            detail += (
+                f"; the real protocol does not violate it in {extent} {real.distinct:,} states"
+            )
 
     words = ["quorate", "check", protocol]
     words += ["--mutant", mutant] if mutant else [] if world == "small" else ["--world", world]
@@ -181,6 +186,10 @@ def simulated(
     else:
         found = "violated" if broken else "unknown" if bounded else "holds"
 
+    detail = f"{seeds} seeds" if breaks or not broken else ", ".join(sorted(broken))
+    if mutant and breaks in broken:
+        detail = f"{MUTANT_VIOLATES} within {detail}"
+
     # The command of seed 0, changed to run all seeds.
     command = task.command(0).replace("--seed 0", f"--seeds {seeds}")
     if breaks and next(iter(broken), breaks) != breaks:
@@ -190,7 +199,7 @@ def simulated(
         what=f"{what}: {breaks}" if breaks else what,
         expected="violated" if breaks else "holds",
         found=found,
-        detail=f"{seeds} seeds" if breaks or not broken else ", ".join(sorted(broken)),
+        detail=detail,
         command=command,
         example=examples.seeded(task, broken.get(breaks, 0)),
     )

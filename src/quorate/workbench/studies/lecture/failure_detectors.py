@@ -9,24 +9,23 @@ from quorate.protocols import find
 from quorate.protocols.detectors.failure_detector import REST_MS, TRIES
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.detectors.classes import CLASSIFIED, MODELS, NONE, classify
-from quorate.workbench.studies.detectors.quality import DETECTORS as GRADED
-from quorate.workbench.studies.detectors.quality import NODES, PING_MS, WATCHED_MS, grade
+from quorate.workbench.studies.detectors.quality import DETECTORS, NODES, PING_MS, WATCHED_MS, grade
 from quorate.workbench.studies.flp.trilemma import BLOCKS
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, gives_up, simulated
 from quorate.workbench.traces.cost import measure
 
-DETECTORS = "Chandra and Toueg, Unreliable Failure Detectors, JACM 1996"
+CHANDRA = "Chandra and Toueg, Unreliable Failure Detectors, JACM 1996"
 DETECTOR = "failure_detector"
 HEARTBEAT = "heartbeat"
 PHI = "phi_accrual"
 SWIM = "swim"
-DETECTING = (DETECTOR, HEARTBEAT, PHI, SWIM)
+DETECTOR_PROTOCOLS = (DETECTOR, HEARTBEAT, PHI, SWIM)
 FLOODING = "flooding_consensus"
 
 
-def _classes() -> tuple[Finding, ...]:
+def _detector_classes() -> tuple[Finding, ...]:
     """Classify some detectors under delays that are bounded, eventually bounded, or unbounded."""
     detectors = {detector.name: detector for detector in CLASSIFIED}
     models = {model.name: model for model in MODELS}
@@ -59,14 +58,14 @@ def _classes() -> tuple[Finding, ...]:
     )
 
 
-def _retries() -> Finding:
+def _mistake_rate() -> Finding:
     """Compare the ping detector's mistake rate with its formula, if one message in ten is lost.
 
     The detector makes a mistake whenever all attempts of one probe fail.
     """
     loss = "loss 10 %"
     seeds = 2
-    pinging = next(detector for detector in GRADED if detector.name == "ping, fixed")
+    pinging = next(detector for detector in DETECTORS if detector.name == "ping, fixed")
     rows = {row.quantity: row.measured for row in grade(pinging, loss, seeds)}
     rate = rows["mistake rate λ_M"]
 
@@ -85,7 +84,7 @@ def _retries() -> Finding:
     )
 
 
-def _loads() -> tuple[Finding, ...]:
+def _messages_per_node() -> tuple[Finding, ...]:
     """Count the messages per node and round, for heartbeats and for SWIM."""
 
     def each(protocol: str, nodes: int) -> float:
@@ -104,7 +103,7 @@ def _loads() -> tuple[Finding, ...]:
 
 CLAIMS = (
     Claim(
-        name="coins-instead-of-clocks",
+        name="randomized-consensus-circumvents-flp",
         section="Fischer-Lynch-Patterson (1985)",
         says="Consensus is still possible: with coin flips, it is reached with probability one.",
         source="Ben-Or, Another Advantage of Free Choice, PODC 1983",
@@ -121,7 +120,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="fault-masking",
+        name="fault-masking-blocks-until-recovery",
         section="Consensus in Practice II",
         says="A round can wait for all messages, but then it blocks until failed nodes are back.",
         source="Lynch, Distributed Algorithms, 1996, section 6.2.1",
@@ -148,7 +147,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="rounds-driven-by-a-detector",
+        name="flooding-needs-an-accurate-detector",
         section="Consensus in Practice II",
         says="A round can skip failed senders, but misbehaves if the failure detector is wrong.",
         source="Lynch, Distributed Algorithms, 1996, section 6.2.1",
@@ -173,7 +172,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="detectors-that-may-be-wrong",
+        name="chandra-toueg-tolerates-false-suspicions",
         section="Consensus in Practice II",
         says="A round can end when a message arrives or its sender is suspected, even wrongly.",
         source="Chandra and Toueg, Unreliable Failure Detectors, JACM 1996, section 6.2",
@@ -197,11 +196,11 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="pings-and-heartbeats",
+        name="pings-and-heartbeats-detect-failures",
         section="Failure Detectors",
         says="A member that has failed is detected by pings and timeouts, beacons or heartbeats.",
-        source=f"{DETECTORS}, figure 10; Das et al., SWIM, DSN 2002",
-        protocols=DETECTING,
+        source=f"{CHANDRA}, figure 10; Das et al., SWIM, DSN 2002",
+        protocols=DETECTOR_PROTOCOLS,
         show=lambda: (
             simulated("pings", DETECTOR, 20),
             simulated("heartbeats", HEARTBEAT, 20),
@@ -210,7 +209,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="gone-for-a-while",
+        name="restarted-nodes-announce-their-recovery",
         section="Failure Detectors",
         says="A member that restarts announces it, so that all know that it had failed.",
         source="The lecture; Aguilera, Chen and Toueg, Failure Detection and Consensus in the "
@@ -243,10 +242,10 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="accurate-or-live",
+        name="detectors-are-accurate-or-live",
         section="Failure Detectors",
         says="In an asynchronous system a detector can be accurate or live, but not both.",
-        source=DETECTORS,
+        source=CHANDRA,
         protocols=(DETECTOR,),
         show=lambda: (
             simulated(
@@ -274,21 +273,21 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="bounded-delays",
+        name="bounded-delays-make-timeouts-accurate",
         section="Failure Detectors in Real Systems",
         says="If delays are bounded, timeouts are accurate once they exceed the bound.",
-        source=f"{DETECTORS}, section 2",
+        source=f"{CHANDRA}, section 2",
         protocols=(HEARTBEAT, SWIM),
-        show=_classes,
+        show=_detector_classes,
     ),
     Claim(
-        name="tune-to-latencies",
+        name="tuned-timeouts-are-rarely-wrong",
         section="Failure Detectors in Real Systems",
         says="With retries, and tuned to measured latency, timeouts are very likely accurate.",
         source="Hayashibara et al., The φ Accrual Failure Detector, SRDS 2004",
         protocols=(DETECTOR, PHI),
         show=lambda: (
-            _retries(),
+            _mistake_rate(),
             simulated(
                 "a detector that does not tune its timeout",
                 PHI,
@@ -300,7 +299,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="leases-and-fencing",
+        name="fencing-stops-expired-lease-holders",
         section="Failure Detectors in Real Systems",
         says="A lock holder that turns out to be alive has lost its lease, and is fenced off.",
         source="Gray and Cheriton, Leases, SOSP 1989; Burrows, Chubby, OSDI 2006, section 2.4",
@@ -341,13 +340,13 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="how-much-pinging",
+        name="all-to-all-pings-scale-badly",
         section="Failure Detectors in Real Systems",
         says="All-to-all pings scale badly, and cannot tell a partition from a failure.",
         source="Das, Gupta and Motivala, SWIM, DSN 2002, section 3",
         protocols=(HEARTBEAT, SWIM),
         show=lambda: (
-            *_loads(),
+            *_messages_per_node(),
             checked(
                 "two nodes that a partition separates",
                 HEARTBEAT,

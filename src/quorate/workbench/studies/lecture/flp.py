@@ -16,7 +16,7 @@ FISCHER = "Fischer, Lynch and Paterson, Impossibility of Distributed Consensus, 
 FLOODING = "flooding_consensus"
 ABCAST = "abcast_by_consensus"
 HEARTBEAT = "heartbeat"
-PARTED = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
+FREQUENT_PARTITIONS = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
 
 
 def _bivalent(waits: int, expected: str) -> Finding:
@@ -51,15 +51,15 @@ def _stalled(what: str, protocol: str, world: str, stages: int) -> Finding:
     )
 
 
-def _first(output: Output) -> str | None:
+def _first_delivery(output: Output) -> str | None:
     """Return the delivered message if `output` is a member's first delivery, and otherwise None."""
     return output.message if isinstance(output, Delivered) and output.number == 1 else None
 
 
-def _unordered() -> Finding:
+def _stalled_multicast() -> Finding:
     """Show that the FLP adversary can keep ordered multicast from delivering any message."""
     world = build_world(ABCAST, settings={"messages": 1, "senders": 2})
-    run = stall(world, 30, decision=_first)
+    run = stall(world, 30, decision=_first_delivery)
     return Finding(
         what="ordered multicast: no node fails or starves, but an adversary orders the events",
         expected="nothing is delivered in 30 stages of the proof",
@@ -68,7 +68,7 @@ def _unordered() -> Finding:
     )
 
 
-def _looks_alike() -> Finding:
+def _partition_resembles_crashes() -> Finding:
     """Show that a node takes the same steps whether its peers have crashed or are unreachable."""
     world = build_world(HEARTBEAT, settings={"nodes": 3})
     down = [Crash(at=Moment(node=name, event="start"), sent=0) for name in ("n2", "n3")]
@@ -95,7 +95,7 @@ def _looks_alike() -> Finding:
 
 CLAIMS = (
     Claim(
-        name="bivalent-initial-configurations",
+        name="flp-some-initial-state-is-bivalent",
         section="Fischer-Lynch-Patterson (1985)",
         says="If no single node is indispensable, some initial state leaves the decision open.",
         source=f"{FISCHER}, lemma 2",
@@ -108,9 +108,10 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="flp-takes-its-toll",
+        name="flp-rules-out-guaranteed-consensus",
         section="Fischer-Lynch-Patterson (1985)",
-        says="No asynchronous protocol is safe, tolerates a stopped node and always decides.",
+        says="No deterministic asynchronous protocol is safe, tolerates a stopped node and always "
+        "decides.",
         source=FISCHER,
         protocols=("two_phase_commit", "paxos"),
         show=lambda: (
@@ -119,7 +120,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="an-undeciding-schedule",
+        name="flp-delays-can-prevent-a-decision",
         section="Fischer-Lynch-Patterson (1985)",
         says="A slow process can rise from the dead at exactly the wrong time, again and again.",
         source=f"{FISCHER}, lemma 3",
@@ -130,25 +131,30 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="so-is-order-and-commit",
+        name="flp-extends-to-multicast-and-commit",
         section="Consensus in Practice I",
         says="The same goes for ordered multicast, commit and replication: none can be guaranteed.",
         source=f"{FISCHER}; Chandra and Toueg, Unreliable Failure Detectors, JACM 1996, section 7",
         protocols=(ABCAST, "two_phase_commit"),
         show=lambda: (
-            _unordered(),
+            _stalled_multicast(),
             gives_up("commit", "two_phase_commit", "small", BLOCKS),
         ),
     ),
     Claim(
-        name="cut-off-or-failed",
+        name="partitions-look-like-crashes",
         section="A network partition",
         says="A node that is cut off sees the same as if all others had failed.",
         source="The lecture; Gilbert and Lynch, Brewer’s Conjecture, SIGACT News 2002",
         protocols=(HEARTBEAT, "multi_paxos"),
         show=lambda: (
-            _looks_alike(),
-            simulated("a log that only a majority can extend", "multi_paxos", 20, faults=PARTED),
+            _partition_resembles_crashes(),
+            simulated(
+                "a log that only a majority can extend",
+                "multi_paxos",
+                20,
+                faults=FREQUENT_PARTITIONS,
+            ),
         ),
     ),
 )

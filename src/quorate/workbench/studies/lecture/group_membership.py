@@ -16,17 +16,19 @@ VIEWS = "views"
 SECTION = "Aside: View Changes"
 RICCIARDI = "Ricciardi and Birman, Using Process Groups to Implement Failure Detection, PODC 1991"
 BIRMAN = "Birman and Joseph, Exploiting Virtual Synchrony in Distributed Systems, SOSP 1987"
-SAME = "view agreement"
-SURVIVORS = "virtual synchrony"
-SPLIT = {"partition_rate": 1.0, "partition_ms": "1000,5000"}
-LOST_MS = 1_000
-SOON_MS = 1_000
+VIEW_AGREEMENT = "view agreement"
+VIRTUAL_SYNCHRONY = "virtual synchrony"
+PARTITIONS = {"partition_rate": 1.0, "partition_ms": "1000,5000"}
+CRASH_MS = 1_000
+DEADLINE_MS = 1_000
 
 
-def _calm(world: str, settings: dict[str, object], acts: tuple[Act, ...] = ()) -> SpaceTime:
+def _diagram_with_faults(
+    world: str, settings: dict[str, object], acts: tuple[Act, ...] = ()
+) -> SpaceTime:
     """Simulate a run in which messages take 1 ms, and `acts` are the only faults."""
     built = build_world(VIEWS, world, settings)
-    faults = Faults(unsafe_ms=3 * SOON_MS, delay_us=(1_000, 1_000))
+    faults = Faults(unsafe_ms=3 * DEADLINE_MS, delay_us=(1_000, 1_000))
     header = Header(protocol=VIEWS, world=world, settings=settings, executor="sim")
     trace = simulate(built, seed=0, faults=faults, header=header, acts=acts).trace
     assert trace is not None  # a run with a header is traced
@@ -35,17 +37,17 @@ def _calm(world: str, settings: dict[str, object], acts: tuple[Act, ...] = ()) -
 
 def _time_to_next_view(members: int) -> Finding:
     """Measure how long the group takes to install a view without a member that has stopped."""
-    lost = Act(do=Action.STOP, at_ms=LOST_MS, nodes=("n1",))
-    diagram = _calm("main", {"nodes": members}, (lost,))
+    lost = Act(do=Action.STOP, at_ms=CRASH_MS, nodes=("n1",))
+    diagram = _diagram_with_faults("main", {"nodes": members}, (lost,))
     emitted = ((step.at_us, output) for step in diagram.steps for _, output in step.outputs)
     entered = [
         at for at, output in emitted if isinstance(output, Installed) and output.view.number == 2
     ]
-    taken_ms = max(entered) // 1_000 - LOST_MS if len(entered) == members - 1 else None
+    taken_ms = max(entered) // 1_000 - CRASH_MS if len(entered) == members - 1 else None
     return Finding(
         what=f"one of {members} members stops: the others install the next view",
-        expected=f"within {SOON_MS} ms",
-        found=f"within {SOON_MS} ms" if taken_ms and taken_ms <= SOON_MS else "too late",
+        expected=f"within {DEADLINE_MS} ms",
+        found=f"within {DEADLINE_MS} ms" if taken_ms and taken_ms <= DEADLINE_MS else "too late",
         detail=f"after {taken_ms} ms",
     )
 
@@ -55,7 +57,11 @@ def _view_change_cost() -> Finding:
     sizes = range(2, 9)
     calm: dict[str, object] = {"messages": 0, "crashes": 0, "crashing": 0}
     found = [
-        measure(_calm("small", {"nodes": size + 1, "members": size, **calm})).messages - size - 1
+        measure(
+            _diagram_with_faults("small", {"nodes": size + 1, "members": size, **calm})
+        ).messages
+        - size
+        - 1
         for size in sizes
     ]
     return Finding(
@@ -74,7 +80,7 @@ CLAIMS = (
         source=RICCIARDI,
         protocols=(VIEWS,),
         show=lambda: (
-            checked("every schedule with a crash and a join", VIEWS, SAME, "holds"),
+            checked("every schedule with a crash and a join", VIEWS, VIEW_AGREEMENT, "holds"),
             simulated("random crashes, partitions and message loss", VIEWS, 60),
             _time_to_next_view(3),
             _time_to_next_view(7),
@@ -88,18 +94,18 @@ CLAIMS = (
         source=BIRMAN,
         protocols=(VIEWS,),
         show=lambda: (
-            checked("every schedule with a crash and a join", VIEWS, SURVIVORS, "holds"),
+            checked("every schedule with a crash and a join", VIEWS, VIRTUAL_SYNCHRONY, "holds"),
             checked(
                 "members that do not first exchange what they have received",
                 VIEWS,
-                SURVIVORS,
+                VIRTUAL_SYNCHRONY,
                 "violated",
                 mutant="skips_the_flush",
             ),
             checked(
                 "members that keep sending during the view change",
                 VIEWS,
-                SURVIVORS,
+                VIRTUAL_SYNCHRONY,
                 "violated",
                 mutant="sends_during_flush",
             ),
@@ -112,11 +118,11 @@ CLAIMS = (
         source=RICCIARDI,
         protocols=(VIEWS,),
         show=lambda: (
-            simulated("random partitions", VIEWS, 30, faults=SPLIT),
+            simulated("random partitions", VIEWS, 30, faults=PARTITIONS),
             checked(
                 "half of the group continues",
                 VIEWS,
-                SAME,
+                VIEW_AGREEMENT,
                 "violated",
                 mutant="installs_view_without_majority",
             ),
@@ -125,7 +131,7 @@ CLAIMS = (
                 VIEWS,
                 30,
                 settings={"primary": False},
-                faults=SPLIT,
+                faults=PARTITIONS,
             ),
         ),
     ),
@@ -136,7 +142,7 @@ CLAIMS = (
         source="Lamport, Paxos Made Simple 2001, section 2.2",
         protocols=(VIEWS, "paxos"),
         show=lambda: tuple(
-            checked(what, VIEWS, SAME, "violated", mutant=mutant)
+            checked(what, VIEWS, VIEW_AGREEMENT, "violated", mutant=mutant)
             for what, mutant in (
                 ("a leader does not learn what members accepted before", "forgets_votes"),
                 ("members accept proposals of earlier leaders", "accepts_any_ballot"),

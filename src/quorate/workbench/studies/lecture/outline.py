@@ -74,7 +74,7 @@ CHAPTERS: dict[str, tuple[str, ...]] = {
         "Is Paxos “Unacceptably Sluggish”?",
         "Paxos: Summary",
     ),
-    "Traitors": (
+    "Byzantine fault tolerance": (
         "Byzantine Consensus",
         "Byzantine Fault Tolerance",
         "Lamport’s 1982 Result, Generalized by Pease",
@@ -87,7 +87,7 @@ CHAPTERS: dict[str, tuple[str, ...]] = {
         "Weak Synchrony",
         "Aside: View Changes",
     ),
-    "Consistent, available, partitioned": (
+    "The CAP theorem": (
         "Final Thoughts: CAP",
         "CAP Examples",
         "CAP: CA",
@@ -110,19 +110,23 @@ class System(NamedTuple):
 
 
 SYSTEMS = {
-    "Replicated state machines": System("a-log-of-decisions", {"multi_paxos"}),
-    "Consensus": System("consensus", {"flooding_consensus"}),
-    "Paxos": System("the-point-of-no-return", {"paxos"}),
-    "Leases": System("leases-and-fencing", {"lease", "master_lease"}),
-    "Failure detectors": System("pings-and-heartbeats", {"failure_detector", "heartbeat"}),
+    "Replicated state machines": System("consensus-replicates-state-machines", {"multi_paxos"}),
+    "Consensus": System("consensus-decides-a-proposed-value", {"flooding_consensus"}),
+    "Paxos": System("majority-acceptance-is-the-point-of-no-return", {"paxos"}),
+    "Leases": System("fencing-stops-expired-lease-holders", {"lease", "master_lease"}),
+    "Failure detectors": System(
+        "pings-and-heartbeats-detect-failures", {"failure_detector", "heartbeat"}
+    ),
     "Group communication": System("survivors-agree-on-the-new-view", {"views"}),
-    "CAP and Bayou": System("choose-two", {*CHAPTERS["Consistent, available, partitioned"]}),
+    "CAP and Bayou": System(
+        "partitions-cost-consistency-or-availability", {*CHAPTERS["The CAP theorem"]}
+    ),
     "Two-phase commit": System("2pc-blocks", {"two_phase_commit"}),
     "Three-phase commit": System("3pc-breaks-when-partitioned", {"three_phase_commit"}),
-    "Two generals": System("two-generals", {"Two Generals in practice"}),
-    "FLP": System("an-undeciding-schedule", {"Fischer-Lynch-Patterson (1985)"}),
-    "Byzantine generals": System("four-generals", {"byzantine_generals"}),
-    "PBFT": System("accept-commit-reply", {"pbft"}),
+    "Two generals": System("two-generals-cannot-be-certain", {"Two Generals in practice"}),
+    "FLP": System("flp-delays-can-prevent-a-decision", {"Fischer-Lynch-Patterson (1985)"}),
+    "Byzantine generals": System("four-generals-tolerate-one-traitor", {"byzantine_generals"}),
+    "PBFT": System("pbft-prepares-commits-and-replies", {"pbft"}),
 }
 
 
@@ -132,14 +136,14 @@ def chapter_of(heading: str) -> str:
 
 
 SHOWN_BY = {
-    "Consensus": "consensus",
+    "Consensus": "consensus-decides-a-proposed-value",
     "Committing Distributed Transactions": "2pc-blocks",
-    "2PC": "commit-if-unanimous",
-    "2PC: Phase 1": "log-locally-commit-globally",
-    "Rounds and Ballots": "another-round",
-    "Phase 2-3: Leading a Round": "the-point-of-no-return",
-    "Success and Failure": "success-that-nobody-knows",
+    "2PC": "2pc-commits-if-unanimous",
+    "2PC: Phase 1": "2pc-logs-before-it-sends",
+    "Rounds and Ballots": "paxos-tolerates-message-loss",
+    "Phase 2-3: Leading a Round": "majority-acceptance-is-the-point-of-no-return",
+    "Success and Failure": "paxos-may-succeed-unnoticed",
     "Safety: Outline": "majorities-intersect",
-    "Practical BFT": "accept-commit-reply",
+    "Practical BFT": "pbft-prepares-commits-and-replies",
 }
 """Headings whose content is covered by a claim under another heading, with that claim."""

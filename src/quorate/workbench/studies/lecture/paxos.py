@@ -24,20 +24,20 @@ from quorate.workbench.studies.lecture.state_machines import replicated_states
 from quorate.workbench.studies.paxos_timeouts import DELAY_MS, sweep, traced_run
 from quorate.workbench.traces.cost import measure
 
-SIMPLE = "Lamport, Paxos Made Simple, 2001, section 2.2"
+LAMPORT = "Lamport, Paxos Made Simple, 2001, section 2.2"
 
 
-def _safe() -> tuple[Finding, ...]:
+def _agreement() -> tuple[Finding, ...]:
     return (
         checked("every schedule of two rivals", "paxos", "agreement", "holds"),
         checked(
             "every schedule of two rivals and a crash", "paxos", "agreement", "holds", crashes=1
         ),
-        _three_rivals(),
+        _three_proposers(),
     )
 
 
-def _three_rivals() -> Finding:
+def _three_proposers() -> Finding:
     """Check agreement among three competing proposers.
 
     Only in a third ballot can a leader learn of two different votes, and have to choose.
@@ -62,37 +62,39 @@ def _a_majority_voted(state: GlobalState) -> bool:
     return any(2 * votes.count(vote) > len(acceptors) for vote in votes)
 
 
-_UNHEARD = sometimes(
+_CHOSEN_UNNOTICED = sometimes(
     "chosen, and nobody knows",
     lambda state: _a_majority_voted(state) and not any(state.outputs(Decided)),
     reads_actors=True,
 )
 
 
-def _unheard_run() -> Example:
+def _unnoticed_success_run() -> Example:
     """Return the shortest run in which a value is chosen although no node knows it.
 
     The checker finds the run as a counterexample to the claim that this never happens.
     """
     header = Header(protocol="paxos", world="small", executor="check")
-    never = always("never unheard", lambda state: not _UNHEARD.holds(state), reads_actors=True)
+    never = always(
+        "never unheard", lambda state: not _CHOSEN_UNNOTICED.holds(state), reads_actors=True
+    )
     world = msgspec.structs.replace(build_world("paxos", "small"), properties=(never,))
     trace = next(verdict.trace for verdict in check(world, header=header).verdicts if verdict.trace)
     return Example(Trace(header, trace.records), "the shortest such schedule")
 
 
-def _unheard_success() -> tuple[Finding, ...]:
+def _unnoticed_success() -> tuple[Finding, ...]:
     world = build_world("paxos", "small")
-    watched = msgspec.structs.replace(world, properties=(_UNHEARD, *world.properties))
+    watched = msgspec.structs.replace(world, properties=(_CHOSEN_UNNOTICED, *world.properties))
     result = check(watched)
     verdicts = {verdict.name: verdict.verdict for verdict in result.verdicts}
     return (
         Finding(
             what="some schedule: a majority has voted for a value, and no node knows",
             expected="holds",
-            found=verdicts[_UNHEARD.name],
+            found=verdicts[_CHOSEN_UNNOTICED.name],
             detail=f"{result.distinct:,} states",
-            example=_unheard_run,
+            example=_unnoticed_success_run,
         ),
         Finding(
             what="every schedule, including those: agreement",
@@ -126,9 +128,9 @@ def _failure_free_cost() -> tuple[Finding, ...]:
     )
 
 
-RIVALS = {"proposers": 3}
+THREE_PROPOSERS = {"proposers": 3}
 UNTIL_MS = 2_000
-STEPS = 60
+FAULTED_STEPS = 60
 """How many steps of a run get a fault. Paxos decides earlier, but keeps repeating the result."""
 
 
@@ -160,7 +162,7 @@ def _each_crash(node: str, what: str) -> tuple[Finding, ...]:
     The node crashes in each of its steps, after each number of sent messages. It stays down either
     permanently or for 50 ms.
     """
-    steps = run_scripted(build_world("paxos"), (), UNTIL_MS).steps[:STEPS]
+    steps = run_scripted(build_world("paxos"), (), UNTIL_MS).steps[:FAULTED_STEPS]
     cuts = [(at, sent) for at, sends in steps if at.node == node for sent in (*range(sends), None)]
     return tuple(
         _run_with_each_fault(
@@ -173,7 +175,7 @@ def _each_crash(node: str, what: str) -> tuple[Finding, ...]:
 
 def _each_loss() -> Finding:
     """Lose each message of a failure-free run, one at a time."""
-    messages = run_scripted(build_world("paxos"), (), UNTIL_MS).messages[:STEPS]
+    messages = run_scripted(build_world("paxos"), (), UNTIL_MS).messages[:FAULTED_STEPS]
     lost = [msgspec.structs.replace(message, arrives_ms=()) for message in messages]
     return _run_with_each_fault("any one message is lost", lost)
 
@@ -194,9 +196,9 @@ def _point_of_no_return() -> Finding:
 
 ACCEPTORS = 5
 SEEDS = 10
-EAGER_MS = 20
-FAIR_MS = 120
-SLOW_MS = 5_120
+SHORT_TIMEOUT_MS = 20
+SUITABLE_TIMEOUT_MS = 120
+LONG_TIMEOUT_MS = 5_120
 
 
 def _with_stopped_acceptors(stopped: int, expected: str) -> Finding:
@@ -228,7 +230,7 @@ def _time_to_decide(what: str, timeout_ms: int, expected: str) -> Finding:
 
 CLAIMS = (
     Claim(
-        name="a-master-lease",
+        name="master-lease-allows-only-one-primary",
         section="Paxos in Practice",
         says="A primary is king as long as it holds a master lease, which consensus renews.",
         source="Chandra, Griesemer and Redstone, Paxos Made Live, PODC 2007, section 5.2",
@@ -261,15 +263,15 @@ CLAIMS = (
         name="paxos-is-safe",
         section="Paxos: Properties",
         says="Consensus by Paxos is stable: once reached, it is never violated, whoever leads.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
-        show=_safe,
+        show=_agreement,
     ),
     Claim(
         name="ballots-are-unique",
         section="Phase 1: Proposing a Round",
         says="A new leader chooses a ballot that nobody has used, not even itself before a crash.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
         show=lambda: (_mutant_violates("reuses_ballot", "a ballot reused after a crash"),),
     ),
@@ -277,7 +279,7 @@ CLAIMS = (
         name="agents-log-before-they-respond",
         section="The Agents",
         says="Agents keep the ballot they promised and the value they accepted in stable storage.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
         show=lambda: (
             _mutant_violates("forgets_promise", "an agent loses its promise in a crash"),
@@ -288,7 +290,7 @@ CLAIMS = (
         name="agents-deny-old-ballots",
         section="The Agents",
         says="An agent denies a ballot that is older than one it has promised.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
         show=lambda: (
             _mutant_violates("promises_lower_ballot", "agents promise older ballots"),
@@ -296,13 +298,13 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="a-suitable-value",
+        name="leaders-adopt-the-latest-accepted-value",
         section="Leader: Choosing a Suitable Value",
         says="A leader takes over the most recent value that any responding agent has accepted.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
         show=lambda: (
-            _three_rivals(),
+            _three_proposers(),
             _mutant_violates("ignores_votes", "a leader that ignores accepted values"),
             _mutant_violates(
                 "takes_first_vote", "a leader that adopts any of them, not the latest"
@@ -310,27 +312,27 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="the-point-of-no-return",
+        name="majority-acceptance-is-the-point-of-no-return",
         section="A Paxos Round",
         says="Once a majority of agents has accepted in the same ballot, there is no way back, "
         "even if nobody knows.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
         show=lambda: (_point_of_no_return(),),
     ),
     Claim(
-        name="success-that-nobody-knows",
+        name="paxos-may-succeed-unnoticed",
         section="What Happens After Success?",
         says="A round can succeed without the leader or any agent knowing; even so, it is final.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
-        show=_unheard_success,
+        show=_unnoticed_success,
     ),
     Claim(
         name="majorities-intersect",
         section="More on Safety",
         says="Success requires a majority, and any two of them share an agent that remembers.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
         show=lambda: (
             _mutant_violates("quorum_too_small", "quorums that need not intersect"),
@@ -352,7 +354,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="agents-fail",
+        name="paxos-tolerates-agent-failures",
         section="Some Failure Cases",
         says="If an agent fails, continue without it, or let it restart with its stable storage.",
         source="Lamport, Paxos Made Simple, 2001, section 2.2",
@@ -360,7 +362,7 @@ CLAIMS = (
         show=lambda: _each_crash("a1", "an agent"),
     ),
     Claim(
-        name="leaders-fail",
+        name="paxos-tolerates-leader-failures",
         section="Some Failure Cases",
         says="If a leader fails, follow a new one, which finds out if the round succeeded.",
         source="Lamport, Paxos Made Simple, 2001, section 2.4",
@@ -368,18 +370,18 @@ CLAIMS = (
         show=lambda: _each_crash("p1", "a leader"),
     ),
     Claim(
-        name="leaders-race",
+        name="racing-leaders-may-livelock",
         section="Some Failure Cases",
         says="Leaders race, and one of them gets through in the end. Or does it?",
         source="Lamport, Paxos Made Simple, 2001, section 2.4",
         protocols=("paxos",),
         show=lambda: (
             gives_up("two leaders that race forever", "paxos", "duel", NEVER),
-            simulated("three leaders with random timeouts", "paxos", 50, settings=RIVALS),
+            simulated("three leaders with random timeouts", "paxos", 50, settings=THREE_PROPOSERS),
         ),
     ),
     Claim(
-        name="another-round",
+        name="paxos-tolerates-message-loss",
         section="Some Failure Cases",
         says="If messages are lost, start another round.",
         source="Lamport, Paxos Made Simple, 2001, section 2.4",
@@ -390,10 +392,10 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="dynamic-uniformity",
+        name="paxos-is-dynamically-uniform",
         section="Dynamic Uniformity in Paxos",
         says="Later rounds keep what a majority has accepted, even if those who accepted it crash.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
         show=lambda: (
             checked(
@@ -411,7 +413,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="a-log-of-decisions",
+        name="consensus-replicates-state-machines",
         section="Keith Marzullo on Paxos",
         says="Servers run a sequence of consensus instances, each of which selects one command.",
         source="Lamport, Paxos Made Simple, 2001, section 3",
@@ -425,12 +427,12 @@ CLAIMS = (
         name="paxos-is-not-so-slow",
         section="Is Paxos “Unacceptably Sluggish”?",
         says="Without conflict or failure, Paxos takes 2.5 round trips and two writes per agent.",
-        source=SIMPLE,
+        source=LAMPORT,
         protocols=("paxos",),
         show=_failure_free_cost,
     ),
     Claim(
-        name="a-minority-may-fail",
+        name="paxos-tolerates-a-failed-minority",
         section="Paxos: the Players",
         says="Paxos needs a majority of agents, so it tolerates the failure of a minority.",
         source="Lamport, Paxos Made Simple, 2001, section 2",
@@ -438,7 +440,7 @@ CLAIMS = (
         show=lambda: (_with_stopped_acceptors(2, "yes"), _with_stopped_acceptors(3, "no")),
     ),
     Claim(
-        name="anyone-may-lead",
+        name="paxos-is-safe-with-multiple-leaders",
         section="Paxos: Leader Election",
         says="No prior agreement on a leader is needed: anyone can take over safely.",
         source="Lamport, Paxos Made Simple, 2001, section 2.4",
@@ -457,15 +459,17 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="neither-eager-nor-slow",
+        name="paxos-needs-suitable-timeouts",
         section="Leaders and Liveness",
         says="Leaders that are too eager may never decide; those that are not eager enough stall.",
         source="Lampson, How to Build a Highly Available System Using Consensus, 1996",
         protocols=("paxos",),
         show=lambda: (
-            _time_to_decide("timeouts shorter than a round", EAGER_MS, "never"),
-            _time_to_decide("timeouts long enough for a round", FAIR_MS, "within a second"),
-            _time_to_decide("long timeouts", SLOW_MS, "after a second or more"),
+            _time_to_decide("timeouts shorter than a round", SHORT_TIMEOUT_MS, "never"),
+            _time_to_decide(
+                "timeouts long enough for a round", SUITABLE_TIMEOUT_MS, "within a second"
+            ),
+            _time_to_decide("long timeouts", LONG_TIMEOUT_MS, "after a second or more"),
         ),
     ),
 )

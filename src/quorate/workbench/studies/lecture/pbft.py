@@ -30,19 +30,19 @@ PBFT = "pbft"
 SIGNED = "signed_generals"
 AGREEMENT = "replica agreement"
 CASTRO = "Castro and Liskov, Practical Byzantine Fault Tolerance, TOCS 20(4) 2002"
-STEPS = {"Request": 1, "PrePrepare": 3, "Prepare": 9, "Commit": 12, "Reply": 4}
+PHASE_MESSAGES = {"Request": 1, "PrePrepare": 3, "Prepare": 9, "Commit": 12, "Reply": 4}
 """The number of messages in each step, with a client and four replicas."""
 
 
-def _steps() -> Finding:
+def _messages_per_phase() -> Finding:
     """Count the messages in each phase of one request to four replicas."""
     diagram = failure_free_diagram(find(PBFT))
     counts = Counter(type(message.msg).__name__ for message in diagram.messages)
     _, trace = failure_free_run(find(PBFT))
     return Finding(
         what="one request, four replicas: messages of each step",
-        expected=_listed(STEPS),
-        found=_listed({name: counts[name] for name in STEPS}),
+        expected=_listed(PHASE_MESSAGES),
+        found=_listed({name: counts[name] for name in PHASE_MESSAGES}),
         detail=f"{counts.total()} in all",
         trace=trace,
     )
@@ -52,7 +52,7 @@ def _listed(counts: dict[str, int]) -> str:
     return ", ".join(f"{name} {count}" for name, count in counts.items())
 
 
-def _messages() -> Finding:
+def _message_counts() -> Finding:
     sizes = (4, 7, 10, 13)
     found = [measure(failure_free_diagram(find(PBFT), {"nodes": n})).messages for n in sizes]
     return Finding(
@@ -64,7 +64,7 @@ def _messages() -> Finding:
     )
 
 
-def _replaced() -> Finding:
+def _primary_replacement() -> Finding:
     """Stop the primary when a request arrives, and report the view that commits the request."""
     world = build_world(PBFT, settings={"clients": 1, "operations": 1})
     down = Crash(at=Moment(node="r1", event="Request"), before=True)
@@ -79,7 +79,7 @@ def _replaced() -> Finding:
     )
 
 
-def _served(what: str, delay: Fault, expected: int) -> Finding:
+def _requests_served(what: str, delay: Fault, expected: int) -> Finding:
     """Count how many of six requests are served within a minute if messages are delayed."""
     settings = {"clients": 1, "operations": 6}
     world = build_world(PBFT, settings=settings)
@@ -121,7 +121,7 @@ def _among_three(world: World, quorum: int) -> World:
     )
 
 
-def _waiting_for_two() -> Finding:
+def _quorums_of_two() -> Finding:
     """Show that a lying primary breaks agreement among three replicas with quorums of two."""
     world = _among_three(build_world(PBFT, "small"), quorum=2)
     agreement = tuple(prop for prop in world.properties if prop.name == AGREEMENT)
@@ -134,7 +134,7 @@ def _waiting_for_two() -> Finding:
     )
 
 
-def _waiting_for_three(what: str, expected: int, *faults: Fault) -> Finding:
+def _quorums_of_three(what: str, expected: int, *faults: Fault) -> Finding:
     """Count the requests that three replicas serve if a quorum needs all three."""
     four = build_world(PBFT, settings={"signed": True, "clients": 1, "operations": 1})
     state = run_scripted(
@@ -147,7 +147,7 @@ def _waiting_for_three(what: str, expected: int, *faults: Fault) -> Finding:
     )
 
 
-def _signed() -> tuple[Finding, ...]:
+def _bound_with_signatures() -> tuple[Finding, ...]:
     """Show that signatures remove the bound n > 3f only if rounds are synchronous.
 
     A signature proves who said something, but not that a silent node has nothing to say. So a
@@ -162,9 +162,9 @@ def _signed() -> tuple[Finding, ...]:
             "violated",
             network=Network.FIFO,
         ),
-        _waiting_for_two(),
-        _waiting_for_three("all are loyal", 1),
-        _waiting_for_three("one is silent", 0, Crash(at=Moment(node="r3", event="start"))),
+        _quorums_of_two(),
+        _quorums_of_three("all are loyal", 1),
+        _quorums_of_three("one is silent", 0, Crash(at=Moment(node="r3", event="start"))),
         simulated(
             "four that sign and wait for three; one is a traitor",
             PBFT,
@@ -177,16 +177,16 @@ def _signed() -> tuple[Finding, ...]:
 
 CLAIMS = (
     Claim(
-        name="signatures-keep-the-bound",
+        name="signatures-keep-the-3f-plus-1-bound",
         section="Summary: Byzantine Consensus",
         says="Unless rounds are synchronous, it takes n > 3f even with signed messages.",
         source="Dwork, Lynch and Stockmeyer, Consensus in the Presence of Partial Synchrony, "
         "JACM 35(2) 1988, section 4",
         protocols=(SIGNED, PBFT),
-        show=_signed,
+        show=_bound_with_signatures,
     ),
     Claim(
-        name="compare-notes-and-vote",
+        name="bft-outvotes-faulty-replicas",
         section="Byzantine Fault Tolerance",
         says="Replicate functions, compare notes and vote: the outcome is right even if some lie.",
         source=f"{CASTRO}, section 3",
@@ -208,7 +208,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="groupthink",
+        name="bft-needs-independent-failures",
         section="Byzantine Fault Tolerance",
         says="PBFT assumes independent faults: f + 1 replicas with the same fault are believed.",
         source=f"{CASTRO}, section 2; Knight and Leveson, An Experimental Evaluation of the "
@@ -228,13 +228,13 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="a-primary-orders-and-is-replaced",
+        name="pbft-replaces-a-faulty-primary",
         section="Practical BFT: Overview",
         says="A primary orders the requests; if it appears to fail, a new view replaces it.",
         source=f"{CASTRO}, sections 4.1 and 4.4",
         protocols=(PBFT,),
         show=lambda: (
-            _replaced(),
+            _primary_replacement(),
             simulated("a silent primary", PBFT, 20, adversaries={"r1": "silent"}),
             simulated(
                 "a new view that ignores what the previous one prepared",
@@ -246,26 +246,26 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="accept-commit-reply",
+        name="pbft-prepares-commits-and-replies",
         section="BFT Protocol Summary",
         says="Replicas tell each other what they accept and what they commit, then reply.",
         source=f"{CASTRO}, section 4.2",
         protocols=(PBFT,),
-        show=lambda: (_messages(), _steps()),
+        show=lambda: (_message_counts(), _messages_per_phase()),
     ),
     Claim(
-        name="delays-may-not-grow-for-ever",
+        name="pbft-is-live-under-weak-synchrony",
         section="Weak Synchrony",
         says="PBFT is live if delays grow slower than time: timeouts double until they suffice.",
         source=f"{CASTRO}, sections 2.2 and 4.5.2",
         protocols=(PBFT,),
         show=lambda: (
-            _served(
+            _requests_served(
                 "each message takes 600 ms, and the first timeout is 500 ms",
                 Delivery(arrives_ms=(600,)),
                 6,
             ),
-            _served(
+            _requests_served(
                 "each message takes twice as long as the run has lasted", GrowingDelay(times=2), 1
             ),
         ),

@@ -25,18 +25,18 @@ from quorate.workbench.traces.diagram_model import build_diagram
 SECTION = "Node faults and failures"
 BAR = "Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005"
 PBFT = "pbft"
-TWO = "two_phase_commit"
+TWO_PHASE = "two_phase_commit"
 REPLICAS = ("r1", "r2", "r3", "r4")
 REQUESTS = 8
 UNTIL_MS = 3_000
 SETTINGS = {"clients": 1, "operations": REQUESTS}
-ALL = "Checkpoint, Commit, Prepare, Reply"
-LEFT = "Reply"
+OMITTED_WITHOUT_INCENTIVE = "Checkpoint, Commit, Prepare, Reply"
+OMITTED_WITH_INCENTIVE = "Reply"
 """The messages that a replica can omit, without an incentive to send them and with one."""
 RECIPROCAL = dict.fromkeys(REPLICAS, "reciprocal")
 
 
-def spared(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
+def omittable_messages(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
     """Return the kinds of message that a node can omit without changing its own outputs.
 
     All other nodes follow the protocol, and the outputs must also keep their times. The kinds are
@@ -50,15 +50,15 @@ def spared(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
         sent.message for sent in run_scripted(world, until_ms=until_ms).messages if sent.src in mine
     )
 
-    saved: frozenset[str] = frozenset()
+    omitted: frozenset[str] = frozenset()
     for kind, _ in sent.most_common():
-        more = saved | {kind}
-        if outcome(saving(world, {node: more}), node, until_ms) == wanted:
-            saved = more
-    return saved
+        more = omitted | {kind}
+        if outcome(with_omissions(world, {node: more}), node, until_ms) == wanted:
+            omitted = more
+    return omitted
 
 
-def saving(world: World, kinds: dict[NodeId, frozenset[str]]) -> World:
+def with_omissions(world: World, kinds: dict[NodeId, frozenset[str]]) -> World:
     """Return a copy of the world in which each node in `kinds` omits those kinds of message."""
     return with_adversaries(
         world, [(node, f"selfish:{'+'.join(sorted(omitted))}") for node, omitted in kinds.items()]
@@ -83,18 +83,20 @@ def _replicas(incentive: bool) -> World:
     return with_adversaries(world, RECIPROCAL.items()) if incentive else world
 
 
-def _spared(what: str, world: World, node: NodeId, expected: str) -> Finding:
+def _omittable(what: str, world: World, node: NodeId, expected: str) -> Finding:
     """Report which messages a node can omit if no other node omits any."""
     return Finding(
         what=f"messages that {what} can omit without changing its own outcome",
         expected=expected,
-        found=", ".join(sorted(spared(world, node, UNTIL_MS))) or "nothing",
+        found=", ".join(sorted(omittable_messages(world, node, UNTIL_MS))) or "nothing",
     )
 
 
-def _served(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: int) -> Finding:
+def _requests_served(
+    what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: int
+) -> Finding:
     """Count the requests that are served if each of `nodes` omits every message that it can."""
-    kinds = (LEFT if incentive else ALL).replace(", ", "+")
+    kinds = (OMITTED_WITH_INCENTIVE if incentive else OMITTED_WITHOUT_INCENTIVE).replace(", ", "+")
     selfish = dict.fromkeys(nodes, f"selfish:{kinds}")
     task = Task(
         protocol=PBFT,
@@ -116,32 +118,32 @@ def _served(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: int
 
 CLAIMS = (
     Claim(
-        name="rational-nodes-do-less",
+        name="rational-nodes-omit-messages",
         section=SECTION,
         says="Selfish nodes are not Byzantine, yet more than f of them stop everything.",
         source=f"{BAR}, section 2",
-        protocols=(PBFT, TWO),
+        protocols=(PBFT, TWO_PHASE),
         show=lambda: (
-            _spared("a participant in 2PC", build_world(TWO), "rm2", "nothing"),
-            _spared("a replica in PBFT", _replicas(False), "r2", ALL),
-            _served("one of four replicas omits them", False, ("r2",), REQUESTS),
-            _served("two of four replicas omit them", False, ("r2", "r3"), 0),
+            _omittable("a participant in 2PC", build_world(TWO_PHASE), "rm2", "nothing"),
+            _omittable("a replica in PBFT", _replicas(False), "r2", OMITTED_WITHOUT_INCENTIVE),
+            _requests_served("one of four replicas omits them", False, ("r2",), REQUESTS),
+            _requests_served("two of four replicas omit them", False, ("r2", "r3"), 0),
         ),
     ),
     Claim(
-        name="no-work-no-reply",
+        name="incentives-control-rational-nodes",
         section=SECTION,
         says="Rational behaviour is predictable, and can be controlled by incentives.",
         source=f"{BAR}, section 3",
         protocols=(PBFT,),
         show=lambda: (
-            _spared(
+            _omittable(
                 "a replica among reciprocating ones",
                 _replicas(True),
                 "r2",
-                LEFT,
+                OMITTED_WITH_INCENTIVE,
             ),
-            _served("two of four replicas omit them", True, ("r2", "r3"), REQUESTS),
+            _requests_served("two of four replicas omit them", True, ("r2", "r3"), REQUESTS),
             simulated("reciprocating replicas", PBFT, 10, adversaries=RECIPROCAL),
         ),
     ),

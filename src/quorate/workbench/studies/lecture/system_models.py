@@ -21,15 +21,15 @@ from quorate.workbench.traces.diagram_model import build_diagram
 LYNCH = "Lynch, Distributed Algorithms, 1996"
 FLOODING = "flooding_consensus"
 PAXOS = "paxos"
-LOG = "multi_paxos"
+MULTI_PAXOS = "multi_paxos"
 PBFT = "pbft"
 GENERALS = "byzantine_generals"
 SIGNED = "signed_generals"
-TWO = "two_phase_commit"
+TWO_PHASE = "two_phase_commit"
 LINK = "reliable_link"
 SNAPSHOT = "chandy_lamport"
 DISK_MS = 10
-GRAPHS = {FULL: 1, "star": 2, "hypercube": 3, "ring": 4, "line": 7}
+DIAMETERS = {FULL: 1, "star": 2, "hypercube": 3, "ring": 4, "line": 7}
 """The most links between any two of eight nodes."""
 RING = {"topology": "ring", "link_buffer": 1}
 
@@ -49,7 +49,9 @@ def _replayed(protocol: str) -> Finding:
     )
 
 
-def _timed(protocol: str, settings: Mapping[str, object], **faults: object) -> tuple[World, Trace]:
+def _timed_run(
+    protocol: str, settings: Mapping[str, object], **faults: object
+) -> tuple[World, Trace]:
     """Simulate a failure-free run in which a message takes 1 ms for each link that it crosses."""
     world = build_world(protocol, settings=settings)
     calm = Faults(unsafe_ms=0, delay_us=(1_000, 1_000)).with_settings(faults)
@@ -62,7 +64,7 @@ def _timed(protocol: str, settings: Mapping[str, object], **faults: object) -> t
 def _time_with_forced_writes(protocol: str) -> Finding:
     """Time a failure-free run in which a message takes 1 ms and a forced write 10 ms."""
     cost = expected(find(protocol), {})
-    world, trace = _timed(protocol, find(protocol).failure_free, disk_us=DISK_MS * 1_000)
+    world, trace = _timed_run(protocol, find(protocol).failure_free, disk_us=DISK_MS * 1_000)
     steps = zip(trace.records, build_diagram(trace, world.processes).steps, strict=False)
     last_us = max(record.at_us for record, step in steps if step.outputs)
     return Finding(
@@ -78,7 +80,7 @@ def _time_with_forced_writes(protocol: str) -> Finding:
 def _longest_route(topology: str, links: int) -> Finding:
     """Measure how many links a message crosses at most, in a topology of eight nodes."""
     settings = {"nodes": 8, "sends": 1, "acts": 0}
-    _, trace = _timed("logical_clocks", settings, topology=topology, unsafe_ms=5_000)
+    _, trace = _timed_run("logical_clocks", settings, topology=topology, unsafe_ms=5_000)
     took_us = [
         record.at_us - trace.records[record.cause].at_us
         for record in trace.records
@@ -93,7 +95,7 @@ def _longest_route(topology: str, links: int) -> Finding:
     )
 
 
-def _cut(what: str, until_ms: int, expected: str) -> Finding:
+def _decides_after_partition(what: str, until_ms: int, expected: str) -> Finding:
     """Report whether Paxos decides if two of three acceptors are cut off until `until_ms`."""
     split = Partition(side=frozenset({"a1", "a2"}), until_ms=until_ms)
     monitor = run_scripted(build_world(PAXOS), (split,), until_ms=20_000).monitor
@@ -115,7 +117,7 @@ CLAIMS = (
         show=lambda: (_replayed(PAXOS), _replayed("ben_or")),
     ),
     Claim(
-        name="names-or-none",
+        name="majorities-need-node-identities",
         section="Properties of nodes/actors",
         says="Counting nodes requires telling them apart; some algorithms need no names.",
         source="Angluin, Local and Global Properties in Networks of Processors, STOC 1980",
@@ -157,7 +159,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="fail-stop-or-byzantine",
+        name="byzantine-faults-break-paxos",
         section="Node faults and failures",
         says="A protocol that tolerates stopped nodes need not tolerate one that misbehaves.",
         source="Lamport, Shostak and Pease, The Byzantine Generals Problem, TOPLAS 4(3) 1982",
@@ -175,15 +177,15 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="nodes-restart",
+        name="restarts-keep-only-stable-storage",
         section="Node recovery",
         says="A restarted node has its name and its disk, but not its memory or missed messages.",
         source="Lampson and Sturgis, Crash Recovery in a Distributed Data Storage System, 1979",
-        protocols=(TWO, PAXOS),
+        protocols=(TWO_PHASE, PAXOS),
         show=lambda: (
             scripted(
                 "a participant is down when it is told to commit, and later asks",
-                TWO,
+                TWO_PHASE,
                 "commits",
                 Crash(at=Moment(node="rm2", event="Prepare"), restart_ms=500),
                 settings={"participants": 2},
@@ -203,16 +205,16 @@ CLAIMS = (
         section="Node recovery",
         says="Forced writes take time, so a design is judged by how many delay other nodes.",
         source="Gray and Lamport, Consensus on Transaction Commit, TODS 2006, section 5",
-        protocols=(TWO, PAXOS),
+        protocols=(TWO_PHASE, PAXOS),
         show=lambda: tuple(
             map(
                 _time_with_forced_writes,
-                (TWO, "presumed_commit", "three_phase_commit", "paxos_commit", PAXOS, PBFT),
+                (TWO_PHASE, "presumed_commit", "three_phase_commit", "paxos_commit", PAXOS, PBFT),
             )
         ),
     ),
     Claim(
-        name="multicast-from-unicast",
+        name="multicast-may-reach-only-some-nodes",
         section="Messages",
         says="A multicast is many single messages: a sender that stops midway reaches only some.",
         source=f"{LYNCH}, section 6.2.1",
@@ -234,7 +236,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="who-said-it",
+        name="signatures-authenticate-messages",
         section="Messages",
         says="Signatures and MACs show who sent a message, and that nobody has changed it.",
         source="Castro and Liskov, Practical Byzantine Fault Tolerance, TOCS 20(4) 2002, "
@@ -261,7 +263,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="silence-tells",
+        name="silence-is-information-under-synchrony",
         section="Distributed System Models",
         says="If delays are bounded, silence is information. If they are not, it means nothing.",
         source=f"{LYNCH}, chapters 2 and 8",
@@ -284,7 +286,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="a-reliable-link",
+        name="reliable-links-need-no-synchrony",
         section="Messaging properties",
         says="Loss, reordering and duplicates can be solved within the asynchronous model.",
         source=f"{LYNCH}, section 22.2; Stenning, A Data Transfer Protocol, 1976",
@@ -310,15 +312,15 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="nodes-forward",
+        name="nodes-forward-messages",
         section="The network",
         says="The network may be a graph, such as a star or a ring, where nodes forward messages.",
         source="Dally and Towles, Principles and Practices of Interconnection Networks, 2004, "
         "chapter 3",
-        protocols=("logical_clocks", LOG),
+        protocols=("logical_clocks", MULTI_PAXOS),
         show=lambda: (
-            *(_longest_route(topology, links) for topology, links in GRAPHS.items()),
-            simulated("a replicated log on a ring", LOG, 20, faults={"topology": "ring"}),
+            *(_longest_route(topology, links) for topology, links in DIAMETERS.items()),
+            simulated("a replicated log on a ring", MULTI_PAXOS, 20, faults={"topology": "ring"}),
         ),
     ),
     Claim(
@@ -326,33 +328,35 @@ CLAIMS = (
         section="The network",
         says="Bounded links that block can deadlock; links that drop messages cannot.",
         source="Merlin and Schweitzer, Deadlock Avoidance in Store-and-Forward Networks, 1980",
-        protocols=(LOG,),
+        protocols=(MULTI_PAXOS,),
         show=lambda: (
             simulated(
                 "a ring whose links hold one message each; senders wait",
-                LOG,
+                MULTI_PAXOS,
                 20,
                 faults=RING | {"link_full": "block"},
                 breaks=NO_DEADLOCK,
             ),
             simulated(
                 "messages that find no room are dropped, and resent",
-                LOG,
+                MULTI_PAXOS,
                 20,
                 faults=RING | {"link_full": "drop"},
             ),
         ),
     ),
     Claim(
-        name="interruptions-pass",
+        name="temporary-partitions-are-tolerated",
         section="Standard assumptions",
         says="The network may be interrupted for a while: lost messages are resent.",
         source="Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999, section 2",
         protocols=(PAXOS,),
         show=lambda: (
-            _cut("for 10 s", 10_000, "yes"),
-            _cut("for good", 0, "no"),
-            simulated("repeated partitions of all shapes", LOG, 20, faults={"partition_rate": 3}),
+            _decides_after_partition("for 10 s", 10_000, "yes"),
+            _decides_after_partition("for good", 0, "no"),
+            simulated(
+                "repeated partitions of all shapes", MULTI_PAXOS, 20, faults={"partition_rate": 3}
+            ),
         ),
     ),
 )

@@ -54,7 +54,7 @@ def _unbalanced(what: str, first: str, lost: str) -> Finding:
 
 CLAIMS = (
     Claim(
-        name="two-generals",
+        name="two-generals-cannot-be-certain",
         section="Two Generals in practice",
         says="If letters may be lost, two generals always act alike only if they never act.",
         source="Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3.1",
@@ -72,7 +72,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="the-bank-and-the-cash-machine",
+        name="bank-withdrawals-need-atomic-commit",
         section="Two Generals in practice",
         says="Deducting $300 here and issuing it there takes a commit, not just a request.",
         source="Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3",
