@@ -13,6 +13,7 @@ from quorate.protocols import find
 from quorate.workbench.labs import all_labs
 from quorate.workbench.studies.lecture import Claim, claims, find_claim
 from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY, chapter_of
+from quorate.workbench.studies.lecture.systems import SYSTEMS
 
 INDEX = "lecture/index.md"
 LAB_OF = {"The CAP theorem": "replicated_store"}
@@ -34,7 +35,9 @@ def pages(*, with_playground: bool = False) -> dict[str, str]:
         chapters[page] = fill(
             page, number=number, evidence="\n".join(filter(None, sections)), labs=_labs(chapter)
         )
-    return {INDEX: fill(INDEX, chapters="".join(contents).rstrip())} | chapters
+    commands = [(system.title, f"`quorate lecture {system.name}`") for system in SYSTEMS]
+    systems = table(("System", "Command"), commands).rstrip()
+    return {INDEX: fill(INDEX, chapters="".join(contents).rstrip(), systems=systems)} | chapters
 
 
 def link_to(claim: Claim, folder: str = "") -> str:

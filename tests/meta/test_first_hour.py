@@ -27,7 +27,7 @@ from playwright.sync_api import Browser, expect
 
 from quorate.store.config.embedded import node_name, replica_folder
 from quorate.store.config.location import resolve
-from quorate.workbench.studies.lecture import find_claim
+from quorate.workbench.studies.lecture.systems import find_system
 from support.meta.source import BLOCK, ROOT, tracked
 from support.servers.ports import free_port
 from support.servers.postgres import PASSWORD, Postgres, role_url
@@ -394,14 +394,16 @@ def test_the_checker_finds_two_decisions(terminal: Terminal) -> None:
 def test_each_system_of_the_lecture_links_the_protocol_that_its_command_runs() -> None:
     assert list(SYSTEMS) == SYSTEM_COMMANDS
     for command, linked in SYSTEMS.items():
-        assert linked[0] in find_claim(command.removeprefix("quorate lecture ")).protocols
+        system = find_system(command.removeprefix("quorate lecture "))
+        assert system is not None
+        assert linked[0] == system.protocol or linked[0] in system.subjects
 
 
 @pytest.mark.nightly
 def test_each_command_of_the_lecture_shows_its_system(terminal: Terminal) -> None:
     terminal.run(INSTALL_EXTRAS)
     for command in SYSTEMS:
-        assert "Verdict    holds" in terminal.run(command)
+        assert "●" in terminal.run(command).partition("\nstep ")[2]  # an output in the diagram
     assert len(re.findall(r"^  \w", terminal.run(LIST_PROTOCOLS), re.MULTILINE)) > 40
     assert "2pc-blocks" in terminal.run(LIST_CLAIMS)
 

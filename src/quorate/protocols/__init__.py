@@ -391,10 +391,11 @@ def settings_of(maker: WorldMaker) -> dict[str, Any]:
     return {name: parameter.default for name, parameter in signature_of(maker).parameters.items()}
 
 
-def unknown(what: str, name: str, known: Iterable[str]) -> UsageError:
+def unknown(what: str, name: str, known: Iterable[str], listed_by: str = "") -> UsageError:
     """Return the error for an unknown name.
 
-    The message suggests similar names, and lists all known names unless there are many.
+    The message suggests similar names. It also lists all known names, unless there are many and
+    one is similar, or unless `listed_by` is a command that lists them.
     """
     options = list(known)
     names = [option.partition("=")[0] for option in options]
@@ -403,6 +404,8 @@ def unknown(what: str, name: str, known: Iterable[str]) -> UsageError:
     near = [as_typed[match] for match in difflib.get_close_matches(name.lower(), as_typed, 3, 0.5)]
     near = near or within[:WITHIN_MAX]
     hint = f" Did you mean {' or '.join(near)}?" if near else ""
+    if listed_by:
+        return UsageError(f"unknown {what} {name!r}.{hint} For a list, run: {listed_by}")
     if near and len(options) > LISTED_MAX:
         return UsageError(f"unknown {what} {name!r}.{hint}")
     choices = f"Choose from: {', '.join(options)}" if options else "None are defined."

@@ -109,11 +109,14 @@ def narration(diagram: SpaceTime) -> tuple[str, ...]:
     return tuple(" | ".join((step.line, *step.lost)) for step in diagram.steps)
 
 
-def print_diagram(trace: Trace, lines_max: int = 0, detailed: bool = False) -> SpaceTime:
+def print_diagram(
+    trace: Trace, lines_max: int = 0, detailed: bool = False, hidden: Sequence[str] = ()
+) -> SpaceTime:
     """Print the space-time diagram of a trace, and return the diagram.
 
     If `lines_max` is set, only the first and the last lines of a longer diagram are printed.
     If `detailed`, the fields of a message are shown even if they do not fit into its arrow.
+    `hidden` names the messages, outputs and timers that are not drawn.
     """
     from quorate.workbench.explanation import explained_diagram
     from quorate.workbench.explanation.drift import describe_drift
@@ -122,7 +125,7 @@ def print_diagram(trace: Trace, lines_max: int = 0, detailed: bool = False) -> S
     diagram = explained_diagram(trace)
     if drift := describe_drift(trace):
         print(f"{wrapped(drift)}\n")
-    print(text_diagram(diagram, width(), lines_max, detailed))
+    print(text_diagram(diagram, width(), lines_max, detailed, hidden))
     return diagram
 
 

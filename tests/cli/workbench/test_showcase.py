@@ -1,4 +1,4 @@
-"""The commands that the README gives for the lecture's systems show what it says that they do."""
+"""The commands that demonstrate the lecture's main points show those points in their output."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ import shlex
 import pytest
 
 from support.cli.runner import Quorate
-from support.paths import ROOT
 
 POINTS = {
     "paxos": ("check paxos --mutant ignores_votes", r"│ Promise\(.*Vote\(.*v1"),
@@ -54,8 +53,6 @@ POINTS = {
 @pytest.mark.parametrize("system", POINTS)
 def test_a_command_makes_its_point(quorate: Quorate, system: str) -> None:
     command, point = POINTS[system]
-    if system not in ("views", "lease"):  # the README shows the correct variants of these
-        assert f"quorate {command}" in (ROOT / "README.md").read_text()
     code, out, _ = quorate(*shlex.split(command))
     assert code == int(command.startswith("check"))
     assert re.search(point, out)

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import textwrap
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 
 from quorate.kernel import Choice, Crash, Receive, Start, Timeout
@@ -31,15 +31,22 @@ FATE_MARKS = {Fate.LOST: "✗", Fate.IN_TRANSIT: "○", Fate.TRAITOR: "◆", Fat
 """The mark at the end of a message that no step received, which is drawn where it was sent."""
 
 
-def text_diagram(diagram: SpaceTime, width: int, lines_max: int = 0, detailed: bool = False) -> str:
+def text_diagram(
+    diagram: SpaceTime,
+    width: int,
+    lines_max: int = 0,
+    detailed: bool = False,
+    hidden: Sequence[str] = (),
+) -> str:
     """Return the diagram in lines of `width` columns.
 
     If `lines_max` is given, only the first and the last lines are drawn, with a count of the
     omitted steps between them. Steps that the explanation refers to are always drawn. A legend
     explains the marks of the messages that no step received. If `detailed`, any message whose
     fields do not fit into its arrow gets a line for them, and not only that of a marked step.
+    `hidden` names the messages, outputs and timers that are not drawn, which the legend lists.
     """
-    drawing = _Drawing(diagram, width, detailed)
+    drawing = _Drawing(diagram, width, detailed, hidden)
     lines = drawing.lines(lines_max)
     return "\n".join((*lines, *drawing.legend(lines)))
 
@@ -54,9 +61,13 @@ def step_marks(diagram: SpaceTime) -> dict[int, str]:
 
 
 class _Drawing:
-    def __init__(self, diagram: SpaceTime, width: int, detailed: bool) -> None:
+    def __init__(
+        self, diagram: SpaceTime, width: int, detailed: bool, hidden: Sequence[str]
+    ) -> None:
         self.diagram = diagram
         self.detailed = detailed
+        self.hidden = hidden
+        self.omitted: dict[str, set[str]] = {}  # the hidden names that have occurred, by kind
         self.width = width
         self.count = len(diagram.nodes)
         self.digits = max(4, len(str(len(diagram.steps))))
@@ -111,10 +122,13 @@ class _Drawing:
         ]
 
     def legend(self, lines: list[str]) -> list[str]:
-        """Return a legend for the marks of the messages in `lines`, or [] if there are no marks."""
+        """Return a legend for the marks of the messages in `lines`, and for what is hidden."""
         shown = {self.fates.get(line[self.gutter :]) for line in lines}
         entries = [f"{mark} {fate.value}" for fate, mark in FATE_MARKS.items() if fate in shown]
-        return textwrap.wrap(f"Messages: {', '.join(entries)}", self.width) if entries else []
+        legend = textwrap.wrap(f"Messages: {', '.join(entries)}", self.width) if entries else []
+        for kind, names in sorted(self.omitted.items()):
+            legend += textwrap.wrap(f"Hidden {kind}: {', '.join(sorted(names))}", self.width)
+        return legend
 
     def _left_out(self, steps: list[Step]) -> str:
         """Return a line that counts the omitted steps, and lists as many of their kinds as fit."""
@@ -168,7 +182,7 @@ class _Drawing:
     def _step(self, step: Step, is_marked: bool) -> Iterator[str]:
         event = core(step.event)
         received = None if step.received is None else self.diagram.messages[step.received]
-        if received is not None and not received.local:
+        if received is not None and self._is_drawn(received):
             yield (arrow := self._arrow(received))
             if is_marked or self.detailed:
                 yield from self._contents(received, arrow)
@@ -179,19 +193,31 @@ class _Drawing:
             self.down.discard(step.node)
             yield self._note(step.node, "▲ restart")
         elif isinstance(event, Timeout) and not step.is_byzantine:
-            yield self._note(step.node, f"◷ {brief(event.timer)}")
+            if not self._hides(brief(event.timer), "timers"):
+                yield self._note(step.node, f"◷ {brief(event.timer)}")
         elif isinstance(event, Choice):
             yield self._note(step.node, f"{event.key}={brief(event.value)}")
         if step.failed:
             yield self._note(step.node, step.title)
 
         for role, output in step.outputs:
+            if self._hides(type(output).__name__, "outputs"):
+                continue
             by = "" if role == step.role else f"{role}: "
             full = f"● {by}{self.diagram.show(output)}"
             at = step.node * self.column
             fits = len(full) <= max(at + 1, self.width - self.gutter - at)
             yield self._note(step.node, full if fits else f"● {by}{self.diagram.compact(output)}")
         yield from self._unreceived(step)
+
+    def _is_drawn(self, message: Sent) -> bool:
+        return not message.local and not self._hides(message.name, "messages")
+
+    def _hides(self, name: str, kind: str) -> bool:
+        """Return whether a message, an output or a timer is hidden, and note it for the legend."""
+        if name in self.hidden:
+            self.omitted.setdefault(kind, set()).add(name)
+        return name in self.hidden
 
     def _contents(self, message: Sent, arrow: str) -> Iterator[str]:
         """Yield a line with a message's fields, if they fit into a line but not into its arrow."""
@@ -208,7 +234,7 @@ class _Drawing:
         for number in step.sent:
             message = self.diagram.messages[number]
             inside = message.target < self.diagram.inside
-            if message.received is None and inside and not message.local:
+            if message.received is None and inside and self._is_drawn(message):
                 kind = (message.name, self.diagram.fate(message))
                 kinds.setdefault(kind, {})[message.target] = self.diagram.labels(message)
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-import re
 import shlex
 
 import pytest
@@ -23,8 +21,7 @@ from quorate.workbench.mutants.paxos import paxos
 from quorate.workbench.playground.links import run_in
 from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
 from quorate.workbench.studies.lecture.claim import Claim, Example
-from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY, SYSTEMS
-from support.paths import ROOT
+from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY
 
 
 @pytest.mark.nightly(
@@ -186,39 +183,15 @@ def test_an_unknown_claim_is_rejected_with_suggestions(
     assert "paxos-is-safe" in capsys.readouterr().err
 
 
-def test_the_name_of_a_protocol_selects_its_claims(capsys: pytest.CaptureFixture[str]) -> None:
-    assert run(["lecture", "ricart_agrawala"]) == 0
-    out = capsys.readouterr().out
-    assert "Coordination and consensus\n  ✓ permissions-give-mutual-exclusion\n" in out
-    assert out.count("✓") == 1
-
-
-def test_the_name_of_a_system_selects_its_claims(
-    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+def test_an_unknown_name_is_rejected_without_a_list_of_all_claims(
+    capsys: pytest.CaptureFixture[str],
 ) -> None:
-    """Each row of the table works as it is printed, and in lower case with hyphens. FLP's slide has
-    four claims."""
-
-    def selected(name: str) -> list[str]:
-        assert run(["lecture", name, "--json"]) == 0
-        return [row["name"] for row in json.loads(capsys.readouterr().out)]
-
-    monkeypatch.setattr(Claim, "findings", lambda claim: ())
-    for title, system in SYSTEMS.items():
-        assert system.introduction in selected(title)
-        assert system.introduction in selected(title.lower().replace(" ", "-"))
-    assert len(selected("flp")) == 4
-
-
-def test_the_bare_command_lists_the_systems_of_the_readme(
-    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setenv("COLUMNS", "120")
-    assert run(["lecture"]) == 0
-    listed = re.findall(r"^(\w.*?) +(quorate \S+ \S+)", capsys.readouterr().out, re.MULTILINE)
-    assert ("Two-phase commit", "quorate lecture 2pc-blocks") in listed
-    readme = (ROOT / "README.md").read_text()
-    assert listed == re.findall(r"^\| \[(.*?)\].*`(quorate .*)` \|$", readme, re.MULTILINE)
+    """The name resembles nothing, so there is no suggestion. All names would fill 50 lines."""
+    for command in (["lecture", "zzzzzz"], ["play", "--claim", "zzzzzz"]):
+        assert run(command) == 254
+        error = capsys.readouterr().err
+        assert "quorate lecture" in " ".join(error.split())
+        assert len(error.splitlines()) <= 2
 
 
 def test_all_claims_run_on_request(
@@ -228,7 +201,7 @@ def test_all_claims_run_on_request(
     monkeypatch.setattr(Claim, "findings", lambda claim: (holds,))
     assert run(["lecture", "--all"]) == 0
     assert capsys.readouterr().out.count("✓") == len(claims())
-    assert run(["lecture", "--all", "paxos"]) == 254
+    assert run(["lecture", "--all", "--list"]) == 254
 
 
 def test_claims_are_listed_in_order(capsys: pytest.CaptureFixture[str]) -> None:

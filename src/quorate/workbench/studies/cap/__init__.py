@@ -6,5 +6,7 @@ network is cut between two sites and the third, and later healed. `stores` defin
 and links.
 
 Source: Gilbert and Lynch, Brewer's Conjecture and the Feasibility of Consistent, Available,
-Partition-Tolerant Web Services, SIGACT News 33(2) 2002. Command: `quorate lecture cap`.
+Partition-Tolerant Web Services, SIGACT News 33(2) 2002.
+
+Command: `quorate lecture cap --runs 10`.
 """

@@ -1,4 +1,4 @@
-"""The command `quorate lecture cap`."""
+"""The experiment of `quorate lecture cap`, which --live, --runs or --plot starts."""
 
 from __future__ import annotations
 

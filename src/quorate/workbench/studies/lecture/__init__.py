@@ -7,10 +7,12 @@ outcome may be a violation.
 
 Command: `quorate lecture`.
 
-Read `claim` first.
+Read `claim` first. `systems` presents each system of the lecture with one run, and with its claims.
 """
 
 from __future__ import annotations
+
+import re
 
 from quorate.protocols import unknown
 from quorate.workbench.studies.lecture import (
@@ -56,9 +58,14 @@ def claims() -> tuple[Claim, ...]:
     return tuple(sorted(every, key=lambda claim: HEADINGS.index(claim.section)))
 
 
+def normalized(name: str) -> str:
+    """Return a name in lower case, with hyphens in place of underscores and spaces."""
+    return re.sub("[_ ]", "-", name.lower())
+
+
 def find_claim(name: str) -> Claim:
-    """Look up a claim by name. Raises UsageError, listing the known names, if there is none."""
+    """Look up a claim by name. Raises UsageError, suggesting similar names, if there is none."""
     known = {claim.name: claim for claim in claims()}
-    if name not in known:
-        raise unknown("claim", name, known)
-    return known[name]
+    if normalized(name) not in known:
+        raise unknown("claim", name, known, listed_by="quorate lecture --list")
+    return known[normalized(name)]

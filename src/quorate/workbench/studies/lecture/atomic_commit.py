@@ -13,11 +13,11 @@ from quorate.protocols import build_world, find
 from quorate.protocols.paxos.paxos import Proposer
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.sim.fault_script import Crash, Delivery, Moment, Partition
+from quorate.workbench.sim.fault_script import Delivery, Partition
 from quorate.workbench.studies.cost import cost_rows
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
-from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated
+from quorate.workbench.studies.lecture.evidence import checked, crash, scripted, simulated
 from quorate.workbench.traces.cost import measure
 
 BANK_EXAMPLE = "examples/bank"
@@ -44,11 +44,6 @@ ONLY_RM1_WAITS = "rm2 has committed, and rm1 waits"
 TWO_PARTICIPANTS: dict[str, Any] = {"participants": 2}
 SEPARATE_NODES: dict[str, Any] = {"participants": 2, "apart": True}
 RANDOM_FAULTS = "random crashes, partitions and message loss"
-
-
-def crash(node: str, event: str, nth: int = 1, **how: Any) -> Crash:
-    """Return a crash of `node` at its `nth` such event. `how` sets other fields of `Crash`."""
-    return Crash(at=Moment(node=node, event=event, nth=nth), **how)
 
 
 def _cost_matches_formula(protocol: str) -> Finding:

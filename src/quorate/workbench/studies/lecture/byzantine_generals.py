@@ -258,7 +258,7 @@ CLAIMS = (
     Claim(
         name="byzantine-generals-need-synchrony",
         section="Summary: Byzantine Consensus",
-        says="It works only if communication is synchronous.",
+        says="The generals' algorithm works only if communication is synchronous.",
         source=f"{LAMPORT}, section 3, assumption A3",
         protocols=(GENERALS,),
         show=lambda: (

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import sys
 from collections.abc import Iterator
 from itertools import count
@@ -11,76 +10,143 @@ from typing import Annotated, Any
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
 from quorate.errors import UsageError
+from quorate.protocols import unknown
 from quorate.workbench import display
 from quorate.workbench.studies.cap.command import Live, Plot, Runs, cap
-from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim, verdict_of
-from quorate.workbench.studies.lecture.outline import SYSTEMS, chapter_of
+from quorate.workbench.studies.lecture import (
+    Claim,
+    Finding,
+    claims,
+    find_claim,
+    normalized,
+    verdict_of,
+)
+from quorate.workbench.studies.lecture.outline import chapter_of
+from quorate.workbench.studies.lecture.systems import SYSTEMS, System, find_system
 
 LINES_MAX = 48
 """The maximum number of lines of a diagram. The command that is printed with it shows the rest."""
 
 
 def lecture_command(
-    claim: Annotated[
+    name: Annotated[
         str | None,
         Argument(
-            metavar="CLAIM",
-            help="Name a claim to show its runs. Name a protocol or a system, such as flp, to "
-            "check the claims about it. Pass cap to run the CAP experiment.",
+            metavar="NAME",
+            help="A system such as paxos, 2pc or flp, a name from `quorate protocols`, or a claim.",
         ),
     ] = None,
     listed: Annotated[bool, Option("--list", help="List the claims without running them.")] = False,
-    run_all: Annotated[bool, Option("--all", help="Run all claims, which takes minutes.")] = False,
+    run_all: Annotated[
+        bool,
+        Option(
+            "--all", help="Check the system's claims. Without NAME, check all, which takes minutes."
+        ),
+    ] = False,
     live: Live = False,
     runs: Runs = None,
     plot: Plot = None,
     json: Json = False,
 ) -> int:
-    """Check the claims of a university lecture on consensus and atomic commit by running them.
+    """Show the systems of a university lecture on consensus at work, and check its claims.
 
-    Without arguments, this lists the lecture's systems, with one command for each.
+    Without arguments, this lists the systems. For a system, it explains what the system does,
+    draws one run, and lists what the lecture claims about it. For a claim, it performs the runs
+    that demonstrate the claim.
+
+    For the system cap, --live, --runs or --plot runs an experiment that compares four stores
+    during a partition.
     """
-    if run_all and (listed or claim is not None):
-        raise UsageError("--all cannot be combined with CLAIM or --list")
-    if listed:
-        if claim is not None:
-            raise UsageError("--list cannot be combined with CLAIM")
-        return _list(json)
-    if claim == "cap":
-        return cap(runs, live, plot, json)
+    if listed and (run_all or name is not None):
+        raise UsageError("--list cannot be combined with NAME or --all")
+    found = None if name is None else _find(name)
     if live or runs or plot:
-        raise UsageError("--live, --runs and --plot apply only to `quorate lecture cap`")
-    if claim is None and not run_all:
-        return _list_systems(json)
+        if run_all or found is None or found.name != "cap":
+            raise UsageError(
+                "--live, --runs and --plot apply only to `quorate lecture cap`, without --all"
+            )
+        return cap(runs, live, plot, json)
 
-    about = claims() if claim is None else _claims_about(claim)
-    chosen = about or (find_claim(claim or ""),)
+    if isinstance(found, Claim):
+        return _check((found,), in_short=False, json=json)
+    if run_all:
+        chosen = claims() if found is None else found.claims()
+        if not chosen:
+            raise UsageError(f"the lecture makes no claim about {name}, so --all checks nothing")
+        return _check(chosen, in_short=True, json=json)
+    if found is not None:
+        return _show_system(found, json)
+    return _list(json) if listed else _list_systems(json)
+
+
+def _find(name: str) -> System | Claim:
+    """Look up a system, a protocol or a claim. Raises UsageError if there is none."""
+    if system := find_system(name):
+        return system
+    claim_names = [claim.name for claim in claims()]
+    if normalized(name) in claim_names:
+        return find_claim(name)
+    known = [*(system.name for system in SYSTEMS), *claim_names]
+    raise unknown("system or claim", name, known, listed_by="quorate lecture")
+
+
+def _show_system(system: System, json: bool) -> int:
+    trace = system.run(system.protocol)
+    world = "" if trace.header.world == "main" else f" --world {trace.header.world}"
+    about = system.claims()
+    next_steps = {
+        "Check": f"quorate lecture {system.name} --all" if about else "",
+        "Experiment": "quorate lecture cap --runs 10" if system.name == "cap" else "",
+        "Playground": f"quorate play {system.protocol}{world}",
+        "Source": f"quorate show {system.protocol} --source",
+        "Program": system.call,
+        "Guide": system.guide and f"docs/guides/{system.guide}",
+    }
+    next_steps = {label: text for label, text in next_steps.items() if text}
+    if json:
+        terminal.print_json(
+            {
+                "name": system.name,
+                "title": system.title,
+                "description": system.description,
+                "protocol": system.protocol,
+                "caption": system.caption,
+                "run": display.lines_of(trace),
+                "claims": [_listed(claim) for claim in about],
+                "next": {label.lower(): text for label, text in next_steps.items()},
+            }
+        )
+        return 0
+
+    print(f"{system.title}\n")
+    terminal.say(system.description)
+    print("\nOne run (time runs downwards; ● is an output, and ◷ a timer)\n")
+    terminal.say(system.caption)
+    print()
+    display.print_diagram(trace, LINES_MAX, system.detailed, system.hidden)
+    if about:
+        print("\nWhat the lecture claims (to see the runs of one: quorate lecture CLAIM)")
+        for claim in about:
+            _line(claim.name, claim)
+    print("\nWhere to go next")
+    for label, text in next_steps.items():
+        terminal.entry(label, text, max(map(len, next_steps)))
+    return 0
+
+
+def _check(chosen: tuple[Claim, ...], in_short: bool, json: bool) -> int:
+    """Check claims, and return the exit code. If `in_short`, only their verdicts are printed."""
     with terminal.ticker() as tick:
-        rows = list(_run(chosen, bool(about), tick, json))
+        rows = list(_run(chosen, in_short, tick, json))
 
     failed = [row["name"] for row in rows if row["verdict"] != "holds"]
     if json:
         terminal.print_json(rows)
-    elif about:
+    elif in_short:
         what = f"These do not hold: {', '.join(failed)}" if failed else f"All {len(rows)} hold"
         print()
         terminal.say(f"{what}. To see the runs of one: quorate lecture CLAIM")
     return 1 if failed else 0
-
-
-def _claims_about(name: str) -> tuple[Claim, ...]:
-    """Return the claims about a protocol or a system, or none if `name` is that of a claim."""
-    if any(claim.name == name for claim in claims()):
-        return ()
-    if about := tuple(claim for claim in claims() if name in claim.protocols):
-        return about
-    systems = {_words(title): system.subjects for title, system in SYSTEMS.items()}
-    subjects = systems.get(_words(name), set())
-    return tuple(claim for claim in claims() if subjects & {claim.section, *claim.protocols})
-
-
-def _words(name: str) -> tuple[str, ...]:
-    return tuple(re.split("[-_ ]", name.lower()))
 
 
 def _run(
@@ -104,7 +170,7 @@ def _run(
 
 
 def _list_systems(json: bool) -> int:
-    commands = {name: f"quorate lecture {system.introduction}" for name, system in SYSTEMS.items()}
+    commands = {system.title: f"quorate lecture {system.name}" for system in SYSTEMS}
     if json:
         terminal.print_json([{"system": name, "command": text} for name, text in commands.items()])
         return 0
@@ -117,9 +183,7 @@ def _list_systems(json: bool) -> int:
 
 def _list(json: bool) -> int:
     if json:
-        terminal.print_json(
-            [{"name": c.name, "section": c.section, "says": c.says} for c in claims()]
-        )
+        terminal.print_json([_listed(claim) for claim in claims()])
         return 0
 
     section = ""
@@ -129,6 +193,10 @@ def _list(json: bool) -> int:
             print(f"\n{section}")
         _line(claim.name, claim)
     return 0
+
+
+def _listed(claim: Claim) -> dict[str, str]:
+    return {"name": claim.name, "section": claim.section, "says": claim.says}
 
 
 def _mark(agrees: bool) -> str:

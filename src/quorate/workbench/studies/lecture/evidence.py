@@ -15,7 +15,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world, find_mutant
 from quorate.workbench.sim.campaigns import CHUNK, Task, campaign
 from quorate.workbench.sim.editable_trace import violation_kind
-from quorate.workbench.sim.fault_script import Fault, run_scripted
+from quorate.workbench.sim.fault_script import Crash, Fault, Moment, run_scripted
 from quorate.workbench.studies.flp.trilemma import flp
 from quorate.workbench.studies.lecture import commit_outcomes, examples
 from quorate.workbench.studies.lecture.claim import Finding
@@ -113,6 +113,11 @@ def _control(protocol: str, mutant: str, settings: Mapping[str, Any], built: Wor
     maker = find_mutant(protocol, mutant).control
     control = configured(maker, settings)
     return None if control.processes == built.processes else control
+
+
+def crash(node: str, event: str, nth: int = 1, **how: Any) -> Crash:
+    """Return a crash of `node` at its `nth` such event. `how` sets other fields of `Crash`."""
+    return Crash(at=Moment(node=node, event=event, nth=nth), **how)
 
 
 def scripted(

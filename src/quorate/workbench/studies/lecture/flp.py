@@ -133,7 +133,7 @@ CLAIMS = (
     Claim(
         name="flp-extends-to-multicast-and-commit",
         section="Consensus in Practice I",
-        says="The same goes for ordered multicast, commit and replication: none can be guaranteed.",
+        says="FLP extends to ordered multicast, commit and replication: none can be guaranteed.",
         source=f"{FISCHER}; Chandra and Toueg, Unreliable Failure Detectors, JACM 1996, section 7",
         protocols=(ABCAST, "two_phase_commit"),
         show=lambda: (

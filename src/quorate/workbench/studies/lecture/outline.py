@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
 CHAPTERS: dict[str, tuple[str, ...]] = {
     "Nodes, messages and networks": (
         "The Players",
@@ -97,37 +95,9 @@ CHAPTERS: dict[str, tuple[str, ...]] = {
 HEADINGS = tuple(heading for headings in CHAPTERS.values() for heading in headings)
 
 
-class System(NamedTuple):
-    """One of the lecture's main systems.
-
-    Attributes:
-        introduction: The claim that introduces the system.
-        subjects: The protocols and the headings whose claims are about the system.
-    """
-
-    introduction: str
-    subjects: set[str]
-
-
-SYSTEMS = {
-    "Replicated state machines": System("consensus-replicates-state-machines", {"multi_paxos"}),
-    "Consensus": System("consensus-decides-a-proposed-value", {"flooding_consensus"}),
-    "Paxos": System("majority-acceptance-is-the-point-of-no-return", {"paxos"}),
-    "Leases": System("fencing-stops-expired-lease-holders", {"lease", "master_lease"}),
-    "Failure detectors": System(
-        "pings-and-heartbeats-detect-failures", {"failure_detector", "heartbeat"}
-    ),
-    "Group communication": System("survivors-agree-on-the-new-view", {"views"}),
-    "CAP and Bayou": System(
-        "partitions-cost-consistency-or-availability", {*CHAPTERS["The CAP theorem"]}
-    ),
-    "Two-phase commit": System("2pc-blocks", {"two_phase_commit"}),
-    "Three-phase commit": System("3pc-breaks-when-partitioned", {"three_phase_commit"}),
-    "Two generals": System("two-generals-cannot-be-certain", {"Two Generals in practice"}),
-    "FLP": System("flp-delays-can-prevent-a-decision", {"Fischer-Lynch-Patterson (1985)"}),
-    "Byzantine generals": System("four-generals-tolerate-one-traitor", {"byzantine_generals"}),
-    "PBFT": System("pbft-prepares-commits-and-replies", {"pbft"}),
-}
+def headings_between(first: str, last: str) -> tuple[str, ...]:
+    """Return the headings from `first` to `last`, including both."""
+    return HEADINGS[HEADINGS.index(first) : HEADINGS.index(last) + 1]
 
 
 def chapter_of(heading: str) -> str:

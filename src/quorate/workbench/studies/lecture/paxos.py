@@ -372,7 +372,7 @@ CLAIMS = (
     Claim(
         name="racing-leaders-may-livelock",
         section="Some Failure Cases",
-        says="Leaders race, and one of them gets through in the end. Or does it?",
+        says="Racing leaders may preempt each other forever; random timeouts make that unlikely.",
         source="Lamport, Paxos Made Simple, 2001, section 2.4",
         protocols=("paxos",),
         show=lambda: (
