@@ -73,7 +73,7 @@ class Notation:
             return f"{self._write(value.content, named)} {how} by {value.author}"
         if isinstance(value, msgspec.Struct) and type(value).__repr__ is msgspec.Struct.__repr__:
             return f"{type(value).__name__}({self.fields(value, named)})"
-        return brief(value)
+        return brief(value) or "''"
 
     def fields(self, value: msgspec.Struct, named: bool = True) -> str:
         """Format the fields of a struct. If `named` is true, unused optional fields are omitted."""
@@ -110,7 +110,7 @@ class Notation:
         text = self(entry)
         if isinstance(entry, msgspec.Struct) and text.startswith(f"{type(entry).__name__}("):
             return self.fields(entry) or text
-        return text or "''"
+        return text
 
 
 def _is_digest(value: object) -> bool:

@@ -24,6 +24,7 @@ COLUMN_MAX = 18
 COLUMN_MIN = 4
 COLUMN_FOR_TIME = 11
 LABEL_MAX = 48
+WRAP_MIN = 24
 HEAD_LINES = 4
 FACT_MARK = "*"
 DEPARTURE_MARK = "≠"
@@ -204,10 +205,17 @@ class _Drawing:
             if self._hides(type(output).__name__, "outputs"):
                 continue
             by = "" if role == step.role else f"{role}: "
-            full = f"● {by}{self.diagram.show(output)}"
             at = step.node * self.column
-            fits = len(full) <= max(at + 1, self.width - self.gutter - at)
-            yield self._note(step.node, full if fits else f"● {by}{self.diagram.compact(output)}")
+            room = self.width - self.gutter - at
+            text = f"● {by}{self.diagram.show(output)}"
+            if len(text) > max(at + 1, room):
+                text = f"● {by}{self.diagram.compact(output)}"
+            lines = [text]
+            if len(text) > max(at + 1, room) and room >= WRAP_MIN:
+                lines = textwrap.wrap(
+                    text, room, subsequent_indent="│ ", max_lines=2, placeholder="…"
+                )
+            yield from (self._note(step.node, line) for line in lines)
         yield from self._unreceived(step)
 
     def _is_drawn(self, message: Sent) -> bool:
