@@ -72,7 +72,7 @@ def exchange_orders(generals: int, traitor: NodeId, order: str, lies: Lies) -> O
 
 
 def _exchanged_messages(what: str, expected: str, told: OrderExchange) -> Finding:
-    notation = '3:1:u means "p3 says that p1 says u"'
+    notation = '3:1:u means "p3 says that p1 says u"; without a majority, the default is retreat'
     return Finding(what=what, expected=expected, found=told.said, detail=notation, trace=told.trace)
 
 
