@@ -9,7 +9,7 @@ import pytest
 
 from quorate.cli import run
 from quorate.protocols import names
-from quorate.workbench.studies.lecture import Claim, Finding, claims, command
+from quorate.workbench.studies.lecture import Claim, Finding, claims, command, normalized
 from quorate.workbench.studies.lecture.outline import HEADINGS
 from quorate.workbench.studies.lecture.systems import SYSTEMS, find_system
 from support.paths import ROOT
@@ -17,22 +17,22 @@ from support.paths import ROOT
 STORIES = {
     "consensus": r"crash.*values=\{v1 v2 v3\}.*Decided\(v1\).*Decided\(v1\)",
     "command-consensus": r"crash.*\{none\}.*p2: Decided\(attack\).*p3: Decided\(attack\)",
-    "interactive-consistency": r"crash(.*Collected\(\(\(n2 v2\) \(n3 v3\)\)\)){2}",
+    "interactive-consistency": r"crash.*\{none\}(.*Collected\(\(\(n2 v2\) \(n3 v3\)\)\)){2}",
     "flp": r"^(?!.*(Decided|crash|✗)).*Nack.*still possible: v1 or v2",
     "failure-detectors": r"is paused.*Suspected.*resumes.*Trusted\(node=n2.*crash.*Suspected",
     "leases": r"^(?!.*Written\(1c1).*1c1.*is paused.*Written\(1c2\).*resumes.*Write\(token=1c1\)",
     "two-generals": r"✗─+ Letter\(4\).*Waits.*Attacks",
     "2pc": r"Prepare.*Vote.*Vote(.*Decided\(committed\)){3}",
-    "3pc": r"crash.*PreCommit.*StateReq.*PreCommit(.*Decided\(committed\)){2}",
-    "paxos": r"Proposed\(v2\).*crash.*Promise\(2p2, Vote\(1p1, v1\)\)(.*Decided\(v1\)){2}",
-    "master-lease": r"Leading\(1n3\).*Accept.*Got\(1(?!.*Accept).*Got\(2.*Got\(3",
-    "paxos-commit": r"Vote.*crash.*Lead.*rm2 prepared(.*Decided\(committed\)){3}",
+    "3pc": r"PreCommit ─+✗.*✖ crash.*PreCommit.*StateReq.*PreCommit(.*Decided\(committed\)){2}",
+    "paxos": r"crash.*✗─ Accepted(.*Promise\([^\n]*2p2[^\n]*v1){3}(.*Decided\(v1\)){2}",
+    "master-lease": r"Leading\(1n3\).*Accept\([^\n]*''.*Got\(1(?!.*Accept).*Got\(2.*Got\(3",
+    "paxos-commit": r"Vote.*crash.*Vote.*Lead.*rm2 prepared(.*Decided\(committed\)){3}",
     "abcast": r"Multicast\(message=n2.*(Delivered[^\n]*n3\.1.*){3}(Delivered[^\n]*n2\.1.*){3}",
     "state-machine-replication": r"Leading\(1n1\)(.*slot=1, value=c1.1.*slot=2, value=c2.1){3}",
     "byzantine-generals": r"3:1:u.*3:1:w(.*Decided\(v\)){2}",
     "pbft": r"crash.*PrePrepare.*Commit(.*Performed){3}.*Accepted",
     "group-communication": r"crash.*Wedge(.*Delivered.*Installed\(View\(2, \(n1 n2\)){2}",
-    "cap": r"name=write.*Stored.*Returned.*name=read.*Returned\(–\)",
+    "cap": r"partition(.*Stored.*Returned){2}.*name=read.*Returned\(c1.1\).*Returned\(c2.1\)",
     "bayou": r"cut off.*\(9:00 c1\).*\(9:00 c2\).*partition ends(.*\(10:00 c2\)){2}",
 }
 """The events that each system's caption tells, in the order in which its diagram must show them."""
@@ -67,7 +67,7 @@ def test_a_system_shows_the_run_that_its_caption_tells(
     out = lecture(capsys, name)
     diagram = out.partition("\nstep ")[2].partition("\n\n")[0]
     assert re.search(STORIES[name], diagram, re.DOTALL)
-    assert "left out" not in diagram
+    assert "…" not in diagram  # no step is left out, and no line is cut
     assert max(map(len, out.splitlines())) <= 80
     assert f"quorate lecture {name} --all" in out
     assert checked == []
@@ -98,6 +98,59 @@ def test_a_name_is_found_in_any_case_with_hyphens_underscores_or_spaces() -> Non
     assert find_system("lease") is find_system("leases")
 
 
+@pytest.mark.parametrize(
+    ("words", "name"),
+    [
+        ("paxos commit", "paxos-commit"),
+        ("two phase commit", "2pc"),
+        ("failure-detector", "failure-detectors"),
+        ("leader election", "paxos"),
+        ("chubby", "master-lease"),
+        ("frangipani", "master-lease"),
+        ("signed messages", "byzantine-generals"),
+        ("viewstamped replication", "pbft"),
+        ("catocs", "cap"),
+        ("split brain", "cap"),
+    ],
+)
+def test_a_term_of_the_slides_leads_to_a_page_that_mentions_it(
+    words: str, name: str, capsys: Capture
+) -> None:
+    """The words need no quotes. A page that did not mention the term would look like a mistake."""
+    out = lecture(capsys, *words.split())
+    assert f"quorate lecture {name} --all" in out
+    assert normalized(words) in normalized(" ".join(out.split()))
+
+
+@pytest.mark.parametrize(
+    ("name", "suggested"),
+    [("pbtf", "pbft"), ("chuby", "chubby"), ("byz", "byzantine"), ("raft", ""), ("lock", "")],
+)
+def test_only_a_typo_or_the_beginning_of_a_word_gets_a_suggestion(
+    name: str, suggested: str, capsys: Capture
+) -> None:
+    """raft shares two letters with pbft, and lock is a part of 2pc-blocks, but both mislead."""
+    assert run(["lecture", name]) == 254
+    error = " ".join(capsys.readouterr().err.split())
+    assert f"Did you mean {suggested}" in error if suggested else "Did you mean" not in error
+    assert "For a list, run: quorate lecture" in error
+
+
+def test_a_check_is_announced_before_it_begins(
+    capsys: Capture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A claim can take half a minute, and its findings are printed only afterwards."""
+    printed: list[str] = []
+
+    def findings(_: Claim) -> tuple[Finding, ...]:
+        printed.append(capsys.readouterr().out)
+        return ()
+
+    monkeypatch.setattr(Claim, "findings", findings)
+    lecture(capsys, "2pc-blocks")
+    assert printed[0].startswith("Checking the claim")
+
+
 def test_no_claim_has_the_name_of_a_system_or_a_protocol() -> None:
     assert [claim.name for claim in claims() if find_system(claim.name)] == []
 
@@ -108,7 +161,8 @@ def test_each_protocol_shows_a_run(protocol: str, capsys: Capture) -> None:
     """ricart_agrawala is no system of the lecture, and causal_multicast has not even a claim."""
     out = lecture(capsys, protocol)
     assert "●" in out.partition("\nstep ")[2]
-    assert f"quorate show {protocol} --source" in out
+    shown = "heartbeat" if protocol == "failure_detector" else protocol  # the system's own page
+    assert f"quorate show {shown} --source" in out
     assert max(map(len, out.splitlines())) <= 80
 
 

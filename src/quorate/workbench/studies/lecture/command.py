@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
+from difflib import SequenceMatcher
 from itertools import count
 from typing import Annotated, Any
 
@@ -22,15 +23,17 @@ from quorate.workbench.studies.lecture import (
     verdict_of,
 )
 from quorate.workbench.studies.lecture.outline import chapter_of
-from quorate.workbench.studies.lecture.systems import SYSTEMS, System, find_system
+from quorate.workbench.studies.lecture.systems import SYSTEMS, SYSTEMS_BY_NAME, System, find_system
 
 LINES_MAX = 48
 """The maximum number of lines of a diagram. The command that is printed with it shows the rest."""
+SIMILARITY_MIN = 0.75
+"""How similar a name must be to be suggested. A typo passes, but raft is not taken for pbft."""
 
 
 def lecture_command(
-    name: Annotated[
-        str | None,
+    words: Annotated[
+        list[str] | None,
         Argument(
             metavar="NAME",
             help="A system such as paxos, 2pc or flp, a name from `quorate protocols`, or a claim.",
@@ -57,6 +60,7 @@ def lecture_command(
     For the system cap, --live, --runs or --plot runs an experiment that compares four stores
     during a partition.
     """
+    name = " ".join(words) if words else None
     if listed and (run_all or name is not None):
         raise UsageError("--list cannot be combined with NAME or --all")
     found = None if name is None else _find(name)
@@ -83,11 +87,17 @@ def _find(name: str) -> System | Claim:
     """Look up a system, a protocol or a claim. Raises UsageError if there is none."""
     if system := find_system(name):
         return system
+    wanted = normalized(name)
     claim_names = [claim.name for claim in claims()]
-    if normalized(name) in claim_names:
+    if wanted in claim_names:
         return find_claim(name)
-    known = [*(system.name for system in SYSTEMS), *claim_names]
-    raise unknown("system or claim", name, known, listed_by="quorate lecture")
+    similar = [
+        known
+        for known in (*SYSTEMS_BY_NAME, *claim_names)
+        if f"-{wanted}" in f"-{known}"  # a word of the known name begins like this
+        or SequenceMatcher(None, wanted, known).ratio() >= SIMILARITY_MIN
+    ]
+    raise unknown("system or claim", name, similar, listed_by="quorate lecture")
 
 
 def _show_system(system: System, json: bool) -> int:
@@ -124,6 +134,7 @@ def _show_system(system: System, json: bool) -> int:
     terminal.say(system.caption)
     print()
     display.print_diagram(trace, LINES_MAX, system.detailed, system.hidden)
+    terminal.say("The numbers skip steps that are hidden or have nothing to draw.")
     if about:
         print("\nWhat the lecture claims (to see the runs of one: quorate lecture CLAIM)")
         for claim in about:
@@ -136,6 +147,9 @@ def _show_system(system: System, json: bool) -> int:
 
 def _check(chosen: tuple[Claim, ...], in_short: bool, json: bool) -> int:
     """Check claims, and return the exit code. If `in_short`, only their verdicts are printed."""
+    if not json:
+        subject = "claims" if in_short else "claim"
+        print(f"Checking the {subject}, which may take a while.", flush=True)
     with terminal.ticker() as tick:
         rows = list(_run(chosen, in_short, tick, json))
 
@@ -209,6 +223,7 @@ def _line(name: str, claim: Claim) -> None:
 
 
 def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
+    print()
     terminal.say(claim.says)
     print()
     terminal.entry("Lecture", claim.section, 9)

@@ -34,7 +34,7 @@ class System(msgspec.Struct, frozen=True, kw_only=True):
     Attributes:
         name: The usual short name.
         title: The full name, which also selects the system.
-        synonyms: Other names that the slides use for the system.
+        synonyms: Other names for the system, and topics that the slides treat together with it.
         description: What the system does, for a reader who is new to the subject.
         protocol: The protocol of the catalogue that demonstrates the system.
         run: Performs the run of that protocol. It must take only a fraction of a second.
@@ -72,14 +72,8 @@ def find_system(name: str) -> System | None:
     run. Returns None for an unknown name.
     """
     wanted = normalized(name)
-    known = {normalized(system.protocol): system for system in SYSTEMS}
-    known |= {
-        normalized(key): system
-        for system in SYSTEMS
-        for key in (system.name, system.title, *system.synonyms)
-    }
-    if wanted in known:
-        return known[wanted]
+    if wanted in SYSTEMS_BY_NAME:
+        return SYSTEMS_BY_NAME[wanted]
     if (protocol_name := wanted.replace("-", "_")) not in protocols.names():
         return None
     protocol = protocols.find(protocol_name)
@@ -90,7 +84,8 @@ def find_system(name: str) -> System | None:
         + protocol.description[1],
         protocol=protocol.name,
         run=_failure_free,
-        caption="Nothing fails in this run.",
+        caption="This is only the simplest case: nobody fails or lies, and no message overtakes "
+        "another. For harder cases, open the playground, or run any claim that is listed below.",
         subjects=(protocol.name,),
     )
 
@@ -188,7 +183,9 @@ SYSTEMS = (
         protocol="interactive_consistency",
         run=_scripted(crash("n1", "start", sent=0), nodes=3, faults=1),
         caption="n1 crashes before it has sent its value. n2 and n3 time out, and collect the "
-        "same vector, which has their two values and no entry for n1.",
+        "same vector, which has their two values and no entry for n1. The Values that they "
+        "exchange belong to the instance of n1, from which both have received nothing (none).",
+        detailed=True,
         subjects=("interactive_consistency",),
     ),
     System(
@@ -209,9 +206,11 @@ SYSTEMS = (
     System(
         name="failure-detectors",
         title="Failure detectors",
+        synonyms=("failure detector",),
         description="A failure detector tells a node which other nodes have probably crashed. This "
         "one suspects a node whose heartbeats stop. It detects every crash, but unless delays are "
-        "bounded, it may also suspect a node that is only slow.",
+        "bounded, it may also suspect a node that is only slow. The protocol failure_detector does "
+        "the same with pings.",
         protocol="heartbeat",
         run=_scripted(
             Pause(at=Moment(node="n2", event="beat"), pause_ms=300),
@@ -281,29 +280,37 @@ SYSTEMS = (
         "the participants can finish without a coordinator that has crashed. This requires bounded "
         "delays: in a partition, one participant may commit while another aborts.",
         protocol="three_phase_commit",
-        run=_scripted(crash("tm", "commit", sent=1), participants=2),
-        caption="The participants rm1 and rm2 are prepared, and the coordinator tm crashes when it "
-        "has sent PreCommit only to rm1. rm1 takes over, asks rm2 for its state, and commits.",
+        run=_scripted(
+            Delivery(arrives_ms=(), message="PreCommit", src="tm", to="rm2"),
+            crash("tm", "commit"),
+            participants=2,
+        ),
+        caption="The participant rm1 begins the commit by preparing, and the coordinator tm asks "
+        "rm2 to prepare too. Then tm crashes, and its PreCommit reaches only rm1. rm1 takes over, "
+        "asks rm2 for its state, and commits.",
+        hidden=("commit",),
         subjects=("three_phase_commit",),
     ),
     System(
         name="paxos",
         title="Paxos",
+        synonyms=("leader election", "election"),
         description="Paxos decides one value, although nodes crash and messages are lost. In phase "
         "1, a leader gets a majority of the acceptors to promise that they will reject lower "
         "ballots, and learns what they have accepted. In phase 2, it asks them to accept the most "
         "recent of these values, or its own if there is none. A value is chosen once a majority "
-        "has accepted it in one ballot. Paxos is always safe, but competing leaders can keep it "
-        "from terminating.",
+        "has accepted it in one ballot. Leader election is built in: anyone may take over, and "
+        "Paxos stays safe, but competing leaders can keep it from terminating.",
         protocol="paxos",
         run=_scripted(
             Partition(side=frozenset({"p2"}), until_ms=10),
-            crash("p1", "Accepted", before=True),
+            crash("p1", "Promise", 3),
             until_ms=300,
         ),
-        caption="The acceptors a1 to a3 accept v1 from the leader p1, which crashes before it "
-        "learns that. p2 wants v2, but their promises report v1. So p2 proposes v1, and tells the "
-        "learner l1. The ballot 2p2 is round 2 of p2.",
+        caption="The leader p2 is cut off at first. The leader p1 sends Accept and crashes, so it "
+        "never learns that the acceptors a1 to a3 accept v1. p2 wants v2, but their promises "
+        "report v1. So p2 proposes v1, and tells the learner l1. The ballot 2p2 is round 2 of p2.",
+        detailed=True,
         subjects=(
             *headings_between("Paxos: Properties", "Dynamic Uniformity in Paxos"),
             "Is Paxos “Unacceptably Sluggish”?",
@@ -315,14 +322,17 @@ SYSTEMS = (
     System(
         name="master-lease",
         title="Master lease",
+        synonyms=("Chubby", "Frangipani"),
         description="Paxos elects a primary, and the other replicas promise to help no other "
         "leader for a while. As long as this master lease lasts, the primary can serve reads from "
-        "its own copy, without a round of consensus. This requires clocks whose drift is bounded.",
+        "its own copy, without a round of consensus. This requires clocks whose drift is bounded. "
+        "The lecture's examples of a primary that Paxos selects are Chubby and Frangipani.",
         protocol="master_lease",
         run=_failure_free,
-        caption="The client c1 retries its first read until it finds the leader n3, which obtains "
-        "the lease with one round of Accept. n3 then serves the next two reads without asking "
-        "anybody. They return no value (–), because nothing has been written.",
+        caption="The client c1 retries its first read until it finds the leader n3. n3 sends "
+        "Accept with an empty command (''), and each replica grants the lease by accepting it. n3 "
+        "then serves the next two reads without asking anybody. They return no value (–), because "
+        "nothing has been written.",
         hidden=(*HEARTBEATS, "Called", "Decided", "Used", "again", "call", "election"),
         subjects=("master_lease",),
     ),
@@ -334,11 +344,10 @@ SYSTEMS = (
         "the votes from a majority of the acceptors. With only one acceptor, this is two-phase "
         "commit.",
         protocol="paxos_commit",
-        run=_scripted(
-            crash("l1", "Accepted", before=True), until_ms=3_000, participants=2, apart=True
-        ),
-        caption="The participants rm1 and rm2 send their votes to the acceptors a1 and a2, and the "
-        "leader l1 crashes. l2 takes over, learns both votes from the acceptors, and commits.",
+        run=_scripted(crash("l1", "Inquire"), until_ms=3_000, participants=2, apart=True),
+        caption="The participant rm1 begins the commit. The leader l1 asks rm2 to prepare too, and "
+        "crashes. Both participants send their votes to the acceptors a1 and a2. l2 takes over, "
+        "learns the votes from the acceptors, and commits.",
         detailed=True,
         hidden=("Began", "Inquire", "inquire"),
         subjects=("Paxos vs. 2PC", "From 2PC to Paxos Commit"),
@@ -394,11 +403,13 @@ SYSTEMS = (
     System(
         name="byzantine-generals",
         title="Byzantine generals",
-        synonyms=("Byzantine consensus",),
+        synonyms=("Byzantine consensus", "signed messages"),
         description="A commander sends an order to the lieutenants, and some of these generals may "
         "be traitors, who can say anything. The loyal lieutenants must agree, and must obey a "
         "loyal commander. They relay what they have heard, and follow the majority. With unsigned "
-        "messages, f traitors require at least 3f + 1 generals, and f + 1 synchronous rounds.",
+        "messages, f traitors require at least 3f + 1 generals, and f + 1 synchronous rounds. With "
+        "signed messages and such rounds, even three generals tolerate a traitor: see the claim "
+        "signatures-tolerate-more-traitors.",
         protocol="byzantine_generals",
         run=lambda _: exchange_orders(4, "p3", "v", {("p3", "p2"): "u", ("p3", "p4"): "w"}).trace,
         caption="The commander p1 orders v. The traitor p3 tells p2 that the order was u, and p4 "
@@ -409,16 +420,17 @@ SYSTEMS = (
     System(
         name="pbft",
         title="Practical BFT",
-        synonyms=("BFT",),
+        synonyms=("BFT", "Viewstamped Replication", "VR"),
         description="Practical Byzantine Fault Tolerance replicates a state machine on 3f + 1 "
         "replicas, of which f may lie. A primary gives each request a sequence number. The "
         "replicas confirm it in two rounds, Prepare and Commit. A quorum is 2f + 1 replicas, and "
         "the client accepts a result once f + 1 of them report it. A view change replaces a faulty "
-        "primary.",
+        "primary, as in Viewstamped Replication (VR), which tolerates only crashes.",
         protocol="pbft",
         run=_scripted(crash("r4", "start"), until_ms=10, clients=1, operations=1),
         caption="The client c1 sends a request, whose digest is d1, to the primary r1. r4 is "
-        "faulty and says nothing, but the other three are a quorum, and perform the request.",
+        "faulty and says nothing, but the other three are a quorum, and perform the request. "
+        "Reply(0, 1, 1, False) means view 0, request 1, result 1, and not tentative.",
         hidden=("Requested", "Prepared", "Committed"),
         subjects=(
             "Byzantine Fault Tolerance",
@@ -444,7 +456,8 @@ SYSTEMS = (
         ),
         caption="In view 1, n3 crashes when its message n3.1 has reached only n1. n1 stops the "
         "view (Wedge), collects what n2 has received, and proposes the next view. Both deliver "
-        "n3.1, and then install view 2, without n3.",
+        "n3.1, and then install view 2, without n3. A View lists its number, its members, and "
+        "their incarnation numbers and votes.",
         hidden=("Alive", "Entered", "beat"),
         subjects=("Aside: View Changes",),
         call="client.join_group(name)",
@@ -453,16 +466,24 @@ SYSTEMS = (
     System(
         name="cap",
         title="CAP theorem",
-        synonyms=("Coda",),
+        synonyms=("Coda", "CATOCS", "split brain"),
         description="During a network partition, a replicated store cannot be both consistent, "
         "like a single copy, and available at every replica. Paxos stays consistent, and denies "
         "service without a majority (CP). Bayou stays available, and may return stale data (AP). "
-        "Coda's read-one-write-all-available is both, but only until a partition splits it (CA).",
+        "Coda's read-one-write-all-available is both, but only until a partition splits it (CA). "
+        "So is a state machine on causally and totally ordered multicast (CATOCS) that serves "
+        "from any replica.",
         protocol="read_one_write_all",
-        run=_scripted(Partition(side=SECOND_SITE), until_ms=1_000, tasks="w rr", replicas=2),
-        caption="In a CA store, a partition separates the client c1 and the replica s1 from c2 and "
-        "s2. Each client times out, and continues with one replica. The second read of c2 begins "
-        "after the write of c1 has returned, but finds no value (–): a split brain.",
+        run=_scripted(
+            Partition(side=SECOND_SITE),
+            until_ms=1_000,
+            notes={0: "a partition separates c1 and s1 from c2 and s2"},
+            tasks="wr wr",
+            replicas=2,
+        ),
+        caption="In a CA store, the clients c1 and c2 each reach only one replica, and continue "
+        "with it after a timeout (patience). Both write x, which returns no value (–). Then both "
+        "read x, but c1 finds c1.1 and c2 finds c2.1: a split brain.",
         hidden=("Settle", "call"),
         subjects=CHAPTERS["The CAP theorem"],
         call="call(command) of a replicated object for CP, or call_tentative(command) for AP",
@@ -485,7 +506,8 @@ SYSTEMS = (
         ),
         caption="The clients c1 and c2 both book a room at 9:00, on different sides of a "
         "partition. Afterwards, the primary s1 moves the booking of c2 to 10:00, and s2 follows. "
-        "Each Held ends with the bookings that a replica has.",
+        "Held shows a replica's log, where (1 s2) is the first write that s2 accepted. Its last "
+        "two fields are the number of writes that are final, and the resulting bookings.",
         hidden=("Wrote", "call", "gossip"),
         subjects=("bayou",),
         call="call_tentative(command) of a replicated object",
@@ -493,3 +515,9 @@ SYSTEMS = (
     ),
 )
 """The systems, in the order of the lecture."""
+
+SYSTEMS_BY_NAME = {normalized(system.protocol): system for system in SYSTEMS} | {
+    normalized(name): system
+    for system in SYSTEMS
+    for name in (system.name, system.title, *system.synonyms)
+}
