@@ -16,6 +16,7 @@ import msgspec
 import pytest
 
 from quorate.errors import StorageError, UsageError
+from quorate.runtime.disk import Disk
 from quorate.runtime.wal import Wal
 from quorate.store.replication import snapshots
 from quorate.store.replication.snapshots import (
@@ -27,6 +28,7 @@ from quorate.store.replication.snapshots import (
     Record,
     SnapshotStore,
     SnapshotWriter,
+    snapshot_files,
 )
 from quorate.store.state import cursor
 from quorate.store.state.state_machine import Header, StateMachine, encode
@@ -484,3 +486,23 @@ def test_the_pages_of_a_snapshot_are_released_while_it_is_read(tmp_path: Path) -
     with mock.patch("quorate.store.replication.snapshots.files.release_pages") as release_pages:
         SnapshotStore(tmp_path).load()
     assert release_pages.call_count >= ITEMS // cursor.CHUNK_ITEMS
+
+
+@pytest.mark.parametrize(("step", "raised"), [("sync", OSError), ("sync_directory", StorageError)])
+def test_a_failed_fetch_is_fatal_only_if_its_file_has_the_final_name(
+    tmp_path: Path, step: str, raised: type[Exception]
+) -> None:
+    """The file is synced before its rename, and the directory after that."""
+    (tmp_path / "source").mkdir()
+    source, target = SnapshotStore(tmp_path / "source"), SnapshotStore(tmp_path)
+    machine = StateMachine()
+    machine.slot = 7
+    asyncio.run(source.save(machine, lambda: True))
+
+    async def ask(request: FetchRecord) -> Record:
+        return source.serve(request)
+
+    failure = mock.patch.object(Disk, step, side_effect=OSError(errno.EIO, "I/O error"))
+    with failure, pytest.raises(raised, match="I/O error"):
+        asyncio.run(target.fetch(ask, 7))
+    assert bool(snapshot_files(tmp_path)) == (raised is StorageError)

@@ -129,6 +129,7 @@ class SnapshotWriter:
         header = wal_segment.SegmentHeader(wal_segment.FORMAT, "", "", 0, self._salt)
         self._buffer = bytearray(wal_segment.pack_header(header))
         self._end = 0
+        self.has_final_name = False
         self._fd = disk.create(self._path)
 
     def add(self, body: bytes) -> None:
@@ -169,6 +170,7 @@ class SnapshotWriter:
         # the caller deletes older snapshots and truncates the log, it could leave no copy at all.
         self._disk.sync(self._fd)
         files.replace(self._path, self._path.with_name(name))
+        self.has_final_name = True
         self._disk.sync_directory(self._path.parent)
         self.close()
 
@@ -356,6 +358,7 @@ class SnapshotStore:
 
         Raises:
             OSError: If the snapshot cannot be written here.
+            StorageError: If it was written but cannot be used, so that the replica must restart.
             UsageError: If another version of Quorate wrote it.
         """
         record = await ask(FetchRecord(0, 0))
@@ -369,11 +372,23 @@ class SnapshotStore:
                     if record is None or record.offset == 0:
                         break  # the source timed out, or has switched to a later snapshot
                     if not record.body:
-                        await asyncio.to_thread(writer.finish, record.slot)
-                        self._open(record.slot)
-                        return restorer.finish()
+                        fetched = restorer.finish()
+                        await self._finish_fetch(writer, record.slot)
+                        return fetched
                     restorer.add(_decode(decode_chunk, record.body))
         return None
+
+    async def _finish_fetch(self, writer: SnapshotWriter, slot: int) -> None:
+        try:
+            await asyncio.to_thread(writer.finish, slot)
+            self._open(slot)
+        except OSError as error:
+            if not writer.has_final_name:
+                raise
+            # The next start will load this file, so the replica cannot continue without its state.
+            # On a copy of its disk, it could join a new store at an earlier slot. After a restart,
+            # it would then serve the state of the former store under the id of the new one.
+            raise StorageError(f"cannot use the snapshot that was fetched: {error}") from error
 
     @property
     def recently_fetched(self) -> bool:

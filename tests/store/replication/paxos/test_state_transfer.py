@@ -17,6 +17,7 @@ import pytest
 
 from quorate import AsyncClient, Unavailable
 from quorate._util import progress
+from quorate.errors import StorageError
 from quorate.protocols.paxos.reconfigurable_paxos import SnapshotRestored
 from quorate.store.api.messages import EventKind, SnapshotTransfer
 from quorate.store.replication import log_compaction
@@ -194,6 +195,20 @@ class Follower:
         for record in records:
             self.transfer.on_message(peer, record)
         await asyncio.sleep(0.1)
+
+
+@pytest.mark.parametrize("error", [OSError("no room"), StorageError("it has its final name")])
+@in_virtual_time
+async def test_a_replica_stops_if_a_restart_would_load_a_state_that_it_lacks(
+    error: Exception,
+) -> None:
+    """After any other failure, the replica continues, and fetches the snapshot again."""
+    follower = Follower()
+    follower.node.fail = mock.Mock()
+    follower.snapshots.fetch = mock.AsyncMock(side_effect=error)
+    await follower.fetch(5)
+    assert follower.node.fail.called == isinstance(error, StorageError)
+    await follower.transfer.stop()
 
 
 @pytest.mark.parametrize(("slot", "is_installed"), [(2, False), (3, False), (4, True)])

@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from quorate._util.progress import progress_lines
 from quorate._util.tasks import TaskSet
-from quorate.errors import QuorateError
+from quorate.errors import QuorateError, StorageError
 from quorate.kernel import Message, NodeId
 from quorate.protocols.paxos import reconfigurable_paxos
 from quorate.runtime import Node
@@ -100,6 +100,8 @@ class StateTransfer:
                 text = f"installed a snapshot of slot {self._machine.slot} from {source}"
                 self._events.record(EventKind.SNAPSHOT, text)
             done = reconfigurable_paxos.SnapshotRestored(fetched.slot, fetched.members)
+        except StorageError as error:
+            self._node.fail(error)
         except (OSError, QuorateError) as error:
             text = f"cannot save the snapshot from {source}: {error}"
             self._events.record(EventKind.DISK, text, logging.ERROR)
