@@ -28,7 +28,6 @@ from msgspec.structs import replace
 from campaigns.seeded_faults import summary
 from quorate import AsyncClient, Key, QuorateError, UsageError, WritesLost
 from quorate.admin.bootstrap import StoreCreation
-from quorate.protocols.paxos.reconfigurable_paxos import Provenance
 from quorate.server.main import serve
 from quorate.server.replica import Server
 from quorate.store.api.messages import ReplicaRole
@@ -87,7 +86,6 @@ class PaxosSite:
             for volume, server in servers.items()
             if server.replicator.store_id == self.store_id
         }
-        disks = {at: it for at, it in disks.items() if it.disk.provenance is not Provenance.FORK}
         if not disks:
             raise Violated("durability", "no volume has the production store any more")
         members = max((it.members for it in disks.values()), key=lambda it: it.version)

@@ -96,7 +96,8 @@ def reasons(path: Path) -> set[str]:
 def test_every_reason_to_ignore_an_event_occurs(protocol: Protocol) -> None:
     """It occurs in a seeded run of one of its worlds, or literally in a test of the protocol."""
     others = {f"test_{name}" for name in names()} - {f"test_{protocol.name}"}
-    found = (ROOT / "tests" / "protocols").rglob(f"test_{protocol.name}*.py")
+    folder = ROOT / "tests" / "protocols"
+    found = {*folder.rglob(f"test_{protocol.name}*.py"), *folder.rglob(f"{protocol.name}/*.py")}
     tests = [path for path in found if path.stem not in others]
     missing = {reason for path in sources(protocol) for reason in reasons(path)}
     text = "".join(path.read_text() for path in tests)

@@ -13,6 +13,7 @@ from campaigns.mutation.injection import edited
 from quorate.protocols.byzantine.pbft import Replica as PbftReplica
 from quorate.protocols.byzantine.pbft.state import Snapshot
 from quorate.protocols.paxos.reconfigurable_paxos import Replica as PaxosReplica
+from quorate.protocols.paxos.reconfigurable_paxos.disk import PeerStart
 
 SEEDS = range(150)
 """A seed takes about 0.1 s, and about one in thirty reaches the rarest of the situations below."""
@@ -24,7 +25,15 @@ SITUATIONS = {
         "emptied disks",
         "restored disks",
         "disks that were rolled back",
-        "copies that vote together",
+        "pauses",
+        "replaced machines that keep running",
+        "volumes that return",
+        "volumes that return after many restarts",
+        "second stores",
+        "moves",
+        "copies that know different members",
+        "copies of copies that follow",
+        "stores that work in the end",
     },
     pbft: {
         "results",
@@ -45,6 +54,42 @@ MISTAKES = {
         PaxosReplica.lead_if_promised,
         "min(changes)",
         "max(changes)",
+    ),
+    "two disks share a ballot": (
+        paxos,
+        PaxosReplica.start_election,
+        "Ballot(round, self.acceptor)",
+        "Ballot(round, self.me)",
+    ),
+    "a replica votes before its host has identified its files": (
+        paxos,
+        PaxosReplica.on_start,
+        "awaits_begin=True",
+        "awaits_begin=False",
+    ),
+    "later members arrive without the log": (
+        paxos,
+        PaxosReplica.welcome,
+        "not m.version and self.members.version == 1",
+        "not m.version",
+    ),
+    "a new disk is promoted without the ballot": (
+        paxos,
+        PaxosReplica.on_check_progress,
+        " or self.promised < m.ballot",
+        "",
+    ),
+    "a copy of a listed copy votes": (
+        paxos,
+        PaxosReplica.follow_copies,
+        "storage=storage, peers",
+        "storage=self.admission.storage, peers",
+    ),
+    "an old disk deposes its peers": (
+        paxos,
+        PeerStart.is_missing_from,
+        " or self.number < m.omitted",
+        "",
     ),
     "a new view forgets what was prepared": (
         pbft,
@@ -91,7 +136,8 @@ def test_histories_are_safe_and_reach_the_rare_paths(scenario: ModuleType, numbe
 def test_a_mistake_violates_a_property(
     scenario: ModuleType, function: Any, old: str, new: str
 ) -> None:
-    """The same seeds are safe without the mistake. A handler's exception does not count."""
+    """The same seeds are safe without the mistake. A handler's exception does not count. The search
+    ends at the first violation, which about one seed in 150 has for the rarest mistake."""
     with edited(function, old, new):
-        violations = (scenario.run(seed).violated for seed in SEEDS)
+        violations = (scenario.run(seed).violated for seed in range(600))
         assert any(name and not name.startswith("no step fails") for name in violations)

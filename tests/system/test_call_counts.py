@@ -20,13 +20,13 @@ from support.system.profiling import CallCounter
 
 ROUNDS = 20
 PINNED = {
-    ("write", 1): 1_286,
+    ("write", 1): 1_340,
     ("write", 64): 121,
-    ("read", 1): 724,
+    ("read", 1): 760,
     ("read", 64): 41,
-    ("busy read", 1): 279,
+    ("busy read", 1): 295,
     ("busy read", 64): 32,
-    ("lock", 1): 2_997,
+    ("lock", 1): 3_086,
     ("lock", 64): 618,
 }
 """The calls for each operation under Python 3.11, by operation and number of callers."""

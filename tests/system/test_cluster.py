@@ -238,6 +238,7 @@ def test_recordings_of_live_replicas_conform_to_multi_paxos_and_altered_ones_do_
         if json.loads(line)["event"].get("msg", {}).get("decided", 0) >= accept["msg"]["slot"]
     )
     answer = {"type": "Accepted", "ballot": accept["msg"]["ballot"], "slot": accept["msg"]["slot"]}
+    answer["acceptor"] = follower
     leader = recordings[accept["src"]].read_text().splitlines()
     told = next(
         number

@@ -9,7 +9,7 @@ from unittest import mock
 
 import pytest
 
-from quorate import WritesLost
+from quorate import Unavailable, WritesLost
 from quorate.admin.bootstrap import StoreCreation
 from quorate.admin.store_admin import admin_of
 from quorate.client.async_client import AsyncClient, core_of
@@ -27,7 +27,7 @@ from support.system.simulated import ENDPOINTS, NAMES, beside_replicas, start_re
 
 @pytest.mark.parametrize("blank", [None, "n2"])
 def test_a_cluster_that_was_copied_as_a_whole_continues(blank: str | None) -> None:
-    """All replicas may move to other machines, and one may get lost on the way."""
+    """All replicas move to other machines. One may start before its volume has been mounted."""
 
     async def write() -> int:
         async with AsyncClient(ENDPOINTS, timeout=10) as client:
@@ -51,6 +51,12 @@ def test_a_cluster_that_was_copied_as_a_whole_continues(blank: str | None) -> No
                 host.disk.empty()
         for host in hosts:
             host.restart()
+        if blank is not None:
+            with pytest.raises(Unavailable, match=f"wait for {blank}"):
+                await world.host("client").run(read)
+            world.host(blank).crash()
+            world.host(blank).disk.restore()
+            world.host(blank).restart()
         assert await world.host("client").run(read) == b"value"
 
     simulate(scenario, seeds=3)

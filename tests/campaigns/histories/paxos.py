@@ -1,86 +1,71 @@
 """Long histories of the Paxos replica that clusters run, from the first start on.
 
-An operator adds and removes members, hands the leadership to any node, and empties, restores and
-rolls back disks, while clients write and read. Hosts truncate their logs and fetch snapshots.
-Rollbacks that the guide to clusters calls unrecognizable do not occur.
+An operator adds and removes members, hands the leadership to any node, replaces machines that keep
+running, and moves the whole cluster. Volumes are emptied, copied, rolled back and mounted again,
+also those of other stores. Clients write and read, and hosts truncate their logs and fetch
+snapshots. Each seed leaves out some of these actions, so that the others go further (Groce et al.,
+Swarm Testing, ISSTA 2012). In the end, a store must work again on its own volumes.
 """
 
 from __future__ import annotations
 
 import itertools
 import random
-from collections import defaultdict
-from functools import partial
-from typing import Any, NamedTuple
+from collections import Counter, defaultdict
+from collections.abc import Callable, Sequence
 
-from campaigns.histories.history import Action, Ended, History, Outcome, Packet, require
-from campaigns.histories.paxos_host import Host, Volume
-from campaigns.histories.paxos_invariants import Ledger
-from quorate.kernel import (
-    Effect,
-    Emit,
-    Flexible,
-    Majority,
-    Message,
-    NodeId,
-    Receive,
-    Send,
-    Start,
-    World,
-)
+from msgspec.structs import replace
+
+from campaigns.histories.history import Ended, Outcome, require
+from campaigns.histories.paxos_host import Environment, Host, Volume
+from campaigns.histories.paxos_invariants import voting_disks
+from campaigns.histories.paxos_scenes import Scene, Stage, miss_leader, receive
+from campaigns.histories.paxos_stores import Stores
+from quorate._util.garbage_collection import gc_disabled
+from quorate.kernel import Flexible, Majority, Message, NodeId
+from quorate.properties.log import Decided
 from quorate.protocols.paxos.multi_paxos import (
+    Accept,
     Accepted,
-    HeartbeatAck,
     Leading,
+    Learn,
+    Prepare,
     Promise,
     Propose,
     ReadIndex,
-    ReplicaState,
 )
 from quorate.protocols.paxos.reconfigurable_paxos import (
     AddLearner,
     Bootstrap,
-    Outdated,
+    CopiesAgree,
+    Greet,
+    MembersChanged,
     PreVote,
-    Provenance,
+    ProgressAck,
     RemoveMember,
     Replica,
+    SnapshotNeeded,
+    TimelineChanged,
     TransferLeadership,
     Welcome,
 )
 from quorate.protocols.paxos.reconfigurable_paxos.admission import Admission
-from quorate.workbench.sim.node import SimNode
+from quorate.protocols.paxos.reconfigurable_paxos.disk import INCARNATIONS_MAX
 
-STEPS = 3_000
-SIZES = ((1, 3), (2, 4), (3, 3), (3, 3), (3, 4), (3, 5), (3, 5), (5, 5))
+ACTIONS = 40
+SIZES = ((1, 3), (2, 4), (3, 3), (3, 3), (3, 4), (3, 5), (4, 4), (5, 5), (5, 5))
 """How many nodes create the cluster, and how many there are in all."""
+ELECTION_STEPS = (PreVote, Prepare, Prepare, Promise, Promise, Leading)
+WRITE_STEPS = (Accept, Accepted, Decided, MembersChanged, ProgressAck, Learn, SnapshotNeeded)
+START_STEPS = (Greet, Welcome, Learn, CopiesAgree, TimelineChanged, TimelineChanged, Leading)
+"""The messages and outputs after which a scene may end."""
 
-
-class Backup(NamedTuple):
-    """The files of a host, with its start and its version of the members at that time."""
-
-    replica: Replica
-    volume: Volume
-    start: int
-    version: int
-
-
-class Sender(NamedTuple):
-    """The label of a packet: its store, its host's handshake, and whether its disk is original."""
-
-    ledger: Ledger
-    handshake: bytes
-    is_original: bool
+Action = Callable[[Host], None]
 
 
 def run(seed: int) -> Outcome:
     """Run the history of one seed."""
     return Cluster(random.Random(seed)).run()
-
-
-def _blank_replica(name: NodeId, founders: tuple[NodeId, ...], **fields: Any) -> Replica:
-    quorum = Majority(tuple(sorted({*founders, name})))
-    return Replica(name, Flexible(quorum, quorum), heartbeat_ms=80, **fields)
 
 
 class Cluster:
@@ -90,341 +75,420 @@ class Cluster:
         founders, size = draw.choice(SIZES)
         names = tuple(f"n{number}" for number in range(1, size + 1))
         self._draw = draw
-        self._founders = names[:founders]
-        self._served = draw.random() < 0.8
-        replicas = tuple(
-            _blank_replica(
-                name, self._founders, admission=Admission(frozenset(names)), served=self._served
-            )
-            for name in names
-        )
-        self._history = History(World(processes=replicas, properties=()), draw)
-        self._history.on_send = self._on_send
-        self._history.on_arrival = self._on_arrival
-        self._reached = self._history.reached
-        self._ledger = Ledger(self._reached)
-        self._hosts: dict[NodeId, Host] = {}
-        for node in self._history.replicas:
-            self._hosts[node.me] = Host(self._history, node, self._hosts)
-            node.handle = partial(self._step, self._hosts[node.me])
         self._numbers = itertools.count(1)
-        self._backups: dict[NodeId, list[Backup]] = defaultdict(list)
-        self._blank_us: dict[NodeId, int] = {}  # when each node last ran without members
-        self._without_original: dict[NodeId, set[NodeId]] = {}  # as each host has seen its peers
-        self._confirmers: dict[NodeId, set[NodeId]] = {}  # of each node's present disk and start
-        self._rolled_back = ""  # the disk that was last rolled back
-        self._original_id = 0  # of the store whose copies run now
-        self._forked_volumes: set[str] = set()
-        self._copied_slot = 0  # the last slot that any of those copies had decided
+        self._reached = Counter[str]()
+        self._is_served = draw.random() < 0.85
+        self._lost_share = draw.choice((0, 0, 0.05, 0.2))
+        self._stores = Stores(names[:founders], self._reached)
+        self._stage = Stage(draw)
+        self._environment = Environment(
+            draw, self._numbers, [self._stores.on_step, self._stage.on_step]
+        )
+        self._hosts: list[Host] = []
+        for name in names:
+            quorum = Majority(tuple(sorted({*names[:founders], name})))
+            admission = Admission(frozenset(names))
+            blank = Replica(name, Flexible(quorum, quorum), admission=admission)
+            blank.served = self._is_served
+            self._hosts.append(Host(blank, self._environment))
+        self._replaced: list[Host] = []  # machines that keep running after their replacement
+        self._paused: list[Host] = []
+        self._volumes: dict[NodeId, list[Volume]] = defaultdict(list)  # all that have been mounted
+        self._backups: dict[NodeId, list[Volume]] = defaultdict(list)
 
     def run(self) -> Outcome:
         """Run the history."""
-        history = self._history
-        history.repeat(self._draw.choice((40, 100, 300)), self._serve_clients)
-        history.repeat(100, self._back_up)
-        history.repeat(50, self._bootstrap)
+        draw = self._draw
         weights: dict[Action, float] = {
-            history.partition: 2,
-            history.block_types: 2,
-            history.duplicate: 4,
-            history.crash: 2,
-            self._miss_leader: 3,
+            self._crash: 2,
+            self._reconnect: 1,
+            self._duplicate: 3,
+            self._miss_leader: 2,
             self._fail_over: 2,
-            self._hand_over: 3,
-            self._change_members: 4,
-            self._take_snapshot: 3,
+            self._hand_over: 2,
+            self._take_snapshots: 3,
+            self._change_members: 3,
+            self._pause: 1.5,
             self._empty_disk: 1,
             self._restore_disk: 1,
-            self._roll_back_disk: 2,
-            self._restore_cluster: 0.3,
+            self._remount: 1,
+            self._roll_back_disk: 0.7,
+            self._replace_machine: 1,
+            self._restart_often: 0.015,
+            self._move: 0.5,
+            self._restore_cluster: 0.5,
+            self._start_anew: 0.1,
         }
-        return history.run(weights, self._draw.choice((30, 60, 120)), STEPS)
+        self._weights = {each: weights[each] * draw.choice((0.01, 1, 1, 3)) for each in weights}
+        try:
+            with gc_disabled():
+                self._create_store()
+                for _ in range(ACTIONS):
+                    self._act()
+                    self._run_faulty_scene()
+                self._check_progress()
+        except Ended as ended:
+            return Outcome(ended.violated, self._reached)
+        return Outcome(None, self._reached)
 
-    # Steps and messages.
+    def _chance(self, probability: float) -> bool:
+        return self._draw.random() < probability
 
-    def _on_send(self, packet: Packet) -> None:
-        host = self._hosts[packet.src]
-        is_original = host.actor.ready and host.actor.disk.provenance is Provenance.ORIGINAL
-        sender = Sender(self._ledger, host.store_check.label(), is_original)
-        self._history.transmit(Packet(*packet[:3], sender))
+    def _act(self) -> None:
+        """Perform a random action, often at the host whose step has ended the last scene."""
+        (action,) = self._draw.choices(list(self._weights), list(self._weights.values()))
+        host = self._stage.interrupted
+        if host not in self._awake() or host in self._replaced or self._chance(0.5):
+            host = self._draw.choice([each for each in self._hosts if each not in self._paused])
+        action(host)
+        if self._chance(0.5):
+            for each in self._hosts:
+                self._backups[each.name].append(self._files_of(each))
 
-    def _on_arrival(self, packet: Packet) -> None:
-        host = self._hosts[packet.to]
-        if not host.node.up or packet.label.ledger is not self._ledger:
-            return
-        if not self._served or host.admits(packet, packet.label.handshake):
-            if not packet.label.is_original:
-                self._without_original[packet.to].add(packet.src)
-            elif self._served:
-                self._without_original[packet.to].discard(packet.src)
-            self._history.deliver(packet)
+    # Scenes.
 
-    def _step(self, host: Host, before: Replica, event: Any) -> tuple[Replica, tuple[Effect, ...]]:
-        """Let a replica take a step, pass its outputs to its host, and check the properties."""
-        ledger = self._ledger
-        after, effects = before.step(event)
-        if type(event) is Start:
-            host.on_start()
-            self._without_original[after.me] = {after.me}
-            self._confirmers[after.me] = {after.me}
-        elif not before.members.version:
-            self._blank_us[after.me] = self._history.simulation.now_us
-            if after.members.version == 1 and after.members not in ledger.members:
-                self._check_creation(host, after, event)
+    def _awake(self) -> list[Host]:
+        hosts = (*self._hosts, *self._replaced)
+        return [host for host in hosts if host.is_up and host not in self._paused]
 
-        if before.copied and not after.copied:
-            self._check_copy(host, after)
-        is_elected = False
-        for effect in effects:
-            if type(effect) is Emit:
-                if type(effect.output) is Leading:
-                    is_elected = True
-                    self._check_copy(host, after)
-                ledger.check_output(after, effect.output)
-                host.on_output(after, effect.output)
-            elif type(effect) is Send:
-                message = effect.msg
-                if type(message) in (Promise, Accepted, HeartbeatAck):
-                    self._check_copy(host, before)
-                    ledger.check_voter(before)
-                if type(message) is Promise:
-                    ledger.check_promise(before, event.msg, message)
-                elif type(message) is Welcome:
-                    start = int(message.incarnation.partition("/")[2] or 0)
-                    welcomed = host.volume.welcomed.put(effect.to, start)
-                    host.volume = host.volume._replace(welcomed=welcomed)
-                ledger.check_message(after, message, is_elected)
-        ledger.check_step(host, before, after)
-        self._check_admission(host, before, event, after)
-        return after, effects
-
-    def _check_admission(self, host: Host, before: Replica, event: Any, after: Replica) -> None:
-        """Check that a replica is ready to vote only if the right nodes have confirmed its disk."""
-        match event:
-            case Receive(src, Welcome(host.incarnation)):
-                self._confirmers[after.me].add(src)
-            case Receive(_, Outdated(host.incarnation)) if before.disk.name != host.incarnation:
-                self._confirmers[after.me] = {after.me}
-                self._ledger.outdated_disks.add(before.disk.name)
-        if not after.ready:
-            return
-        if host.volume.copy_of == after.disk.name:
-            self._check_no_original(after)
-        elif not before.ready and host.volume.storage not in self._forked_volumes:
-            earliest = after if type(event) is Start else before
-            self._ledger.check_confirmed(earliest, after, self._confirmers[after.me])
-
-    def _check_no_original(self, copy: Replica) -> None:
-        # A copy from before the first change does not know which other nodes have joined since.
-        needed = {
-            *copy.members.voters,
-            *(copy.admission.configured if copy.members.version == 1 else ()),
-        }
-        require(
-            self._without_original[copy.me] >= needed, "a copy does not vote beside an original"
+    def _run_faulty_scene(self, steps: Sequence[type] = ()) -> None:
+        """Run a scene with some of the hosts, which may end after one of the given `steps`."""
+        draw = self._draw
+        hosts = self._awake()
+        count = draw.choice((len(hosts), len(hosts), len(hosts) - 1, len(self._hosts) // 2 + 1, 2))
+        self._serve_clients(hosts)
+        scene = Scene(
+            draw.sample(hosts, min(max(count, 1), len(hosts))),
+            rounds=draw.choice((1, 2, 4, 6)),
+            held_share=draw.choice((0, 0, 0.15, 0.4)),
+            lost_share=self._lost_share,
+            lost_types=[kind for kind in self._stage.sent if self._chance(0.04)],
         )
+        if steps or self._chance(0.6):
+            ends_at = draw.choice(steps or (*ELECTION_STEPS, *WRITE_STEPS, *START_STEPS))
+            scene = scene._replace(ends_at=ends_at)
+        self._stage.run(scene)
 
-    def _check_creation(self, host: Host, replica: Replica, event: Any) -> None:
-        """Check a step that has created a cluster."""
-        is_asked = not self._served or type(getattr(event, "msg", None)) is Bootstrap
-        require(is_asked, "no cluster without a request")
-        were_blank = all(self._blank_us.get(name, -1) >= host.mounted_us for name in self._founders)
-        require(
-            were_blank and replica.me == "n1", "the first node creates a cluster of blank disks"
-        )
-        if self._ledger.members:
-            raise Ended  # all founders have lost their disks, so this is another store
-        self._ledger.members.append(replica.members)
-        self._confirmers[replica.me].update(self._founders)
+    def _run_calm_scene(self, rounds: int) -> None:
+        """Run a scene without faults. The replaced machines stay paused."""
+        self._stage.run(Scene([host for host in self._awake() if host in self._hosts], rounds))
 
-    def _check_copy(self, host: Host, replica: Replica) -> None:
-        """Check a replica that votes, if this is the first vote of a copy."""
-        if host.volume.copy_of != replica.disk.name:
-            return
-        if host.volume.storage in self._forked_volumes:
-            self._reached["copies that vote together"] += 1
-            require(replica.decided >= self._copied_slot, "a copy knows what later copies decided")
-            host.volume = host.volume._replace(copy_of="")
-            return
-        self._check_no_original(replica)
-        raise Ended  # all voters that the copy knows have lost their disks: this is another store
+    def _works(self) -> bool:
+        """Let the faults end, and return whether a write is decided in time."""
+        self._paused.clear()
+        for host in self._replaced:
+            host.stop()
+        self._replaced.clear()
+        for _ in range(40):
+            self._run_calm_scene(rounds=3)
+            value = b"%d" % next(self._numbers)
+            self._request(Propose(value))
+            self._run_calm_scene(rounds=1)
+            if any(value in host.applied.log for host in self._hosts):
+                return True
+        return False
 
-    # Clients and the operator.
+    # Clients.
 
-    def _running(self) -> list[Replica]:
-        return [host.actor for host in self._hosts.values() if host.node.up]
+    def _request(self, message: Message, also_at: Host | None = None) -> None:
+        """Send a request to all replicas that believe that they lead."""
+        for host in self._awake():
+            if host.leads or host is also_at:
+                receive(host, "client", message)
 
-    def _request(self, node: SimNode, message: Message) -> None:
-        """Send a request to a replica, and to all replicas that believe that they lead."""
-        for replica in self._running():
-            if replica.me == node.me or replica.state is ReplicaState.LEADER:
-                self._history.deliver(Packet("client", replica.me, message))
+    def _serve_clients(self, hosts: Sequence[Host]) -> None:
+        for store_id, ledger in list(self._stores.ledgers.items()):
+            of_store = [host for host in hosts if host.store_id == store_id]
+            ledger.check_direct_reads(of_store)
+            for host in of_store:
+                if (host.leads and self._chance(0.5)) or self._chance(0.05):
+                    receive(host, "client", ReadIndex(len(ledger.acknowledged)))
+        for _ in range(self._draw.choice((0, 0, 1, 1, 3))):
+            also_at = self._draw.choice(self._hosts)
+            self._request(Propose(b"%d" % next(self._numbers)), also_at)
 
-    def _serve_clients(self, node: SimNode) -> None:
-        if self._history.chance(0.4):
-            self._request(node, ReadIndex(self._ledger.last_write))
-        else:
-            for _ in range(self._draw.choice((1, 1, 3))):
-                self._request(node, Propose(b"%d" % next(self._numbers)))
-        self._ledger.check_direct_reads(self._running())
-        for replica in self._running():
-            if replica.reported_ballot is not None:
-                self._ledger.check_voter(replica)
-            leads = (
-                replica.state is ReplicaState.LEADER
-                and replica.disk.provenance is not Provenance.FORK
-            )
-            if self._served and (leads or replica.reported_ballot is not None):
-                has_own_id = replica.timeline.store_id > self._original_id
-                require(has_own_id, "a store serves only under its own id")
+    # Faults of processes and of the network.
 
-    def _bootstrap(self, node: SimNode) -> None:
-        if self._served and (not self._ledger.members or self._history.chance(0.2)):
-            for name in (node.me, "n1"):
-                self._hosts[name].submit(name, Bootstrap(100 * next(self._numbers)))
-        if self._served and self._ledger.members and not self._original_id:
-            ids = {each.timeline.store_id for each in self._running()} - {0}
-            require(len(ids) <= 1, "a store has one id")
+    def _crash(self, host: Host) -> None:
+        host.start()
 
-    def _miss_leader(self, node: SimNode) -> None:
-        for each in (*self._history.some(self._history.replicas), node):
-            for _ in range(2):  # after the first timeout, the leader is only late
-                self._history.expire(each, "election")
+    def _reconnect(self, host: Host) -> None:
+        host.disconnect_all()
 
-    def _fail_over(self, node: SimNode) -> None:
+    def _duplicate(self, host: Host) -> None:
+        """Deliver old messages of its store to a replica again, rare types as often as any."""
+        for sent in [sent for sent in self._stage.sent.values() if self._chance(0.3)]:
+            own = [each for each in sent if (each.to, each.store_id) == (host.name, host.store_id)]
+            first = self._draw.randrange(len(own) or 1)
+            for each in own[first : first + 2]:
+                if each.store_id == host.store_id:  # the first may have changed that
+                    receive(host, each.src, each.message)
+
+    def _miss_leader(self, host: Host) -> None:
+        for each in self._awake():
+            if each is host or self._chance(0.5):
+                miss_leader(each)
+
+    def _fail_over(self, _: Host) -> None:
         """Cut off only the leader, and let the voter with the shortest log run for election."""
-        voters = [each for each in self._running() if each.ready]
-        if len(voters) < 3:
+        voters = [host for host in self._awake() if host.actor.ready and not host.leads]
+        if not voters:
             return
-        candidate = min(voters, key=lambda each: each.decided)
-        self._history.blockages.clear()
-        for voter in voters:
-            node = self._hosts[voter.me].node
-            if voter.state is ReplicaState.LEADER:
-                self._history.partition(node)
-            for _ in range(2):
-                self._history.expire(node, "election")
-        links = {(src, to) for src in self._hosts for to in self._hosts if src != candidate.me}
-        self._history.block(links, [PreVote])
+        for host in voters:
+            miss_leader(host)
+        for host in voters:
+            for inbox in host.inboxes.values():
+                inbox.clear()
+        miss_leader(min(voters, key=lambda host: host.actor.decided))
+        ends_at = self._draw.choice((None, Leading, Accepted))
+        self._stage.run(Scene(voters, rounds=3, ends_at=ends_at))
 
-    def _hand_over(self, node: SimNode) -> None:
-        self._request(node, TransferLeadership(node.me))
+    def _pause(self, host: Host) -> None:
+        """Pause a host in the middle of something, and let the others go on for a long time."""
+        draw = self._draw
+        if self._paused or len(self._hosts) < 3:
+            return
+        self._run_calm_scene(rounds=draw.choice((0, 3)))
+        draw.choice((self._hand_over, self._miss_leader, self._change_members))(host)
+        ends_at = draw.choice((PreVote, Prepare, Prepare, Promise, Accept))
+        self._stage.run(Scene(self._awake(), rounds=1, ends_at=ends_at))
+        sleeper = self._stage.interrupted or host
+        others = [each for each in self._hosts if each is not sleeper]
+        draw.shuffle(others)
+        self._stage.run(Scene([sleeper, others[0]], rounds=1, has_timers=False))
+        self._paused.append(sleeper)
+        self._reached["pauses"] += 1
+        for other in others[: draw.choice((1, 1, 2, 3))]:
+            draw.choice((self._empty_disk, self._change_members, self._replace_machine))(other)
+            self._run_calm_scene(rounds=draw.choice((6, 10)))
+        self._take_snapshots(host)
+        self._run_faulty_scene()
+        self._paused.clear()
+        for other in draw.sample(self._hosts, len(self._hosts)):
+            if other is not sleeper:
+                self._serve_clients([sleeper])
+                self._stage.run(Scene([sleeper, other], rounds=2, has_timers=self._chance(0.3)))
 
-    def _change_members(self, node: SimNode) -> None:
-        if self._history.chance(0.4):  # changes often come in a row
-            other = self._draw.choice(self._history.replicas)
-            self._history.within(60, partial(self._change_members, other))
-        voters = self._ledger.members[-1].voters if self._ledger.members else ()
-        if self._history.chance(0.5 if len(voters) > 3 else 0.1):
-            if all(each.members.voters != (node.me,) for each in self._running()):
-                self._request(node, RemoveMember(node.me))
+    # The operator.
+
+    def _create_store(self) -> None:
+        """Start all hosts on blank volumes, create a store, and add the other nodes to it."""
+        for host in self._hosts:
+            self._mount(host, host.blank_volume())
+        for _ in range(self._draw.choice((0, 0, 3))):
+            self._run_faulty_scene(START_STEPS)
+            host = self._draw.choice(self._hosts)
+            self._bootstrap(host)
+            self._draw.choice((self._crash, self._duplicate, self._empty_disk))(host)
+        self._run_calm_scene(rounds=3)
+        self._bootstrap(self._hosts[0])
+        self._run_calm_scene(rounds=3)
+        for host in self._hosts:
+            if host.actor.is_blank and self._chance(0.8):
+                self._backups[self._hosts[0].name].append(self._files_of(self._hosts[0]))
+                self._request(AddLearner(host.name, ""))
+                self._run_calm_scene(rounds=self._draw.choice((2, 8)))
+
+    def _bootstrap(self, host: Host) -> None:
+        if self._is_served:
+            receive(host, host.name, Bootstrap(next(self._numbers)))
+
+    def _start_anew(self, _: Host) -> None:
+        """Create a second store, because all volumes are missing."""
+        if self._is_served:
+            self._reached["second stores"] += 1
+            self._create_store()
+
+    def _hand_over(self, host: Host) -> None:
+        self._request(TransferLeadership(host.name), also_at=host)
+
+    def _change_members(self, host: Host) -> None:
+        leaders = [each.actor for each in self._awake() if each.leads]
+        voters = min((len(each.members.voters) for each in leaders), default=0)
+        if voters > 1 and self._chance(0.5 if voters > 3 else 0.15):
+            self._request(RemoveMember(host.name))
         else:
-            self._request(node, AddLearner(node.me, ""))
-            if node.me not in voters and self._history.chance(0.15):
-                self._empty_disk(node)
+            self._request(AddLearner(host.name, ""), also_at=host)
+        if self._chance(0.4):  # changes often come in a row
+            self._run_faulty_scene(WRITE_STEPS)
+            self._change_members(self._draw.choice(self._hosts))
 
-    def _take_snapshot(self, node: SimNode) -> None:
-        self._hosts[node.me].take_snapshot()
+    def _take_snapshots(self, host: Host) -> None:
+        for each in self._awake():
+            if each is host or self._chance(0.5):
+                each.take_snapshot()
 
-    # Disks.
+    def _replace_machine(self, host: Host) -> None:
+        """Give the name of a replica to a new machine, but leave the old one running."""
+        if len(self._replaced) < 2 and self._may_lose_disk(host):
+            self._reached["replaced machines that keep running"] += 1
+            successor = Host(host.initial, self._environment)
+            self._hosts[self._hosts.index(host)] = successor
+            self._replaced.append(host)
+            self._mount(successor, successor.blank_volume())
+            self._run_calm_scene(rounds=self._draw.choice((0, 4, 10)))
 
-    def _back_up(self, node: SimNode) -> None:
-        host = self._hosts[node.me]
-        if node.up and self._has_own_id() and host.actor.disk.provenance is Provenance.ORIGINAL:
-            files: Any = node.actor.restart(node.initial)
-            backup = Backup(files, host.volume, node.incarnation, host.actor.members.version)
-            self._backups[node.me].append(backup)
+    # Volumes.
 
-    def _has_own_id(self) -> bool:
-        """Return whether the first start of a cluster of copies is over, if there was one."""
-        ids = [host.actor.timeline.store_id for host in self._hosts.values()]
-        return not self._original_id or self._original_id not in ids
+    def _mount(self, host: Host, volume: Volume) -> None:
+        for other in self._replaced:
+            if other.volume is volume:
+                other.stop()
+        if volume not in self._volumes[host.name]:
+            self._volumes[host.name].append(volume)
+        host.start(volume)
 
-    def _may_lose_disk(self, node: SimNode) -> bool:
+    def _files_of(self, host: Host) -> Volume:
+        """Return the present files of a host, with what a copy of them must not lose."""
+        files = host.files()
+        ledger = self._stores.ledgers.get(host.store_id)
+        if host.actor.disk.name in self._stores.lost_starts:
+            files.acknowledged = ()
+        elif ledger is not None and not ledger.is_copy(host):
+            files.acknowledged = ledger.acknowledged
+        return files
+
+    def _copy(self, files: Volume) -> Volume:
+        return replace(files, storage=f"copy {next(self._numbers)}")
+
+    def _intact_disks(self, store_id: int) -> set[str]:
+        """Return the voting disks of a store that are mounted, and have forgotten nothing."""
+        ledger = self._stores.ledgers[store_id]
+        hosts = [host for host in self._hosts if host.store_id == store_id]
+        mounted = {host.actor.disk.name for host in hosts if not ledger.is_copy(host)}
+        return mounted & voting_disks(ledger.members[-1]) - self._stores.lost_starts.keys()
+
+    def _may_lose_disk(self, host: Host) -> bool:
         """Decide whether a disk is lost. Few losses leave no majority, which stops the cluster."""
-        if not self._ledger.members:
-            return self._history.chance(0.1)
-        disks = [host.actor.disk.name for host in self._hosts.values()]
-        if not self._has_own_id() or (self._rolled_back and self._rolled_back in disks):
-            return False  # only the other disks can recognize the rollback
-        voters = [member for member in self._ledger.members[-1].all if member.votes]
-        intact = [
-            member
-            for member in voters
-            if member.name != node.me
-            and member.disk in disks
-            and not self._hosts[member.name].is_copy
-        ]
-        is_late = self._history.simulation.steps > 0.7 * STEPS
-        return 2 * len(intact) > len(voters) or (is_late and self._history.chance(0.5))
+        if (ledger := self._stores.ledgers.get(host.store_id)) is None:
+            return True
+        remaining = self._intact_disks(host.store_id) - {host.actor.disk.name}
+        return 2 * len(remaining) > len(ledger.members[-1].voters) or self._chance(0.03)
 
-    def _mount_blank(self, host: Host) -> None:
-        host.mount(host.node.initial, Volume(f"volume {next(self._numbers)}"))
-
-    def _mount_copy(self, host: Host, backup: Backup) -> None:
-        storage = f"volume {next(self._numbers)}"
-        copy_of = backup.replica.disk.name if backup.version else ""
-        host.mount(backup.replica, Volume(storage, backup.volume.snapshot, copy_of))
-
-    def _empty_disk(self, node: SimNode) -> None:
-        if self._may_lose_disk(node):
+    def _empty_disk(self, host: Host) -> None:
+        if self._may_lose_disk(host):
             self._reached["emptied disks"] += 1
-            self._mount_blank(self._hosts[node.me])
+            self._mount(host, host.blank_volume())
 
-    def _restore_disk(self, node: SimNode) -> None:
-        if self._backups[node.me] and self._may_lose_disk(node):
+    def _restore_disk(self, host: Host) -> None:
+        if self._may_lose_disk(host):
             self._reached["restored disks"] += 1
-            self._mount_copy(self._hosts[node.me], self._draw.choice(self._backups[node.me]))
+            files = self._draw.choice([*self._backups[host.name], self._files_of(host)])
+            self._mount(host, self._copy(files))
 
-    def _recent_backups(self, name: NodeId) -> list[Backup]:
-        """Return the backups of a node that have the present members."""
-        members = self._ledger.members
-        return [
-            each for each in self._backups[name] if members and each.version == members[-1].version
-        ]
+    def _remount(self, host: Host) -> None:
+        """Mount volumes that some hosts have had before, of whichever store."""
+        for each in self._hosts:
+            is_stopped = not any(other.leads for other in self._hosts)
+            if (each is host and self._may_lose_disk(host)) or (is_stopped and self._chance(0.5)):
+                self._reached["volumes that return"] += 1
+                self._mount(each, self._draw.choice(self._volumes[each.name][-4:]))
 
-    def _roll_back_disk(self, node: SimNode) -> None:
-        """Roll a disk back, unnoticed by its host, to before a start that all others confirmed."""
-        host = self._hosts[node.me]
-        others = [each for each in self._hosts.values() if each is not host]
-        known = min(each.volume.welcomed.get(node.me) or 0 for each in others)
-        backups = [
-            each
-            for each in self._recent_backups(node.me)
-            if each.start < known and each.replica.disk.name == host.actor.disk.name
-        ]
-        if backups and len(self._ledger.members[-1].voters) > 2 and self._may_lose_disk(node):
-            self._reached["disks that were rolled back"] += 1
-            backup = self._draw.choice(backups)
-            self._rolled_back = backup.replica.disk.name
-            host.mount(backup.replica, backup.volume)
-
-    def _restore_cluster(self, node: SimNode) -> None:
-        """Start the voters on copies of different ages, and perhaps one on an empty disk."""
-        if not self._served or not self._ledger.members:
-            return
-        voters = [member for member in self._ledger.members[-1].all if member.votes]
-        if len(voters) > 2 and self._history.chance(0.3):
-            voters = [member for member in voters if member.name != node.me]
-        backups = {}
-        for member in voters:
-            usable = [
-                each
-                for each in self._recent_backups(member.name)
-                if each.replica.disk.name == member.disk
-            ]
-            if not usable:
-                return
-            backups[member.name] = self._draw.choice(usable)
-        for name, host in self._hosts.items():
-            if name in backups:
-                self._mount_copy(host, backups[name])
-                self._forked_volumes.add(host.volume.storage)
-                self._original_id = host.actor.timeline.store_id
+    def _restart_often(self, host: Host) -> None:
+        """Restart the others until they no longer list the starts that one volume remembers."""
+        for each in self._hosts:
+            each.start()
+            self._run_calm_scene(rounds=2)
+        if self._chance(0.5):
+            self._replace_machine(host)
+        others = [each for each in self._hosts if each is not host]
+        for _ in range(INCARNATIONS_MAX * 3 // 2):  # some starts end before they have a name
+            for each in others:
+                each.start()
+            self._stage.run(Scene(others, rounds=1))
+        self._reached["volumes that return after many restarts"] += 1
+        for each in self._hosts:
+            if each.name == host.name and self._chance(0.5):
+                self._mount(each, host.volume)
             else:
-                self._mount_blank(host)
-        self._copied_slot = max(
-            max(each.replica.decided, each.volume.snapshot.slot) for each in backups.values()
+                each.start()
+            self._run_faulty_scene()
+
+    def _roll_back_disk(self, host: Host) -> None:
+        """Roll a disk back, unnoticed by its host, to before a start that the others confirmed."""
+        if not (host.actor.ready and self._may_lose_disk(host)):
+            return
+        volume, files = host.volume, self._files_of(host)
+        host.start()
+        self._run_calm_scene(rounds=3)
+        self._run_faulty_scene()
+        disk = files.replica.disk.name
+        lost_starts = {*volume.starts} - {*files.starts}
+        known = {each.volume.welcomed.get(host.name) for each in self._hosts if each is not host}
+        is_same = (disk, files.replica.last_change) == (
+            host.actor.disk.name,
+            host.actor.last_change,
         )
-        self._ledger = self._ledger.fork(self._copied_slot)
-        self._backups.clear()
+        if is_same and known - {None} <= lost_starts and len(host.actor.members.voters) > 2:
+            self._reached["disks that were rolled back"] += 1
+            self._stores.lost_starts[disk] = lost_starts
+            host.stop()
+            volume.replica, volume.snapshot = files.replica, files.snapshot
+            volume.welcomed = files.welcomed
+            host.start()
+
+    # Copies of all volumes.
+
+    def _start_copies(self, copies: dict[Host, Volume], late_share: float) -> None:
+        """Start the hosts one by one on copies, some of them at first without a volume."""
+        late = [host for host in self._hosts if self._chance(late_share)]
+        for host in self._draw.sample(self._hosts, len(self._hosts)):
+            self._mount(host, host.blank_volume() if host in late else copies[host])
+            if self._chance(0.3):
+                self._run_faulty_scene(START_STEPS)
+        for host in late:
+            self._run_calm_scene(rounds=self._draw.choice((1, 4, 8)))
+            self._mount(host, copies[host])
+        for _ in range(self._draw.randrange(4)):
+            self._run_faulty_scene(START_STEPS)
+            if self._chance(0.3):
+                self._crash(self._draw.choice(self._hosts))
+
+    def _move(self, host: Host) -> None:
+        """Move the whole cluster as the guide says, or again before that move has finished."""
+        if not self._is_served or (ledger := self._stores.ledgers.get(host.store_id)) is None:
+            return
+        has_all_disks = self._intact_disks(host.store_id) == voting_disks(ledger.members[-1])
+        is_one_store = {each.store_id for each in self._hosts} <= {0, host.store_id}
+        for each in (*self._hosts, *self._replaced):
+            each.stop()
+        for remaining in reversed(range(self._draw.choice((1, 1, 2, 3)))):
+            copies = {each: self._copy(self._files_of(each)) for each in self._hosts}
+            for each in self._hosts:
+                each.stop()
+            # A learner without its volume may be left out, and would then block the next move.
+            self._start_copies(copies, late_share=0 if remaining else 0.15)
+        if has_all_disks and is_one_store and self._chance(0.7):
+            self._reached["moves"] += 1
+            require(self._works(), "a moved cluster resumes by itself")
+
+    def _restore_cluster(self, _: Host) -> None:
+        """Start all hosts on copies of different ages, which may know different members."""
+        if not self._is_served:
+            return
+        depth = self._draw.choice((2, 4, 12))
+        copies = {}
+        for host in self._hosts:
+            backups = [*self._backups[host.name], self._files_of(host)]
+            copies[host] = self._copy(self._draw.choice(backups[-depth:]))
+            host.stop()
+        self._start_copies(copies, late_share=0.2)
+
+    def _check_progress(self) -> None:
+        """Mount the volumes of some store that still has all its voters, and write to it."""
+        for host in (*self._hosts, *self._replaced):
+            host.stop()
+        ledgers = list(self._stores.ledgers.items())
+        for store_id, ledger in self._draw.sample(ledgers, len(ledgers)):
+            volumes = {}
+            for member in ledger.members[-1].all:
+                volume = ledger.volumes.get(member.disk)
+                if volume is not None and member.disk not in self._stores.lost_starts:
+                    files = volume.replica
+                    if (files.timeline.store_id, files.disk.name) == (store_id, member.disk):
+                        volumes[member.name] = volume
+            if volumes.keys() >= {*ledger.members[-1].voters}:
+                for host in self._hosts:
+                    self._mount(host, volumes.get(host.name) or host.blank_volume())
+                self._reached["stores that work in the end"] += 1
+                return require(self._works(), "a store works again on its own volumes")

@@ -80,6 +80,7 @@ PARTS = {
             "protocols/paxos/multi_paxos/replica.py",
             "protocols/paxos/reconfigurable_paxos/replica.py",
             "protocols/paxos/reconfigurable_paxos/admission.py",
+            "protocols/paxos/reconfigurable_paxos/copies.py",
             "protocols/paxos/reconfigurable_paxos/disk.py",
             "protocols/paxos/reconfigurable_paxos/election_timeout.py",
             "protocols/paxos/reconfigurable_paxos/first_start.py",

@@ -77,13 +77,13 @@ def at(ms: int, event: Event) -> At:
 
 def test_a_replica_that_accepts_helps_no_other_leader_for_a_term() -> None:
     after, effects = replica().step(at(70, Receive("n2", Accept(OTHER, 1, b"", 0))))
-    assert Send("n2", Accepted(OTHER, 1)) in effects
+    assert Send("n2", Accepted(OTHER, 1, "n1")) in effects
     assert after.granted_ms == 70 + TERM_MS
     asked = Receive("n3", Prepare(LATER, 0))
     assert after.step(at(70 + TERM_MS - 1, asked)) == (after, (Send("n3", Nack(LATER, OTHER)),))
     promised, effects = after.step(at(70 + TERM_MS, asked))
     assert promised.promised == LATER
-    assert Send("n3", Promise(LATER, ((1, Vote(OTHER, b"")),))) in effects
+    assert Send("n3", Promise(LATER, ((1, Vote(OTHER, b"")),), "n1")) in effects
 
 
 def test_a_replica_always_helps_the_holder() -> None:
@@ -119,9 +119,9 @@ def test_the_lease_is_requested_in_the_log_and_starts_then() -> None:
     asked, effects = leader().step(at(70, Receive("c1", Get(5))))
     assert (asked.asked_slot, asked.asked_ms, asked.gets) == (3, 70, {("c1", 5)})
     assert effects == tuple(Send(node, Accept(OWN, 3, b"", 2)) for node in ("n2", "n3", "n1"))
-    one, _ = asked.step(at(90, Receive("n2", Accepted(OWN, 3))))
+    one, _ = asked.step(at(90, Receive("n2", Accepted(OWN, 3, "n2"))))
     assert one.until_ms == 0
-    two, effects = one.step(at(95, Receive("n3", Accepted(OWN, 3))))
+    two, effects = one.step(at(95, Receive("n3", Accepted(OWN, 3, "n3"))))
     assert (two.until_ms, two.gets) == (70 + LEASE_MS, frozenset())
     assert effects[-2:] == (Emit(Used(OWN)), Send("c1", Got(5, b"c1.1")))
 
@@ -130,7 +130,7 @@ def test_only_the_leaders_own_quorum_renews_the_lease() -> None:
     asked = leader(asked_slot=2, asked_ms=70)  # and slot 2 was learned from another node
     one, _ = asked.step(at(80, Receive("c1", Propose(b"c1.2"))))
     for node in ("n2", "n3"):
-        one, _ = one.step(at(90, Receive(node, Accepted(OWN, 3))))
+        one, _ = one.step(at(90, Receive(node, Accepted(OWN, 3, node))))
     assert (one.decided, one.until_ms) == (3, 0)
 
 

@@ -202,9 +202,9 @@ async def test_one_snapshot_is_written_at_a_time_and_faster_if_the_log_grows() -
     assert await replica.grow(1) == 2
 
 
-@pytest.mark.parametrize("outcome", [(1, b"members"), (1, b""), OSError("no room")])
+@pytest.mark.parametrize("outcome", [(1, b"members"), OSError("no room")])
 @in_virtual_time
-async def test_the_log_is_truncated_only_after_a_snapshot_with_members(outcome: Any) -> None:
+async def test_the_log_is_truncated_only_after_a_snapshot_was_written(outcome: Any) -> None:
     replica = Replica()
     replica.outcome.side_effect = [outcome]
     await replica.grow(LOG_BYTES_MIN + 1)

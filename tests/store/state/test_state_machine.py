@@ -289,10 +289,31 @@ def test_the_size_is_that_of_the_items(commands: list[Command]) -> None:
     assert store.keyspace.size_bytes == 0
 
 
+def id_entry(time_ms: int) -> Entry:
+    """Return the entry with which copies record the id that they have chosen at this time."""
+    entry = Entry(9 << RANDOM_BITS, 0, 1, [], EntryKind.RESTORED)
+    return replace(entry, store_id=time_ms << RANDOM_BITS)
+
+
+@pytest.mark.parametrize("raised_ms", [5, 8])
+def test_the_ids_of_a_store_of_copies_never_fall(raised_ms: int) -> None:
+    """The copies have chosen the id 7. They may have decided a `raise-tokens` to 8 since then, and
+    may decide a vote for the id 6 of an earlier, unfinished move afterwards."""
+    store = StateMachine()
+    advance(store, 1, 5 << RANDOM_BITS)
+    store.store_id = raised_ms << RANDOM_BITS
+    for time_ms in (7, 6):
+        store.apply(id_entry(time_ms))
+    assert (store.initial_id, store.store_id) == (
+        7 << RANDOM_BITS,
+        (7 if raised_ms < 7 else 9) << RANDOM_BITS,
+    )
+
+
 def test_a_copy_changes_its_id_once_even_if_it_is_reloaded_in_between() -> None:
     store = StateMachine()
     advance(store, 1, 5 << RANDOM_BITS)
-    change = replace(Entry(6 << RANDOM_BITS, 0, 1, [], EntryKind.RESTORED), store_id=store.store_id)
+    change = id_entry(6)
     store.new_id_requests = (("n2", 1),)
     assert reloaded(store).new_id_requests == store.new_id_requests
     ids = [store.store_id]

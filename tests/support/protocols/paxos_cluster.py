@@ -33,3 +33,11 @@ def settle(cast: Cast) -> None:
         cast.run()
         if ("n1", "heartbeat") in cast.timers:
             cast.ring("n1", "heartbeat")
+
+
+def greet(cast: Cast, name: str) -> None:
+    """Let a node send greetings until it may vote."""
+    for _ in range(9):
+        settle(cast)
+        if not cast.actors[name].ready and (name, "greet") in cast.timers:
+            cast.ring(name, "greet")

@@ -41,7 +41,7 @@ def sends(effects: tuple[object, ...]) -> list[Send]:
 def test_a_candidate_promises_nothing_before_it_has_a_quorum() -> None:
     alone = candidate()
     assert (alone.state, alone.ballot, alone.promised) == (ReplicaState.CANDIDATE, MINE, FIRST)
-    leader, effects = alone.step(Receive("n3", Promise(MINE, ())))
+    leader, effects = alone.step(Receive("n3", Promise(MINE, (), "n3")))
     assert (leader.state, leader.promised) == (ReplicaState.LEADER, MINE)
     assert isinstance(effects[0], Persist)
     assert Send("n3", Accept(MINE, 1, b"a", 0)) in effects  # its own vote counts, too
@@ -49,10 +49,10 @@ def test_a_candidate_promises_nothing_before_it_has_a_quorum() -> None:
 
 def test_an_accepted_value_is_decided_once_earlier_ones_are_learned() -> None:
     """It learns them from the former leader. No node accepts slot 2 again, so it must not wait."""
-    leader = candidate().step(Receive("n3", Promise(MINE, ())))[0]
+    leader = candidate().step(Receive("n3", Promise(MINE, (), "n3")))[0]
     leader = leader.step(Receive("n2", Propose(b"b")))[0]
     for node in NAMES:
-        leader = leader.step(Receive(node, Accepted(MINE, 2)))[0]
+        leader = leader.step(Receive(node, Accepted(MINE, 2, node)))[0]
     assert leader.decided == 0
     leader = leader.step(Receive("n1", Learn(FIRST, ((1, b"a"),), 1)))[0]
     assert (leader.decided, leader.in_flight) == (2, ())
@@ -73,7 +73,7 @@ def test_a_node_that_was_cut_off_follows_its_leader_again() -> None:
     back, effects = candidate().step(Receive("n1", Heartbeat(FIRST, 0, 0)))
     assert (back.state, back.leader) == (ReplicaState.FOLLOWER, "n1")
     assert not [each for each in sends(effects) if isinstance(each.msg, Nack)]
-    late, _ = back.step(Receive("n3", Promise(MINE, ())))
+    late, _ = back.step(Receive("n3", Promise(MINE, (), "n3")))
     assert late.state is ReplicaState.FOLLOWER
 
 

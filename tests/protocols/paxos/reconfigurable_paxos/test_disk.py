@@ -1,38 +1,29 @@
-"""The stored identity of a disk, through restarts, copies and votes."""
+"""The stored identity of a disk, through restarts and copies."""
 
 from __future__ import annotations
 
 from quorate.kernel import Map
-from quorate.protocols.paxos.reconfigurable_paxos import Begin, Provenance
-from quorate.protocols.paxos.reconfigurable_paxos.disk import INCARNATIONS_MAX, DiskIdentity
-
-ORIGINAL = DiskIdentity("a", "a", peers=Map({"n2": ("x", "y")}), storage="here")
-COPY = ORIGINAL.started(Begin("b", "elsewhere"), is_blank=False)
+from quorate.protocols.paxos.reconfigurable_paxos import Begin, Greet
+from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity, PeerStart
 
 
-def test_a_disk_keeps_its_first_name_and_its_oldest_and_newest_incarnations() -> None:
-    """After 300 restarts, the middle hundred are gone. Once all peers know the disk, 50 remain."""
-    names = [str(number) for number in range(3 * INCARNATIONS_MAX + 1)]
+def test_a_disk_keeps_its_first_name_and_counts_the_incarnations_that_it_drops() -> None:
+    """After 300 restarts, the last hundred are listed. A peer numbers the present one from that."""
+    names = [str(number) for number in range(301)]
     disk = DiskIdentity()
     for name in names:
         disk = disk.started(Begin(name, "here"), is_blank=False)
-    assert (disk.name, disk.incarnation) == ("0", "300")
-    assert disk.past_incarnations == (*names[:100], *names[200:300])
-    assert disk.known_to_all().past_incarnations == tuple(names[250:300])
+    assert (disk.name, disk.incarnation, disk.omitted) == ("0", "300", 200)
+    assert disk.past_incarnations == tuple(names[200:300])
+    greeting = Greet(disk.name, disk.past_incarnations, disk.incarnation, "", 1, "", disk.omitted)
+    assert DiskIdentity().with_peer("n2", greeting).peers["n2"] == PeerStart("0", "300", 300)
 
 
-def test_a_copy_that_votes_under_its_old_name_is_a_fork_permanently() -> None:
-    """Not even a further copy may then rejoin the original's store."""
-    assert (COPY.provenance, COPY.is_copy_at("elsewhere")) == (Provenance.COPY, True)
-    fork = COPY.after_vote("elsewhere")
-    assert (fork.provenance, fork.is_copy_at("elsewhere")) == (Provenance.FORK, False)
-    further = fork.started(Begin("c", "a third place"), is_blank=False)
-    assert further.provenance is Provenance.FORK
-    assert not further.after_vote("a third place").is_copy_at("a third place")
-
-
-def test_a_copy_that_is_admitted_as_a_new_disk_is_an_original() -> None:
-    """It forgets its peers, which may have been copies too. A renewed original keeps its peers."""
-    admitted = COPY.renewed("elsewhere").after_vote("elsewhere")
-    assert admitted == DiskIdentity("b", "b", storage="elsewhere")
-    assert ORIGINAL.renewed("here").peers == ORIGINAL.peers
+def test_a_copy_stays_a_copy_until_it_is_renewed() -> None:
+    """A restart changes nothing. The new disk has no past, but still remembers its peers."""
+    peers = Map({"n2": PeerStart("x", "y")})
+    disk = DiskIdentity("a", "a", peers=peers, storage="here", omitted=5)
+    for name in ("b", "c"):
+        disk = disk.started(Begin(name, "elsewhere"), is_blank=False)
+        assert disk.is_copy_at("elsewhere")
+    assert disk.renewed("elsewhere") == DiskIdentity("c", "c", (), peers, "elsewhere")

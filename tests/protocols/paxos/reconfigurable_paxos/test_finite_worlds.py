@@ -1,14 +1,12 @@
-"""The finite worlds of the served replica hold, and the guide to clusters says what they cover.
+"""The finite worlds of the served replica hold, and the page on its safety says what they cover.
 
-The table in the guide is written by these tests. After a change of the replica, refresh it with
-`QUORATE_SEEDS=1 pytest --rewrite` on this file, without `-n`. The times in the table are recorded
-by that command, and are never compared.
+The table in the page is written by these tests. After a change of the replica, refresh it with
+`QUORATE_SEEDS=1 pytest --rewrite` on this file, without `-n`.
 """
 
 from __future__ import annotations
 
 import re
-import time
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
@@ -26,12 +24,12 @@ from quorate.workbench.mutants import Mutant, find_mutant, find_mutants
 from support.meta.source import ROOT
 
 PROTOCOL = "reconfigurable_paxos"
-GUIDE = ROOT / "docs/guides/run-a-cluster.md"
+PAGE = ROOT / "docs/explanation/paxos-safety.md"
 BEGIN = "<!-- Written by tests/protocols/paxos/reconfigurable_paxos/test_finite_worlds.py. -->\n\n"
 END = "\n<!-- End of the generated text. -->"
 COLUMNS = {
-    ReadPath.READ_INDEX: "States, if the leader confirms reads",
-    ReadPath.ONE_ROUND_TRIP: "States, if the client confirms reads",
+    ReadPath.READ_INDEX: "States",
+    ReadPath.ONE_ROUND_TRIP: "With `--set reads=one_round_trip`",
 }
 """The heading of the table's column for each way of reading."""
 
@@ -53,13 +51,8 @@ class Row(NamedTuple):
 
     def description(self) -> list[str]:
         """The cells of the row that are the same for all ways of reading."""
-        world = build_world(PROTOCOL, self.world, self.settings)
-        in_order = world.network is Network.FIFO and not self.reorders
-        bounds = "; ".join((*world.bounds, f"messages arrive in {'' if in_order else 'any '}order"))
-        happens = paragraphs(WORLDS[self.world])[0]
-        if self.settings or self.reorders:
-            happens = f"A variant of `{self.world}`."
-        return [f"`{self.options}`", happens, f"A{bounds[1:]}."]
+        is_variant = self.settings or self.reorders
+        return [f"`{self.options}`", "" if is_variant else paragraphs(WORLDS[self.world])[0]]
 
 
 QUICK = (pytest.mark.slow, pytest.mark.essential)
@@ -79,8 +72,9 @@ ROWS = [
     Row("copied_disk", marks=QUICK),
     Row("rolled_back_disk", marks=QUICK),
     Row("foreign_volume", marks=SLOW),
-    Row("foreign_volume", {"is_copy": True}, marks=SLOW),
+    Row("replaced_machine", marks=SLOW),
     Row("readmitted_disk", marks=SLOW),
+    Row("moved_cluster", marks=SLOW),
     Row("crash", marks=QUICK),
     Row("small", {"removed": "n1"}, marks=NIGHTLY),
     Row("small", {"removed": "n2"}, marks=NIGHTLY),
@@ -108,18 +102,16 @@ def cases() -> list[Any]:
     ]
 
 
-def guide_with(row: Row, reads: ReadPath, states: int, seconds: float | None) -> str:
-    """The guide, with a new result in one cell. Without `seconds`, the cell keeps its time."""
-    before, _, rest = GUIDE.read_text().partition(BEGIN)
+def page_with(row: Row, reads: ReadPath, states: int) -> str:
+    """Return the page, with a new result in one cell."""
+    before, _, rest = PAGE.read_text().partition(BEGIN)
     table, _, after = rest.partition(END)
-    lines = [line.strip("| ").split(" | ") for line in table.splitlines()[2:]]
-    results = {cells[0]: dict(zip(ReadPath, cells[3:], strict=False)) for cells in lines}
+    lines = [line[2:-2].split(" | ") for line in table.splitlines()[2:]]
+    results = {cells[0]: dict(zip(ReadPath, cells[2:], strict=False)) for cells in lines}
 
-    own = results.setdefault(f"`{row.options}`", {})
-    duration = own.get(reads, "").partition(" in ")[2] if seconds is None else f"{seconds:.1f} s"
-    own[reads] = f"{states:,} in {duration}"
+    results.setdefault(f"`{row.options}`", {})[reads] = f"{states:,}"
 
-    rows = [["World", "What happens", "Bounds", *COLUMNS.values()], ["---"] * (3 + len(COLUMNS))]
+    rows = [["World", "What happens", *COLUMNS.values()], ["---"] * (2 + len(COLUMNS))]
     for each in ROWS:
         cells = each.description()
         rows.append(cells + [results.get(cells[0], {}).get(path, "not run") for path in ReadPath])
@@ -127,23 +119,22 @@ def guide_with(row: Row, reads: ReadPath, states: int, seconds: float | None) ->
 
 
 @pytest.mark.parametrize(("row", "reads"), cases())
-def test_a_world_holds_in_as_many_states_as_the_guide_says(
+def test_a_world_holds_in_as_many_states_as_the_page_says(
     row: Row, reads: ReadPath, request: pytest.FixtureRequest
 ) -> None:
     """The search is complete, no invariant is violated, and some run serves a read or makes the
     world's change of members, so that the invariants are not vacuous."""
     world = build_world(PROTOCOL, row.world, {**row.settings, "reads": reads})
     assert any(prop.kind is Kind.SOMETIMES for prop in world.properties)
-    began = time.process_time()
     result = check(world, network=Network.MULTISET if row.reorders else None, reduce=row.reorders)
     assert (result.exit_code, result.stop_reason) == (0, None), str(result)
 
     if request.config.getoption("--rewrite"):
-        GUIDE.write_text(guide_with(row, reads, result.distinct, time.process_time() - began))
-    assert GUIDE.read_text() == guide_with(row, reads, result.distinct, None), __doc__
+        PAGE.write_text(page_with(row, reads, result.distinct))
+    assert PAGE.read_text() == page_with(row, reads, result.distinct), __doc__
 
 
-def test_the_guide_lists_every_finite_world() -> None:
+def test_the_page_lists_every_finite_world() -> None:
     """A world without a row would never be checked."""
     assert {row.world for row in ROWS} == set(WORLDS)
 
@@ -173,7 +164,7 @@ def test_the_checker_finds_a_stale_read_if_a_rule_for_reads_is_removed(name: str
 
 
 def has_no_row(mutant: Mutant) -> bool:
-    """Whether the world of a mutant differs from every world in the guide's table."""
+    """Whether the world of a mutant differs from every world in the page's table."""
     control = mutant.control().processes
     return all(
         control != build_world(PROTOCOL, row.world, {**row.settings, "reads": reads}).processes
@@ -191,12 +182,10 @@ def test_the_other_worlds_of_mutants_hold_with_the_rule_in_place() -> None:
         assert (result.exit_code, result.stop_reason) == (0, None), mutant.name
 
 
-def test_the_guide_lists_every_mutant() -> None:
-    """Its table of rules has the mutants of both replicas, and no others."""
-    listed = set(
-        re.findall(
-            r"`(\w+)`", GUIDE.read_text().partition("| Rule | Mutants |")[2].partition("\n\n")[0]
-        )
-    )
+def test_the_page_lists_every_mutant() -> None:
+    """Its tables of rules have the mutants of both replicas in their last column, and no others."""
+    rules = PAGE.read_text().partition("## The rules")[2].partition("\n## ")[0]
+    checks = " ".join(line.rsplit("|", 2)[1] for line in rules.splitlines() if line.endswith("|"))
+    listed = set(re.findall(r"`(\w+)`", checks))
     mutants = {each.name for name in (PROTOCOL, "multi_paxos") for each in find_mutants(name)}
     assert listed == mutants

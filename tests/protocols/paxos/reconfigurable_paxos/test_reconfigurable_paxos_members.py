@@ -7,8 +7,9 @@ from typing import Any
 from unittest import mock
 
 import msgspec
+import pytest
 
-from quorate.kernel import Ballot, Effect, Ignore, Map, Send, Start
+from quorate.kernel import Ballot, Effect, Ignore, Send, Start
 from quorate.protocols.paxos.multi_paxos import (
     Accept,
     Accepted,
@@ -33,26 +34,18 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
     CheckProgress,
     Greet,
     Member,
-    Members,
     ProgressAck,
     RemoveMember,
     SnapshotNeeded,
     SnapshotRestored,
     TransferLeadership,
+    Welcome,
     replicas,
     value_of,
 )
 from quorate.runtime.wal import Wal
 from support.protocols.manual_network import Cast
-from support.protocols.paxos_cluster import settle, with_leader
-
-
-def greet(cast: Cast, name: str) -> None:
-    """Let a node send greetings until it may vote."""
-    for _ in range(9):
-        settle(cast)
-        if not cast.actors[name].ready and (name, "greet") in cast.timers:
-            cast.ring(name, "greet")
+from support.protocols.paxos_cluster import greet, settle, with_leader
 
 
 def test_a_node_with_an_empty_disk_recovers_despite_a_dead_new_member() -> None:
@@ -87,14 +80,18 @@ def test_a_node_with_an_empty_disk_learns_new_members_from_any_other() -> None:
     assert (blank.ready, blank.admission.confirmed) == (False, frozenset())
 
 
-def test_a_leader_readmits_a_copy_although_it_was_a_copy_itself() -> None:
-    """Otherwise, members that joined later would never confirm it."""
+@pytest.mark.parametrize("has_changed", [False, True])
+def test_only_the_first_members_are_sent_without_the_log(has_changed: bool) -> None:
+    """n3 has missed the creation of the cluster. With later members, it would differ from the
+    replicas that have decided the same slots, and could bring those members into a store of copies.
+    """
     cast = with_leader()
-    leader = cast.actors["n1"]
-    leader.disk = msgspec.structs.replace(leader.disk, peers=Map({"n3": ("disk of n3", "a copy")}))
-    cast.say("n3", "n1", Greet("disk of n3", ("disk of n3",), "a copy", "", 1, "", True))
-    cast.run(lost=lambda src, to, _: to == "n3")
-    assert cast.actors["n1"].members.get("n3") == Member("n3", "a copy", votes=False)
+    first = value_of(cast.actors["n1"].members)
+    if has_changed:
+        cast.say("n1", "n1", AddLearner("n4", "address"))
+        settle(cast)
+    effects = cast.say("n3", "n1", Greet("disk of n3", (), "disk of n3", "", 0, ""))
+    assert Send("n3", Welcome("disk of n3", b"" if has_changed else first)) in effects
 
 
 def test_no_log_is_requested_while_the_host_fetches_a_state() -> None:
@@ -132,7 +129,7 @@ def test_a_read_does_not_wait_for_a_member_that_was_removed() -> None:
     cast.run(lost=lambda src, to, msg: isinstance(msg, Accepted) and src == "n2")
     cast.say("n1", "n1", ReadIndex(7))
     cast.post.clear()  # n2 does not get the question
-    cast.say("n2", "n1", Accepted(cast.actors["n1"].promised, 1))
+    cast.say("n2", "n1", Accepted(cast.actors["n1"].promised, 1, "n2"))
     assert cast.actors["n1"].members.voters == ("n1",)
     cast.ring("n1", "heartbeat")
     assert cast.outputs(ReadIndexReady) == [("n1", ReadIndexReady(7, 1))]
@@ -176,18 +173,21 @@ def test_the_last_member_learns_this_from_the_removed_leader() -> None:
     assert cast.actors["n2"].state is ReplicaState.LEADER
 
 
-def test_the_members_in_a_snapshot_decide_later_slots() -> None:
+@pytest.mark.parametrize(("slot", "leads"), [(1, True), (2, False)])
+@pytest.mark.parametrize("served", [False, True])
+def test_a_leader_steps_down_if_it_installs_a_snapshot(
+    served: bool, slot: int, leads: bool
+) -> None:
+    """n1 has decided slot 1, and has proposed a value for slot 2. A snapshot of slot 2 may have a
+    later leader's value, but a snapshot of slot 1 is not installed at all."""
     cast = with_leader()
-    leader = cast.actors["n1"]
-    for value in (b"a", b"b"):
-        cast.say("n1", "n1", Propose(value))
-    for node in ("n1", "n2"):
-        cast.say(node, "n1", Accepted(leader.promised, 2))
-    roster = tuple(Member(f"n{i}", f"disk of n{i}") for i in range(1, 6))
-    cast.say("n2", "n1", InstallSnapshot(1, value_of(Members(3, roster))))
-    assert cast.actors["n1"].decided == 1  # two of five are no majority
-    cast.say("n3", "n1", Accepted(leader.promised, 2))
-    assert cast.actors["n1"].decided == 2
+    cast.say("n1", "n1", Propose(b"a"))
+    cast.run()
+    cast.say("n1", "n1", Propose(b"b"))
+    cast.actors["n1"].served = served
+    members = value_of(cast.actors["n1"].members)
+    cast.say("n2", "n1", (SnapshotRestored if served else InstallSnapshot)(slot, members))
+    assert (cast.actors["n1"].state is ReplicaState.LEADER) == leads
 
 
 def test_a_new_disk_does_not_vote_for_earlier_leaders() -> None:
@@ -269,7 +269,9 @@ def test_two_new_voters_are_admitted_at_once_over_slow_links() -> None:
         for src, answer in under_way:
             cast.say(src, "n1", answer)
         under_way = [
-            (to, ProgressAck(m.slot)) for _, to, m in cast.post if isinstance(m, CheckProgress)
+            (to, ProgressAck(m.slot, cast.actors["n1"].members.get(to).id))
+            for _, to, m in cast.post
+            if isinstance(m, CheckProgress)
         ]
         cast.say("n1", "n1", Propose(b"meanwhile"))
         settle(cast)
@@ -277,7 +279,7 @@ def test_two_new_voters_are_admitted_at_once_over_slow_links() -> None:
 
 
 def joined_by_one() -> Cast:
-    """n1 leads alone, and n2 will vote, too, once it has the log."""
+    """n1 leads alone, and n2 will vote, too, once it has the log. Its id is "n2/3"."""
     cast = with_leader(1)
     cast.say("n1", "n1", AddLearner("n2", "address"))
     settle(cast)
@@ -294,10 +296,10 @@ def test_no_request_waits_for_a_new_voter_that_is_catching_up() -> None:
     for _ in range(9):  # while n2 copies the store
         cast.say("n1", "n1", Propose(b"meanwhile"))
         settle(cast)
-    cast.say("n2", "n1", ProgressAck(first))
+    cast.say("n2", "n1", ProgressAck(first, "n2/3"))
     settle(cast)
     assert cast.actors["n1"].members.voters == ("n1",)
-    cast.say("n2", "n1", ProgressAck(cast.actors["n1"].decided))
+    cast.say("n2", "n1", ProgressAck(cast.actors["n1"].decided, "n2/3"))
     settle(cast)
     assert cast.actors["n1"].members.voters == ("n1", "n2")
 
@@ -309,7 +311,7 @@ def test_a_new_voter_that_was_cut_off_catches_up_again() -> None:
         for _ in range(missed):
             cast.say("n1", "n1", Propose(b"meanwhile"))
             settle(cast)
-        cast.say("n2", "n1", ProgressAck(reach))
+        cast.say("n2", "n1", ProgressAck(reach, "n2/3"))
         settle(cast)
         assert cast.actors["n1"].members.voters == ("n1",)
 
@@ -348,8 +350,9 @@ def test_a_candidate_keeps_all_reported_votes_until_a_quorum_has_promised() -> N
     n1.state, n1.promises = ReplicaState.CANDIDATE, frozenset(["n1"])
     change = value_of(msgspec.structs.replace(n1.members, version=2))
     earlier, later = Ballot(0, "n2"), Ballot(0, "n3")
-    cast.say("n2", "n1", Promise(ballot, ((1, Vote(earlier, change)), (2, Vote(later, b"kept")))))
-    cast.say("n3", "n1", Promise(ballot, ((1, Vote(later, b"no change")),)))
+    votes = (1, Vote(earlier, change)), (2, Vote(later, b"kept"))
+    cast.say("n2", "n1", Promise(ballot, votes, "n2"))
+    cast.say("n3", "n1", Promise(ballot, ((1, Vote(later, b"no change")),), "n3"))
     assert [it.value for it in cast.actors["n1"].in_flight] == [b"no change", b"kept"]
 
 

@@ -218,7 +218,7 @@ async def test_the_client_accepts_exactly_the_responses_that_the_checked_rule_ac
     kinds = list(
         product(("n1", "n2", "n3", "n6"), (1, 2), (STORE_ID, 8), (BALLOT, (2, "n1"), (1, "n2")))
     )
-    response = checked.BallotReport(2, STORE_ID, Ballot(*BALLOT), voters, slot=1)
+    response = checked.BallotReport(2, "n1", STORE_ID, Ballot(*BALLOT), voters, slot=1)
     accepted = 0
     for reports in combinations_with_replacement(kinds, 2):
         client = Client("first", "second")
@@ -231,7 +231,7 @@ async def test_the_client_accepts_exactly_the_responses_that_the_checked_rule_ac
             client.asked.values(), reports, strict=True
         ):
             client.followers.on_report(follower, BallotReport(id, name, store_id, ballot, ()))
-            report = checked.BallotReport(id, store_id, Ballot(*ballot))
+            report = checked.BallotReport(id, name, store_id, Ballot(*ballot))
             model, effects = model.step(Receive(name, report))
             is_served |= Emit(ReadIndexReady(2, 1)) in effects
         assert future.done() == is_served, reports

@@ -47,6 +47,7 @@ class Promise(Message, frozen=True):
 
     ballot: Ballot
     votes: tuple[tuple[int, Vote], ...]
+    acceptor: NodeId
 
 
 class Accept(Message, frozen=True):
@@ -64,6 +65,7 @@ class Accepted(Message, frozen=True):
 
     ballot: Ballot
     slot: int
+    acceptor: NodeId
 
 
 class Nack(Message, frozen=True):
@@ -86,6 +88,7 @@ class HeartbeatAck(Message, frozen=True):
 
     ballot: Ballot
     probe: int
+    acceptor: NodeId
 
 
 class CatchUp(Message, frozen=True):

@@ -97,6 +97,12 @@ class Replica(Actor):
     queued_reads: tuple[int, ...] = ()  # arrived after the probe was sent, so need the next one
 
     @property
+    def acceptor(self) -> NodeId:
+        """The id under which this replica proposes ballots, and under which quorums count its
+        responses. As long as each replica keeps its disk, its name can serve as that id."""
+        return self.me
+
+    @property
     def others(self) -> tuple[NodeId, ...]:
         """The voting replicas other than this replica."""
         return tuple([node for node in self.quorums.phase1.nodes if node != self.me])
@@ -109,7 +115,7 @@ class Replica(Actor):
     @property
     def quorum_is_active(self) -> bool:
         """Whether a quorum has responded to this leader since the last election timeout."""
-        return self.quorums.phase2.won(self.active | {self.me})
+        return self.quorums.phase2.won(self.active | {self.acceptor})
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         # Decisions lost with a lazy write are learned again, except those in the snapshot.
@@ -171,8 +177,8 @@ class Replica(Actor):
         self.attempts = min(self.attempts + 1, BACKOFF_MAX)
         self.follow(ctx, "")
         self.state = ReplicaState.CANDIDATE
-        self.ballot = Ballot(round, self.me)
-        self.promises = frozenset({self.me})
+        self.ballot = Ballot(round, self.acceptor)
+        self.promises = frozenset({self.acceptor})
         self.reported = Map(
             (slot, vote) for slot, vote in self.votes.items() if slot > self.decided
         )
@@ -196,7 +202,7 @@ class Replica(Actor):
         self.follow(ctx, "")
         # Report every slot that the candidate has not decided, including those decided here.
         votes = tuple((slot, vote) for slot, vote in self.votes.sorted() if slot > m.after)
-        ctx.send(src, Promise(m.ballot, votes))
+        ctx.send(src, Promise(m.ballot, votes, self.acceptor))
 
     def on_promise(self, ctx: Context, src: NodeId, m: Promise) -> None:
         # A promise counts only for its own ballot. n3's promise for n1's ballot 1 reports no votes,
@@ -204,7 +210,7 @@ class Replica(Actor):
         # old promise for its next ballot, it would lead without knowing of that value.
         if m.ballot != self.ballot or self.state is not ReplicaState.CANDIDATE:
             return ctx.ignore("not the current round")
-        self.promises |= {src}
+        self.promises |= {m.acceptor}
         for slot, vote in m.votes:
             known = self.reported.get(slot)
             if known is None or known < vote:
@@ -259,12 +265,12 @@ class Replica(Actor):
             return
         if m.slot > self.snapshot.slot:
             self.votes = self.votes.put(m.slot, Vote(m.ballot, m.value))
-        ctx.send(src, Accepted(m.ballot, m.slot))
+        ctx.send(src, Accepted(m.ballot, m.slot, self.acceptor))
         self.learn(ctx, m.ballot, m.decided)
 
     def accept_leader(self, ctx: Context, src: NodeId, ballot: Ballot) -> bool:
         """Follow the leader of `ballot`, or send a Nack and return False if `ballot` is too low."""
-        if ballot == self.promised and self.leader == ballot.proposer:
+        if ballot == self.promised and self.leader == src:
             return True
         # n2 was elected with this replica's promise, and saw that slot 5 was free. If the deposed
         # n1 could still get a vote for slot 5 here, its value and n2's could both be chosen.
@@ -272,7 +278,7 @@ class Replica(Actor):
             ctx.send(src, Nack(ballot, self.promised))
             return False
         self.promised = ballot
-        self.follow(ctx, ballot.proposer)
+        self.follow(ctx, src)
         return True
 
     def on_accepted(self, ctx: Context, src: NodeId, m: Accepted) -> None:
@@ -280,7 +286,7 @@ class Replica(Actor):
         if m.ballot != self.promised or not 0 <= index < len(self.in_flight):
             return ctx.ignore("not an open slot")
         entry = self.in_flight[index]
-        entry = InFlight(entry.value, entry.client, entry.accepted | {src})
+        entry = InFlight(entry.value, entry.client, entry.accepted | {m.acceptor})
         self.in_flight = (*self.in_flight[:index], entry, *self.in_flight[index + 1 :])
         if index == 0:
             self.decide_in_order(ctx)
@@ -377,7 +383,7 @@ class Replica(Actor):
             return
         self.attempts = 0
         self.reset_election_timer(ctx)
-        ctx.send(src, HeartbeatAck(m.ballot, m.probe))
+        ctx.send(src, HeartbeatAck(m.ballot, m.probe, self.acceptor))
         self.learn(ctx, m.ballot, m.decided)
         if self.decided < m.decided:
             self.catch_up(ctx, src)
@@ -385,9 +391,9 @@ class Replica(Actor):
     def on_heartbeat_ack(self, ctx: Context, src: NodeId, m: HeartbeatAck) -> None:
         if m.ballot != self.promised or self.state is not ReplicaState.LEADER:
             return ctx.ignore("not the current round")
-        self.active |= {src}
+        self.active |= {m.acceptor}
         if self.probed_reads and m.probe == self.probe:
-            self.probe_acks |= {src}
+            self.probe_acks |= {m.acceptor}
             self.release_reads(ctx)
 
     # Read index. A leader cannot serve a read from its own state alone: n1 may be partitioned and
@@ -408,7 +414,7 @@ class Replica(Actor):
         self.probed_reads = self.queued_reads
         self.queued_reads = ()
         self.probe += 1
-        self.probe_acks = frozenset({self.me})
+        self.probe_acks = frozenset({self.acceptor})
         ctx.broadcast(self.others, Heartbeat(self.promised, self.decided, self.probe))
         self.release_reads(ctx)  # the leader may be the only voter
 
@@ -433,16 +439,19 @@ class Replica(Actor):
 
     def on_install_snapshot(self, ctx: Context, src: NodeId, m: InstallSnapshot) -> None:
         if m.slot <= self.decided:
-            ctx.ignore("nothing new in this state")
-        else:
-            self.skip_to(Snapshot(m.slot, m.state))
-            ctx.output(Installed(m.slot, m.state))
-        self.decide_in_order(ctx)
+            return ctx.ignore("nothing new in this state")
+        self.skip_to(ctx, Snapshot(m.slot, m.state))
+        ctx.output(Installed(m.slot, m.state))
 
-    def skip_to(self, snapshot: Snapshot) -> None:
+    def skip_to(self, ctx: Context, snapshot: Snapshot) -> None:
         """Install a snapshot from another replica, and treat all slots in it as decided."""
         assert snapshot.slot > self.decided, "a snapshot never takes back a decision"
-        self.in_flight = self.in_flight[snapshot.slot - self.decided :]
+        # n1 proposes A for slot 5, and only n2 votes for it. Of five replicas, the other three
+        # depose n1, choose B, and send n1 a snapshot. A snapshot has no ballot, so n1 cannot tell
+        # whose values it contains. If n1 kept leading and announced that slot 5 is decided, n2
+        # would decide its vote at n1's ballot, which is A.
+        if self.state is ReplicaState.LEADER:
+            self.follow(ctx, "")
         self.decided = snapshot.slot
         self.use_snapshot(snapshot)
 

@@ -11,15 +11,17 @@ Consensus: Bridging Theory and Practice, 2014, chapter 4 and section 9.6.
 Differences: a change takes effect in the next slot, since slots are decided in order.
 
 Parts: `replica` extends the replica of `multi_paxos` with membership changes, pre-votes and
-snapshots that the host transfers. `disk`, `admission` and `first_start` have the rules for which
-disks may vote, and `election_timeout` adapts to slow leaders. `messages` holds the additional
-messages and the list of members. The Quorate service runs this replica. The other modules test it:
-`finite_worlds` has the worlds that the checker explores completely, `bounded_replica` and `clients`
-have their roles, and `properties` says what must hold for reads and for changes of members.
+snapshots that the host transfers. `disk`, `admission`, `copies` and `first_start` have the rules
+for which disks may vote, and `election_timeout` adapts to slow leaders. `messages` holds the
+additional messages and the list of members. The Quorate service runs this replica. The other
+modules test it: `finite_worlds` has the worlds that the checker explores completely,
+`bounded_replica` and `clients` have their roles, and `properties` says what must hold for reads and
+for changes of members.
 
-Invariants, beyond those of Multi-Paxos: a disk that may have forgotten a promise or a vote does not
-vote until the log has admitted it again. Successive lists of members differ by at most one voter,
-so their majorities intersect. Each slot is decided by a majority of the voters as of that slot.
+Invariants, beyond those of Multi-Paxos: each disk that the log admits has an id of its own, and
+quorums count those ids. A copy of a disk never votes. Successive lists of members differ by at most
+one voter, so their majorities intersect. Each slot is decided by a majority of the voters as of
+that slot.
 """
 
 from __future__ import annotations
@@ -39,17 +41,18 @@ from quorate.protocols.paxos.reconfigurable_paxos.messages import (
     Begin,
     Bootstrap,
     CheckProgress,
+    CopiesAgree,
+    CopyReport,
     Following,
+    Fork,
     Greet,
     Member,
     Members,
     MembersChanged,
-    OriginalSeen,
     Outdated,
     PreVote,
     PreVoteGranted,
     ProgressAck,
-    Provenance,
     RemoveMember,
     SnapshotNeeded,
     SnapshotRestored,
@@ -70,17 +73,18 @@ __all__ = [
     "Begin",
     "Bootstrap",
     "CheckProgress",
+    "CopiesAgree",
+    "CopyReport",
     "Following",
+    "Fork",
     "Greet",
     "Member",
     "Members",
     "MembersChanged",
-    "OriginalSeen",
     "Outdated",
     "PreVote",
     "PreVoteGranted",
     "ProgressAck",
-    "Provenance",
     "RemoveMember",
     "Replica",
     "SnapshotNeeded",

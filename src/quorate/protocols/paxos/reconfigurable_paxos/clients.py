@@ -58,10 +58,11 @@ class GetBallot(Message, frozen=True):
 
 
 class BallotReport(Message, frozen=True):
-    """Voter → client: its store and its ballot. The response to `UnconfirmedRead` also has the
-    leader's `voters`, and the `slot` at which the leader has read."""
+    """Voter → client: the id of its disk, its store and its ballot. The response to
+    `UnconfirmedRead` also has the ids of the leader's `voters`, and the `slot` of the read."""
 
     tag: int
+    acceptor: NodeId
     store_id: int
     ballot: Ballot
     voters: tuple[NodeId, ...] = ()
@@ -77,23 +78,24 @@ class ConfirmingReader(Reader):
     """
 
     cluster: tuple[NodeId, ...] = ()  # the replicas that it can reach
-    reports: frozenset[tuple[NodeId, BallotReport]] = frozenset()
+    reports: frozenset[BallotReport] = frozenset()
 
     def read(self, ctx: Context, replica: NodeId, tag: int) -> None:
         ctx.send(replica, UnconfirmedRead(tag))
         ctx.broadcast([name for name in self.cluster if name != replica], GetBallot(tag))
 
     def on_ballot_report(self, ctx: Context, src: NodeId, m: BallotReport) -> None:
-        self.reports |= {(src, m)}
-        for _, leader in sorted(self.reports, key=lambda each: (each[0], each[1].tag)):
+        self.reports |= {m}
+        for leader in sorted(self.reports, key=lambda each: (each.acceptor, each.tag)):
             if leader.slot is not None and self.is_confirmed(leader):
                 ctx.output(ReadIndexReady(leader.tag, leader.slot))
 
     def is_confirmed(self, leader: BallotReport) -> bool:
         """Return whether a majority of the leader's voters supports the leader's response."""
         # A successor needs the promise of one of them, which would then report a higher ballot. A
-        # removed member may still have the leader's ballot, but a successor does not need it.
-        supporters = {name for name, report in self.reports if self.supports(report, leader)}
+        # removed member or a replaced disk may still have the leader's ballot, but a successor does
+        # not need their promises.
+        supporters = {report.acceptor for report in self.reports if self.supports(report, leader)}
         return Majority(leader.voters).won(frozenset(supporters).intersection(leader.voters))
 
     def supports(self, report: BallotReport, leader: BallotReport) -> bool:

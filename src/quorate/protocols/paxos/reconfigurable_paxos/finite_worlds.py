@@ -21,9 +21,9 @@ from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import Bounded
 from quorate.protocols.paxos.reconfigurable_paxos.clients import ReadPath
 from quorate.protocols.paxos.reconfigurable_paxos.messages import (
     Greet,
+    Member,
     Members,
     MembersChanged,
-    Provenance,
     RemoveMember,
     Timeline,
     TransferLeadership,
@@ -42,6 +42,7 @@ from quorate.protocols.paxos.reconfigurable_paxos.world_builder import (
     finite_world,
     first_members,
     log_of,
+    moved,
     running,
 )
 
@@ -233,19 +234,34 @@ def rolled_back_disk(has_voted: bool = True, reads: ReadPath = INDEX) -> World:
     )
 
 
-def foreign_volume(is_copy: bool = False, reads: ReadPath = INDEX) -> World:
-    """As `emptied_disk`, but the address of n3 leads to a voter of another store, with n1's ballot.
+def foreign_volume(reads: ReadPath = INDEX) -> World:
+    """As `emptied_disk`, but n3's address leads to a voter of another store, with n1's ballot."""
+    third = running("n3", timeline=Timeline(store_id=2))
+    return _beside_deposed_leader("n3 votes in another store", third, reads, has_voted=True)
 
-    With `is_copy`, that store is a cluster of copies, which has no id of its own yet.
+
+def replaced_machine(reads: ReadPath = INDEX) -> World:
+    """n3's address leads to a replaced machine that still votes. n1 gets a write and a read.
+
+    n2 has deposed n1 with the promise of the new machine, which is cut off from then on.
     """
-    if is_copy:
-        fault = "n3 votes in a cluster of copies"
-        third = running("n3", is_foreign=True)
-        third.disk = replace(third.disk, provenance=Provenance.FORK)
-    else:
-        fault = "n3 votes in another store"
-        third = running("n3", is_foreign=True, timeline=Timeline(store_id=2))
-    return _beside_deposed_leader(fault, third, reads, has_voted=True)
+    successor = Member("n3", "new disk of n3", votes=False, admitted_in=2)
+    learning = THREE_VOTERS.with_member(successor)
+    changes = value_of(learning), value_of(learning.with_member(replace(successor, votes=True)))
+    replicas = [
+        running("n1", votes=log_of(FIRST, *changes), decided=2, is_rival=True),
+        running("n2", promised=SECOND, votes=log_of(SECOND, *changes, b"a"), decided=3),
+        running("n3"),
+    ]
+    replicas[1].in_transit = (("n1", Heartbeat(SECOND, 3, 0)),)
+    return finite_world(
+        "n2 and a new disk of n3 have chosen a write without the knowledge of n1",
+        replicas,
+        client(reads, "n1", ["n1"], reads_first=True, acknowledged=3),
+        [read_served],
+        changes=2,
+        network=Network.FIFO,
+    )
 
 
 def readmitted_disk(reads: ReadPath = INDEX) -> World:
@@ -265,6 +281,26 @@ def readmitted_disk(reads: ReadPath = INDEX) -> World:
         client(reads, "", ["n2"], reads_first=True, acknowledged=1),
         [read_served, members_change],
         changes=1,
+        network=Network.FIFO,
+    )
+
+
+def moved_cluster(reads: ReadPath = INDEX) -> World:
+    """All replicas start on copies, and become a new store. n2 is elected, and gets a read.
+
+    The copies first exchange their decisions. The read must see a write that no copy has decided.
+    """
+    log = log_of(FIRST, b"a", b"b")
+    replicas = [
+        moved("n1", votes=log),
+        moved("n2", votes=log.drop([2]), decided=1, is_rival=True),
+        moved("n3", votes=log, decided=1),
+    ]
+    return finite_world(
+        "all disks are copies, n1 lacks the decision of one write, and n2 lacks another write",
+        replicas,
+        client(reads, "", ["n2"], reads_first=True, acknowledged=2),
+        [read_served],
         network=Network.FIFO,
     )
 
@@ -300,6 +336,8 @@ WORLDS: Mapping[str, WorldMaker] = {
     "copied_disk": copied_disk,
     "rolled_back_disk": rolled_back_disk,
     "foreign_volume": foreign_volume,
+    "replaced_machine": replaced_machine,
     "readmitted_disk": readmitted_disk,
+    "moved_cluster": moved_cluster,
     "crash": crash,
 }

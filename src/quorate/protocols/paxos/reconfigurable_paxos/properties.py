@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 from collections.abc import Hashable
 
 from quorate.kernel import GlobalState, Output, always, sometimes
@@ -28,6 +29,10 @@ def _adopted(state: GlobalState) -> set[Members]:
     return {members for members in found if members is not None}
 
 
+def _voting_disks(members: Members) -> set[str]:
+    return {member.disk for member in members.all if member.votes}
+
+
 def _reads_are_fresh(state: GlobalState) -> bool:
     return all(read.slot >= read.tag for _, read in state.outputs(ReadIndexReady))
 
@@ -38,12 +43,11 @@ def _one_list_for_each_version(state: GlobalState) -> bool:
 
 
 def _one_voter_at_a_time(state: GlobalState) -> bool:
-    adopted = _adopted(state)
+    adopted = sorted(_adopted(state), key=lambda members: members.version)
     return all(
-        len({*earlier.voters} ^ {*later.voters}) <= 1
-        for earlier in adopted
-        for later in adopted
-        if later.version == earlier.version + 1
+        len(_voting_disks(earlier) ^ _voting_disks(later)) <= 1
+        for earlier, later in itertools.pairwise(adopted)
+        if earlier.version < later.version
     )
 
 
@@ -66,7 +70,7 @@ members_agreement = always(
 """
 
 gradual_changes = always("one voter at a time", _one_voter_at_a_time, per=_members, nodes=False)
-"""Successive lists of members differ by at most one voter, so that their majorities intersect."""
+"""Successive lists of members differ by at most one voting disk, so their majorities intersect."""
 
 members_change = sometimes("the members change", lambda state: len(_adopted(state)) > 1)
 """A change of members is decided in some run."""

@@ -18,14 +18,20 @@ from quorate.protocols.paxos.reconfigurable_paxos.clients import (
     Reader,
     ReadPath,
 )
-from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity
+from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity, PeerStart
 from quorate.protocols.paxos.reconfigurable_paxos.election_timeout import ElectionTimeout
-from quorate.protocols.paxos.reconfigurable_paxos.messages import Member, Members, value_of
+from quorate.protocols.paxos.reconfigurable_paxos.messages import (
+    Member,
+    Members,
+    Timeline,
+    value_of,
+)
 from quorate.protocols.paxos.reconfigurable_paxos.properties import SAFETY
 
 NAMES = ("n1", "n2", "n3")
 FIRST = Ballot(1, "n1")
 SECOND = Ballot(2, "n2")
+ORIGINAL = Timeline(store_id=1)
 NO_BACKOFF = ElectionTimeout(steps_max=0)
 
 
@@ -57,8 +63,8 @@ def running(
     incarnation that the replica knows of each peer, which is by default the first one.
     """
     latest = seen or {peer: disk_of(peer) for peer in members.names}
-    peers = Map((peer, (disk_of(peer), incarnation)) for peer, incarnation in latest.items())
-    quorum = Majority(members.voters)
+    peers = Map((peer, PeerStart(disk_of(peer), start)) for peer, start in latest.items())
+    quorum = Majority(members.voter_ids)
     replica = BoundedReplica(
         name,
         Flexible(quorum, quorum),
@@ -74,6 +80,11 @@ def copied(name: NodeId, members: Members = THREE_VOTERS, **fields: Any) -> Boun
     """Build a replica that starts on a copy of its disk, and whose host notices that."""
     replica = running(name, members, is_running=False, volume="another volume", **fields)
     return replace(replica, disk=replace(replica.disk, storage="a volume"))
+
+
+def moved(name: NodeId, members: Members = THREE_VOTERS, **fields: Any) -> BoundedReplica:
+    """Build a copy as `copied` does, in a world in which the copies may become a new store."""
+    return copied(name, members, timeline=ORIGINAL, **fields)
 
 
 def blank(name: NodeId, **fields: Any) -> BoundedReplica:
@@ -105,6 +116,9 @@ def finite_world(
     """
     writes = f"1 write at {reader.replicas[0]}" if reader.count else "no write"
     reads = reader.count + reader.reads_first if reader.reads_at else 0
+    if any(each.timeline.store_id for each in replicas):
+        stores = Map((each.me, each.timeline.store_id) for each in replicas)
+        replicas = [replace(each, peer_stores=stores.drop([each.me])) for each in replicas]
     if isinstance(reader, ConfirmingReader):
         reader = replace(reader, cluster=tuple(each.me for each in replicas))
     return World(

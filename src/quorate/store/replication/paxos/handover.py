@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 
 from quorate._util.tasks import first_of
-from quorate.kernel import NodeId
+from quorate.kernel import Majority, NodeId
 from quorate.protocols.paxos.reconfigurable_paxos import Replica, TransferLeadership
 from quorate.runtime import Node
 from quorate.store.api.messages import EventKind
@@ -110,7 +110,7 @@ class Handover:
         """
         replica = self._replica
         has_successor = replica.leader not in (replica.me, "")
-        return has_successor or not replica.quorums.phase1.won(self._connected())
+        return has_successor or not Majority((replica.me, *replica.others)).won(self._connected())
 
     def _connected(self) -> frozenset[NodeId]:
         return self._node.transport.linked.intersection(self._replica.others)

@@ -52,7 +52,7 @@ class IgnoresVotes(Replica):
     """A new leader ignores the votes that promises report."""
 
     def on_promise(self, ctx: Context, src: NodeId, m: multi_paxos.Promise) -> None:
-        Replica.on_promise(self, ctx, src, multi_paxos.Promise(m.ballot, ()))
+        Replica.on_promise(self, ctx, src, multi_paxos.Promise(m.ballot, (), m.acceptor))
 
 
 @mutant(breaks="log agreement")
@@ -80,7 +80,7 @@ class AcceptsBelowPromise(Replica):
     def on_accept(self, ctx: Context, src: NodeId, m: multi_paxos.Accept) -> None:
         if m.ballot < self.promised and m.slot > self.snapshot.slot:
             self.votes = self.votes.put(m.slot, Vote(m.ballot, m.value))
-            return ctx.send(src, multi_paxos.Accepted(m.ballot, m.slot))
+            return ctx.send(src, multi_paxos.Accepted(m.ballot, m.slot, self.me))
         Replica.on_accept(self, ctx, src, m)
 
 
@@ -102,7 +102,7 @@ class CountsOldPromises(Replica):
 
     def on_promise(self, ctx: Context, src: NodeId, m: multi_paxos.Promise) -> None:
         if self.state is ReplicaState.CANDIDATE:
-            m = multi_paxos.Promise(self.ballot, m.votes)
+            m = multi_paxos.Promise(self.ballot, m.votes, m.acceptor)
         Replica.on_promise(self, ctx, src, m)
 
 

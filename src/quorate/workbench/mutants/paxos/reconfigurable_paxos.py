@@ -20,6 +20,7 @@ from quorate.protocols.paxos.multi_paxos import (
     Propose,
     ReadIndex,
     ReplicaState,
+    Snapshot,
     Vote,
 )
 from quorate.protocols.paxos.reconfigurable_paxos import (
@@ -29,6 +30,7 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
     MembersChanged,
     RemoveMember,
     Replica,
+    Timeline,
     members_in,
     value_of,
 )
@@ -40,6 +42,7 @@ from quorate.protocols.paxos.reconfigurable_paxos.clients import (
     ConfirmingReader,
     ReadPath,
 )
+from quorate.protocols.paxos.reconfigurable_paxos.copies import Copies
 from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity
 from quorate.protocols.paxos.reconfigurable_paxos.first_start import FirstStart
 from quorate.protocols.paxos.reconfigurable_paxos.replica import PROPOSED
@@ -64,7 +67,7 @@ class CountsOldHeartbeats(BoundedReplica):
     """The response to a heartbeat that was sent before a read confirms that read."""
 
     def on_heartbeat_ack(self, ctx: Context, src: NodeId, m: HeartbeatAck) -> None:
-        Replica.on_heartbeat_ack(self, ctx, src, HeartbeatAck(m.ballot, self.probe))
+        Replica.on_heartbeat_ack(self, ctx, src, replace(m, probe=self.probe))
 
 
 @mutant(breaks="no stale read", world=rules.ack_from_before_restart)
@@ -72,7 +75,7 @@ class CountsAckOfAnyBallot(BoundedReplica):
     """The response to a heartbeat of an earlier ballot confirms a read."""
 
     def on_heartbeat_ack(self, ctx: Context, src: NodeId, m: HeartbeatAck) -> None:
-        Replica.on_heartbeat_ack(self, ctx, src, HeartbeatAck(self.promised, m.probe))
+        Replica.on_heartbeat_ack(self, ctx, src, replace(m, ballot=self.promised))
 
 
 @mutant(breaks="no stale read", world=rules.reelected_with_read)
@@ -106,7 +109,7 @@ class ReadsBeforeBarrier(BoundedReplica):
         self.barrier = barrier
 
 
-@mutant(breaks="no stale read", world=worlds.emptied_disk)
+@mutant(breaks="no stale read", world=worlds.rolled_back_disk)
 class ConfirmsLeaderWithoutVote(BoundedReplica):
     """A node that has no vote acknowledges heartbeats, and so confirms a leader for reads."""
 
@@ -156,7 +159,7 @@ class CountsRemovedMember(ConfirmingReader):
     """A client counts the report of a replica that is not among the leader's voters."""
 
     def is_confirmed(self, leader: BallotReport) -> bool:
-        supporters = {name for name, report in self.reports if self.supports(report, leader)}
+        supporters = {report.acceptor for report in self.reports if self.supports(report, leader)}
         return 2 * len(supporters) > len(leader.voters)
 
 
@@ -169,13 +172,17 @@ class ReportsWithoutVote(BoundedReplica):
         return self.promised
 
 
-@mutant(breaks="no stale read", world=worlds.foreign_volume, reads=ONE_ROUND_TRIP, is_copy=True)
+@mutant(breaks="no stale read", world=worlds.copied_disk, reads=ONE_ROUND_TRIP)
 class ReportsFromCopy(BoundedReplica):
-    """A copy that votes with other copies reports its ballot under the id of its original."""
+    """A copy reports its ballot under the id of its original."""
+
+    @property
+    def acceptor(self) -> NodeId:
+        return self.me
 
     @property
     def reported_ballot(self) -> Ballot | None:
-        return self.promised if self.ready else None
+        return self.promised if self.ready or self.copied else None
 
 
 @mutant(breaks="no stale read", world=worlds.new_leader, reads=ONE_ROUND_TRIP)
@@ -224,7 +231,7 @@ class TakesFirstVote(BoundedReplica):
 
     def on_promise(self, ctx: Context, src: NodeId, m: Promise) -> None:
         unknown = tuple((slot, vote) for slot, vote in m.votes if slot not in self.reported)
-        Replica.on_promise(self, ctx, src, Promise(m.ballot, unknown))
+        Replica.on_promise(self, ctx, src, replace(m, votes=unknown))
 
 
 @mutant(breaks="log agreement", world=rules.older_vote_reported_last)
@@ -241,7 +248,7 @@ class CountsVoteOfAnyBallot(BoundedReplica):
     """A leader counts a vote for one of its earlier ballots, which was for another value."""
 
     def on_accepted(self, ctx: Context, src: NodeId, m: Accepted) -> None:
-        Replica.on_accepted(self, ctx, src, Accepted(self.promised, m.slot))
+        Replica.on_accepted(self, ctx, src, replace(m, ballot=self.promised))
 
 
 @mutant(breaks="log agreement", world=rules.leader_learns_from_successor)
@@ -253,6 +260,57 @@ class LeadsWithLearnedBallot(BoundedReplica):
         Replica.decide(self, ctx, slot, vote)
 
 
+@mutant(breaks="log agreement", world=rules.leader_installs_snapshot)
+class LeadsAfterSnapshot(BoundedReplica):
+    """A leader that installs a snapshot keeps leading, and announces its slots as decided."""
+
+    def skip_to(self, ctx: Context, snapshot: Snapshot) -> None:
+        state, self.state = self.state, ReplicaState.FOLLOWER
+        Replica.skip_to(self, ctx, snapshot)
+        self.state = state
+
+
+# A quorum counts disks, and not names.
+
+
+def _present_id(replica: Replica, name: NodeId) -> NodeId:
+    member = replica.members.get(name)
+    return name if member is None else member.id
+
+
+@mutant(breaks="log agreement", world=worlds.replaced_machine)
+class CountsVoteByName(BoundedReplica):
+    """The vote of a replaced disk counts for its successor."""
+
+    def on_accepted(self, ctx: Context, src: NodeId, m: Accepted) -> None:
+        Replica.on_accepted(self, ctx, src, replace(m, acceptor=_present_id(self, src)))
+
+
+@mutant(breaks="no stale read", world=worlds.replaced_machine)
+class CountsPromiseByName(BoundedReplica):
+    """The promise of a replaced disk counts for its successor."""
+
+    def on_promise(self, ctx: Context, src: NodeId, m: Promise) -> None:
+        Replica.on_promise(self, ctx, src, replace(m, acceptor=_present_id(self, src)))
+
+
+@mutant(breaks="no stale read", world=worlds.replaced_machine)
+class CountsAckByName(BoundedReplica):
+    """The response of a replaced disk to a heartbeat counts for its successor."""
+
+    def on_heartbeat_ack(self, ctx: Context, src: NodeId, m: HeartbeatAck) -> None:
+        Replica.on_heartbeat_ack(self, ctx, src, replace(m, acceptor=_present_id(self, src)))
+
+
+@mutant(breaks="no stale read", world=worlds.replaced_machine, reads=ONE_ROUND_TRIP)
+class CountsReportByName(ConfirmingReader):
+    """A client counts the report of a replaced disk for its successor."""
+
+    def is_confirmed(self, leader: BallotReport) -> bool:
+        names = tuple(voter.partition("/")[0] for voter in leader.voters)
+        return ConfirmingReader.is_confirmed(self, replace(leader, voters=names))
+
+
 # Disks.
 
 
@@ -260,11 +318,11 @@ class LeadsWithLearnedBallot(BoundedReplica):
 class VotesOnAnyDisk(Admission, frozen=True):
     """A node votes even if its disk has been replaced."""
 
-    def updated(self, me: NodeId, disk: DiskIdentity, members: Members, decided: int) -> Self:
-        return replace(self, ready=True)
+    def updated(self, me: NodeId, disk: DiskIdentity, members: Members) -> Self:
+        return replace(self, id=me, ready=True)
 
 
-@mutant(breaks="log agreement", world=worlds.readmitted_disk)
+@mutant(breaks="one voter at a time", world=worlds.readmitted_disk)
 class AdmitsNewDiskAsVoter(BoundedReplica):
     """A leader gives a new disk the vote of the old one at once, before it has learned the log."""
 
@@ -277,19 +335,17 @@ class AdmitsNewDiskAsVoter(BoundedReplica):
 class VotesUnconfirmed(Admission, frozen=True):
     """After a start, a node votes without waiting for a quorum to confirm its disk."""
 
-    def updated(self, me: NodeId, disk: DiskIdentity, members: Members, decided: int) -> Self:
-        return Admission.updated(replace(self, ready=True), me, disk, members, decided)
+    def updated(self, me: NodeId, disk: DiskIdentity, members: Members) -> Self:
+        return Admission.updated(replace(self, ready=True), me, disk, members)
 
 
 @mutant(breaks="log agreement", world=worlds.rolled_back_disk)
 class TrustsDiskFromBackup(Admission, frozen=True):
     """A disk that was restored from a backup is mistaken for the original disk."""
 
-    def judge(
-        self, disk: DiskIdentity, member: Member, version: int, m: Greet, leads: bool
-    ) -> PeerDisk:
+    def judge(self, disk: DiskIdentity, member: Member, version: int, m: Greet) -> PeerDisk:
         forgetful = replace(disk, peers=disk.peers.drop([member.name]))
-        return Admission.judge(self, forgetful, member, version, m, leads)
+        return Admission.judge(self, forgetful, member, version, m)
 
 
 @mutant(breaks="log agreement", world=worlds.copied_disk)
@@ -300,56 +356,81 @@ class MissesCopiedDisk(DiskIdentity, frozen=True):
         return False
 
 
-@mutant(breaks="log agreement", world=rules.copy_without_delayed_vote)
-class ConfirmsCopiedDisk(Admission, frozen=True):
-    """A node on its original disk confirms a copy, instead of having it admitted as a learner."""
+# Copies of all disks.
 
-    def judge(
-        self, disk: DiskIdentity, member: Member, version: int, m: Greet, leads: bool
-    ) -> PeerDisk:
-        return Admission.judge(self, disk, member, version, replace(m, copied=False), leads)
+
+@mutant(breaks="no stale read", world=rules.copies_without_last_write)
+class CopiesNeedOnlyMajority(Copies, frozen=True):
+    """A majority of copies becomes a store, although an original may be in use."""
+
+    def are_unanimous(self, members: Members, configured: frozenset[NodeId], decided: int) -> bool:
+        agreeing = (name for name in members.names if self.agrees(name, members, decided))
+        return Majority(members.names).won(frozenset(agreeing))
+
+
+@mutant(breaks="no stale read", world=rules.copies_without_last_write, is_mounted=False)
+class CountsBlankVoter(Copies, frozen=True):
+    """A blank disk stands in for the copy of a voter, whose volume has not been mounted yet."""
+
+    def agrees(self, name: NodeId, members: Members, decided: int) -> bool:
+        return Copies.agrees(self, name, members.without(name), decided)
 
 
 @mutant(breaks="no stale read", world=rules.copies_of_different_ages)
-class IgnoresLaterCopy(Admission, frozen=True):
-    """A copy votes before it has learned what a later copy knows to be decided."""
+class IgnoresLaterCopy(Copies, frozen=True):
+    """Copies become a store before they have learned what a later copy has decided."""
 
-    def copy_may_vote(self, confirmed: frozenset[NodeId], members: Members, decided: int) -> bool:
-        return Admission.copy_may_vote(replace(self, decided_min=0), confirmed, members, decided)
-
-
-@mutant(breaks="no stale read", world=rules.copies_beside_original)
-class CopiesNeedOnlyMajority(Admission, frozen=True):
-    """A copy votes once a majority has confirmed it, although an original may be in use."""
-
-    def copy_may_vote(self, confirmed: frozenset[NodeId], members: Members, decided: int) -> bool:
-        return Majority(members.names).won(confirmed)
-
-
-@mutant(breaks="no stale read", world=rules.copies_beside_original, was_blank=True)
-class IgnoresReturnedOriginal(Admission, frozen=True):
-    """A confirmation from a blank disk still counts after that node's original has returned."""
-
-    def withdrawn(self, src: NodeId) -> Self:
-        return self
+    def agrees(self, name: NodeId, members: Members, decided: int) -> bool:
+        return name in self.greetings and self.greetings[name].copy is not None
 
 
 @mutant(breaks="log agreement", world=rules.copy_of_sole_voter)
-class CopyIgnoresConfiguredNodes(Admission, frozen=True):
+class CopyIgnoresConfiguredNodes(Copies, frozen=True):
     """A copy from before other nodes joined does not wait for the nodes in its configuration."""
 
-    def copy_may_vote(self, confirmed: frozenset[NodeId], members: Members, decided: int) -> bool:
-        unconfigured = replace(self, configured=frozenset())
-        return Admission.copy_may_vote(unconfigured, confirmed, members, decided)
+    def are_unanimous(self, members: Members, configured: frozenset[NodeId], decided: int) -> bool:
+        return Copies.are_unanimous(self, members, frozenset(), decided)
 
 
 @mutant(breaks="log agreement", world=rules.copy_of_sole_voter, learners=True)
-class CopyIgnoresLearners(Admission, frozen=True):
+class CopyIgnoresLearners(Copies, frozen=True):
     """A copy does not wait for its learners, although they may have become voters."""
 
-    def copy_may_vote(self, confirmed: frozenset[NodeId], members: Members, decided: int) -> bool:
-        voters = tuple(member for member in members.all if member.votes)
-        return Admission.copy_may_vote(self, confirmed, replace(members, all=voters), decided)
+    def are_unanimous(self, members: Members, configured: frozenset[NodeId], decided: int) -> bool:
+        return all(self.agrees(name, members, decided) for name in members.voters)
+
+
+@mutant(breaks="stores never mix", world=rules.copy_beside_other_copies)
+class FollowsUnlisted(BoundedReplica):
+    """A copy joins any store that has begun with copies of the same original."""
+
+    def follow_copies(self, ctx: Context, timeline: Timeline) -> None:
+        own = self.disk.incarnation, self.admission.storage
+        Replica.follow_copies(self, ctx, replace(timeline, copies=(own,)))
+
+
+@mutant(breaks="stores never mix", world=rules.copy_beside_other_copies, has_reported=True)
+class FollowsWithLongerLog(BoundedReplica):
+    """A copy joins the new store although it has since learned more of the original's log."""
+
+    def follow_copies(self, ctx: Context, timeline: Timeline) -> None:
+        Replica.follow_copies(self, ctx, replace(timeline, base=self.decided))
+
+
+@mutant(breaks="new ballots exceed the votes of all copies", world=rules.copies_with_old_vote)
+class CopyKeepsOwnPromise(BoundedReplica):
+    """The copies do not adopt the highest of their promises before they vote."""
+
+    def follow_copies(self, ctx: Context, timeline: Timeline) -> None:
+        Replica.follow_copies(self, ctx, replace(timeline, promised=Ballot()))
+
+
+@mutant(breaks="one voter at a time", world=rules.copy_with_later_change)
+class CopyKeepsLaterChange(BoundedReplica):
+    """A copy keeps its vote for a change that builds on members which the new store never had."""
+
+    def drop_later_changes(self) -> None:
+        pass
 
 
 # Bootstrap.

@@ -6,8 +6,6 @@ The protocol's own `finite_worlds` are those in which a cluster also serves its 
 
 from __future__ import annotations
 
-from typing import Any
-
 from msgspec.structs import replace
 
 from quorate.kernel import Ballot, Flexible, GlobalState, Majority, Network, NodeId, World, always
@@ -16,33 +14,36 @@ from quorate.protocols.paxos.multi_paxos import (
     Accepted,
     CatchUp,
     HeartbeatAck,
-    InFlight,
+    InstallSnapshot,
+    Leading,
     Learn,
 )
 from quorate.protocols.paxos.reconfigurable_paxos import (
     Greet,
     Member,
     MembersChanged,
-    OriginalSeen,
     RemoveMember,
+    SwitchTimeline,
+    Timeline,
+    TimelineChanged,
     value_of,
 )
 from quorate.protocols.paxos.reconfigurable_paxos.admission import Admission
-from quorate.protocols.paxos.reconfigurable_paxos.bounded_replica import BoundedReplica
 from quorate.protocols.paxos.reconfigurable_paxos.clients import Reader, ReadPath
 from quorate.protocols.paxos.reconfigurable_paxos.properties import members_change
 from quorate.protocols.paxos.reconfigurable_paxos.world_builder import (
     FIRST,
     NAMES,
+    ORIGINAL,
     SECOND,
     THREE_VOTERS,
     blank,
     client,
-    copied,
     disk_of,
     finite_world,
     first_members,
     log_of,
+    moved,
     running,
 )
 
@@ -80,10 +81,11 @@ def accepted_from_earlier_ballot() -> World:
     """The deposed n1 gets a write, and n3's vote for an earlier ballot of n1 is delayed."""
     third = Ballot(3, "n2")
     log = log_of(third, b"a")
+    late_vote = Accepted(FIRST, 1, "n3")
     replicas = [
         running("n1", promised=Ballot(2, "n1")),
         running("n2", promised=third, votes=log, decided=1),
-        running("n3", promised=third, votes=log, in_transit=(("n1", Accepted(FIRST, 1)),)),
+        running("n3", promised=third, votes=log, in_transit=(("n1", late_vote),)),
     ]
     start = "n1 has been elected again and deposed again, and n2 has decided a write"
     return finite_world(start, replicas, WRITES_AT_N1, network=Network.FIFO)
@@ -100,6 +102,22 @@ def leader_learns_from_successor() -> World:
     ]
     start = "n2 and n3 have chosen two writes without the knowledge of n1"
     return finite_world(start, replicas, WRITES_AT_N1, network=Network.FIFO)
+
+
+def leader_installs_snapshot() -> World:
+    """Of five replicas, the deposed n1 gets a snapshot. n2 has voted for another value of n1."""
+    five = first_members((*NAMES, "n4", "n5"))
+    later = Ballot(2, "n3")
+    snapshot = ("n1", InstallSnapshot(1, value_of(five)))
+    replicas = [
+        running("n1", five, votes=WRITTEN, timeouts=("heartbeat",)),
+        running("n2", five, votes=WRITTEN),
+        running("n3", five, promised=later, votes=log_of(later, b"b"), decided=1),
+    ]
+    replicas[2].in_transit = (snapshot,)
+    replicas += [running(name, five, promised=later) for name in ("n4", "n5")]
+    start = "n3, n4 and n5 have chosen a write without the knowledge of n1 and n2"
+    return finite_world(start, replicas, NO_CLIENT, network=Network.FIFO)
 
 
 def gap_beyond_change() -> World:
@@ -152,10 +170,11 @@ def ack_from_before_restart() -> World:
     """n1 has restarted, so it numbers its probes from 1 again. An old response of n3 is delayed."""
     third = Ballot(3, "n2")
     log = log_of(third, b"a")
+    late_ack = HeartbeatAck(FIRST, 1, "n3")
     replicas = [
         running("n1", promised=Ballot(2, "n1")),
         running("n2", promised=third, votes=log, decided=1),
-        running("n3", promised=third, votes=log, in_transit=(("n1", HeartbeatAck(FIRST, 1)),)),
+        running("n3", promised=third, votes=log, in_transit=(("n1", late_ack),)),
     ]
     start = "n1 has been elected again and deposed again, and n2 has decided a write"
     return finite_world(start, replicas, _reads_at("n1"), network=Network.FIFO)
@@ -200,44 +219,22 @@ def grown_in_log() -> World:
 # Copies of disks.
 
 
-def _greeted_copy(name: NodeId, **fields: Any) -> BoundedReplica:
-    """Build a copy that knows the current incarnations of the others, which saves greetings."""
-    current = {peer: f"{disk_of(peer)}+" for peer in NAMES}
-    return copied(name, seen=current, is_rival=name == "n2", **fields)
-
-
 def copies_of_different_ages() -> World:
-    """All replicas start on copies, and only that of n1 has the last write. n2 may be elected."""
-    replicas = [_greeted_copy("n1", votes=WRITTEN, decided=1), *map(_greeted_copy, ("n2", "n3"))]
+    """All replicas start on copies, and only that of n3 has the last write. n2 may be elected."""
+    replicas = [moved("n1"), moved("n2", is_rival=True), moved("n3", votes=WRITTEN, decided=1)]
     return finite_world("all disks are copies", replicas, _reads_at("n2"), network=Network.FIFO)
 
 
-def copy_without_delayed_vote() -> World:
-    """n3 starts on a copy that lacks a vote which is still on its way to n1. n2 may be elected."""
-    replicas = [
-        running("n1", votes=WRITTEN, in_flight=(InFlight(b"a", "", frozenset({"n1"})),)),
-        running("n2", is_rival=True),
-        copied("n3", in_transit=(("n1", Accepted(FIRST, 1)),)),
-    ]
-    start = "n1 and n3 have voted for a write, and n3 starts on an earlier copy of its disk"
-    writer = client(ReadPath.READ_INDEX, "n2", [])
-    return finite_world(start, replicas, writer, network=Network.FIFO)
+def copies_without_last_write(is_mounted: bool = True) -> World:
+    """n1 and n2 start on copies, and only the original disk of n3 has the last write.
 
-
-def copies_beside_original(was_blank: bool = False) -> World:
-    """n2 and n3 start on copies, and only the original disk of n1 has the last write.
-
-    With `was_blank`, n1 has confirmed the copies from a blank disk, before its original returned.
-    Their hosts report the original before the copies confirm each other. To get this order, each
-    report travels on the link from the other copy.
+    Unless that disk `is_mounted`, n3 starts on a blank one.
     """
-    copies = [_greeted_copy("n2"), _greeted_copy("n3")]
-    if was_blank:
-        for copy, other in zip(copies, ("n3", "n2"), strict=True):
-            copy.admission = Admission(confirmed=frozenset({"n1"}))
-            copy.in_transit = ((other, OriginalSeen("n1")),)
-    replicas = [running("n1", votes=WRITTEN, decided=1), *copies]
-    return finite_world("only n1 has its original", replicas, _reads_at("n2"), network=Network.FIFO)
+    third = running("n3", timeline=ORIGINAL, votes=WRITTEN, decided=1)
+    if not is_mounted:
+        third = blank("n3", timeline=ORIGINAL)
+    replicas = [moved("n1"), moved("n2", is_rival=True), third]
+    return finite_world("n3 has no copy", replicas, _reads_at("n2"), network=Network.FIFO)
 
 
 def copy_of_sole_voter(learners: bool = False) -> World:
@@ -249,11 +246,59 @@ def copy_of_sole_voter(learners: bool = False) -> World:
     members = first_members(["n1"], ["n2", "n3"] if learners else [])
     promotion = value_of(members.with_member(Member("n2", disk_of("n2"))))
     replicas = [
-        copied("n1", members, admission=Admission(frozenset(() if learners else NAMES))),
-        running("n2", members, votes=log_of(FIRST, promotion, b"a"), decided=2),
-        running("n3", members),
+        moved("n1", members, admission=Admission(frozenset(() if learners else NAMES))),
+        running("n2", members, timeline=ORIGINAL, votes=log_of(FIRST, promotion, b"a"), decided=2),
+        running("n3", members, timeline=ORIGINAL),
     ]
-    return finite_world("n1 starts on an early copy of its disk", replicas, WRITES_AT_N1, changes=1)
+    start = "n1 starts on an early copy of its disk"
+    return finite_world(start, replicas, WRITES_AT_N1, changes=1, network=Network.FIFO)
+
+
+def copies_with_old_vote() -> World:
+    """n1 and n2 follow n3, whose copy alone has a vote for a late ballot. n1 may be elected."""
+    late = Ballot(5, "n4")
+    listed = tuple((f"{disk_of(name)}+", "another volume") for name in NAMES)
+    timeline = Timeline(2, ORIGINAL.store_id, promised=late, copies=listed)
+    label = SwitchTimeline(timeline)
+    replicas = [
+        moved("n1", is_rival=True),
+        moved("n2"),
+        running("n3", timeline=timeline, promised=late, votes=log_of(late, b"a")),
+    ]
+    replicas[2].in_transit = (("n1", label), ("n2", label))
+
+    def is_latest(state: GlobalState) -> bool:
+        return all(leading.ballot > late for _, leading in state.outputs(Leading))
+
+    overrides = always("new ballots exceed the votes of all copies", is_latest, nodes=False)
+    start = "all disks are copies, and n3 has joined their store"
+    return finite_world(start, replicas, NO_CLIENT, [overrides], network=Network.FIFO)
+
+
+def copy_with_later_change() -> World:
+    """The copy of n1 has a vote for the second of two removals. No copy knows of the first."""
+    alone = THREE_VOTERS.without("n3").without("n2")
+    votes = log_of(FIRST, b"a", value_of(alone)).drop([1])
+    replicas = [moved("n1", votes=votes, is_rival=True), moved("n2"), moved("n3")]
+    return finite_world("all disks are copies", replicas, NO_CLIENT, network=Network.FIFO)
+
+
+def copy_beside_other_copies(has_reported: bool = False) -> World:
+    """n1 starts on a copy, and meets a store of copies to which it must not belong.
+
+    That store has begun with other copies, as in a rehearsal. With `has_reported`, it lists the
+    copy of n1, which has then learned a further write of the original store.
+    """
+    listed = f"{disk_of('n1')}+" if has_reported else "the rehearsal of n1"
+    timeline = Timeline(2, ORIGINAL.store_id, copies=((listed, "another volume"),))
+    replicas = [
+        moved("n1", votes=WRITTEN, decided=1) if has_reported else moved("n1"),
+        running("n2", timeline=timeline, in_transit=(("n1", SwitchTimeline(timeline)),)),
+        running("n3", timeline=timeline),
+    ]
+    world = finite_world("n2 and n3 have a new store", replicas, NO_CLIENT, network=Network.FIFO)
+    apart = always("stores never mix", lambda state: not state.outputs(TimelineChanged))
+    return replace(world, properties=(apart,))
 
 
 # Bootstrap.
