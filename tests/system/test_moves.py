@@ -22,7 +22,8 @@ from quorate.runtime.node import Node
 from quorate.server.main import serve
 from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.config.files import Limits, Replica
-from support.simulator import World, simulate
+from quorate.store.replication.snapshots import SnapshotStore
+from support.simulator import World, run_seed, simulate
 from support.simulator.service import MEMORY_BYTES
 from support.system.embedded import EmbeddedHosts, error_with
 from support.waiting import HANG_S
@@ -85,6 +86,38 @@ async def test_replicas_that_have_become_a_store_do_not_say_that_copies_wait(wor
         await asyncio.sleep(0.001)
     await asyncio.sleep(0.05)
     assert "copied" not in replicator(site, "n1").quorum_problem()
+
+
+@pytest.mark.parametrize(
+    ("has_snapshot", "error"), [(True, "two data directories"), (False, "of another store")]
+)
+def test_a_directory_that_was_copied_over_that_of_a_rehearsal_is_rejected(
+    has_snapshot: bool, error: str
+) -> None:
+    """The rehearsal has the later snapshot, which remains beside production's own, or alone."""
+
+    async def scenario(world: World) -> None:
+        site = PaxosSite(world, 1)
+        host = world.host("n1")
+
+        async def write_snapshot() -> None:
+            directory = host.directory / site.mounted["n1"]
+            await SnapshotStore(directory).save(replicator(site, "n1").machine, lambda: True)
+
+        await site.create_store(PRODUCTION)
+        if has_snapshot:
+            await host.run(write_snapshot)
+        copy(site, "rehearsal")
+        site.mount(["n1"], "rehearsal")
+        await call(site, "put", "invoice", "only a trial")
+        await host.run(write_snapshot)
+        host.crash()
+        target = host.directory / "rehearsal"
+        shutil.copytree(host.directory / PRODUCTION, target, dirs_exist_ok=True)
+        host.restart()
+        await asyncio.sleep(1)
+
+    assert error in str(run_seed(scenario, 0).error)
 
 
 @simulate(seeds=1)
@@ -191,6 +224,24 @@ def test_embedded_replicas_resume_on_copies_of_their_directories(tmp_path: Path)
         client, *_ = [hosts.client(index) for index in range(3)]
         assert [item.value for item in client.range("colour")] == [b"green"]
         assert client.info().store_id > former_id
+
+
+def test_the_originals_resume_after_a_move_was_abandoned(tmp_path: Path) -> None:
+    """Copies of n1 and n2 run at the same paths, and wait for n3. The originals then return, and
+    must not take themselves for copies, although the logs at their paths have grown."""
+    with LocalCluster(tmp_path, port=0) as cluster, cluster.client(timeout=HANG_S) as client:
+        client.put("colour", "green")
+        cluster.stop()
+        for name in ("n1", "n2"):
+            move(tmp_path / name)
+        cluster.start(wait=False)
+        error_with(client, "wait for n3", "original directories")
+        cluster.stop()
+        for name in ("n1", "n2"):
+            shutil.rmtree(tmp_path / name)
+            (tmp_path / f"{name}-original").rename(tmp_path / name)
+        cluster.start()
+        assert [item.value for item in client.range("colour")] == [b"green"]
 
 
 def test_a_move_that_loses_a_volume_is_recovered_from_the_other_copies(tmp_path: Path) -> None:

@@ -8,7 +8,8 @@ was truncated, for example by an incomplete copy. The file is renamed at each st
 backup that is copied over the directory leaves two such files, which reveals the restore.
 
 The *outer* mark is the file `<directory>.used`, which survives the loss or restore of the
-directory. A log that is shorter than the outer mark is an older copy.
+directory. It names the files to which it refers. If they still have that identity but a shorter
+log, an older copy has been written into them.
 """
 
 from __future__ import annotations
@@ -27,6 +28,12 @@ Position = tuple[int, int]
 """The number of a segment, and an offset in it."""
 
 _POSITION = struct.Struct(">QQ")
+_IDENTITY_BYTES = 64
+
+
+def inner_marks(directory: Path) -> list[Path]:
+    """Return the inner marks in a directory. There are several if another was copied over it."""
+    return list(directory.glob("end-" + 8 * "[0-9a-f]"))
 
 
 class SyncMarks:
@@ -38,13 +45,14 @@ class SyncMarks:
         self._inner_path = self._new_name()
         self._inner = -1
         self._outer = -1
+        self._owner = b""  # `identity`, as the outer mark has it
 
     def _new_name(self) -> Path:
         return self._directory / f"end-{secrets.token_hex(4)}"
 
     def open_inner(self) -> None:
         """Open or create the inner mark."""
-        found = list(self._directory.glob("end-" + 8 * "[0-9a-f]"))
+        found = inner_marks(self._directory)
         if len(found) == 1:
             files.replace(found[0], self._inner_path)
             self._inner = self._disk.open(self._inner_path)
@@ -58,6 +66,7 @@ class SyncMarks:
 
     def open_outer(self) -> None:
         """Open or create the outer mark, unless the parent directory is not writable."""
+        self._owner = self.identity.encode().ljust(_IDENTITY_BYTES)
         with contextlib.suppress(OSError):
             flags = os.O_RDWR | os.O_CREAT
             self._outer = open_file(used_mark(self._directory), flags, 0o600)
@@ -79,8 +88,13 @@ class SyncMarks:
 
     @property
     def outer(self) -> Position:
-        """How far any log at this path was synced, at least."""
-        return _read(self._outer) if self._outer >= 0 else (0, 0)
+        """How far the log in these very files was synced, at least."""
+        # An operator tries a copy at this path, and then returns to the original. The copy's log
+        # is longer by then. If its mark counted, the original would take itself for a copy too.
+        if self._outer < 0:
+            return 0, 0
+        owner = files.read_at(self._outer, _IDENTITY_BYTES, _POSITION.size)
+        return _read(self._outer) if owner == self._owner else (0, 0)
 
     def write(self, number: int, end: int) -> None:
         """Record how far the log is synced. Marks are lower bounds, so they need no sync."""
@@ -88,7 +102,7 @@ class SyncMarks:
         self._disk.write(self._inner, mark, 0)
         if self._outer >= 0:
             try:  # noqa: SIM105 (`suppress` would add three calls to each write)
-                files.write_at(self._outer, mark, 0)
+                files.write_at(self._outer, mark + self._owner, 0)
             except OSError:
                 pass
 
@@ -99,6 +113,7 @@ class SyncMarks:
         os.close(former)
         files.replace(self._directory / "new", self._inner_path)
         self._disk.sync_directory(self._directory)  # otherwise a crash could undo it
+        self._owner = self.identity.encode().ljust(_IDENTITY_BYTES)
 
     def close(self) -> None:
         """Close both marks."""
