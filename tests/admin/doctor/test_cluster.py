@@ -174,6 +174,15 @@ def test_copies_that_wait_for_a_member_name_it() -> None:
     assert_is(first, FindingCode.COPIES_WAITING, "n1, n3", "n2")
 
 
+def test_copies_also_wait_for_a_voter_that_runs_on_an_empty_disk() -> None:
+    """The directory of n3 was forgotten in a move. Emptying it once more would not help."""
+    reports = [msgspec.structs.replace(HEALTHY, node=node, role="joining") for node in ("n1", "n2")]
+    reports.append(msgspec.structs.replace(HEALTHY, node="n3", role="joining", members={}))
+    (finding,) = diagnose([ReplicaStatus(report.node, report) for report in reports])
+    assert_is(finding, FindingCode.COPIES_WAITING, "n1, n2 seem", "waiting for n3")
+    assert "on its copy" in finding.remedy
+
+
 def test_a_copy_of_the_only_voter_waits_for_the_expected_members() -> None:
     members = {"n1": "voter", "n2": "expected", "n3": "expected"}
     alone = msgspec.structs.replace(HEALTHY, node="n1", role="joining", members=members)

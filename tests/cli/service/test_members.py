@@ -29,9 +29,10 @@ NAMES = ("n1", "n2", "n3")
     ("roles", "code"),
     [
         ({"n2": "leader", "n3": "follower"}, 0),
-        # They run on copies of their disks, and do not know whether n1 has continued.
-        ({"n2": "joining", "n3": "joining"}, 0),
-        ({"n2": "joining"}, BAD_ARGUMENTS),
+        # They run on copies of their disks, and need the copy of n1 unless n1 is a learner.
+        ({"n2": "joining", "n3": "joining"}, BAD_ARGUMENTS),
+        ({"learner": "", "n2": "joining", "n3": "joining"}, 0),
+        ({"learner": "", "n2": "joining"}, BAD_ARGUMENTS),
         # With PBFT, n1 was the primary, and there have been no requests since.
         ({"n2": "backup", "n3": "backup"}, 0),
         ({"n2": "backup"}, BAD_ARGUMENTS),
@@ -62,14 +63,33 @@ def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
             raise Unavailable("it is down")
         cluster = "another" if "another" in roles else "c"
         report = Report(node, cluster, roles[node], "", "", 1, 1, 1, 1, 0, endpoints)
-        voters = dict.fromkeys(NAMES, "voter")
-        return msgspec.structs.replace(report, members=voters, peers=endpoints)
+        members = dict.fromkeys(NAMES, "voter") | ({"n1": "learner"} if "learner" in roles else {})
+        return msgspec.structs.replace(report, members=members, peers=endpoints)
 
     monkeypatch.setattr(admin, "status", status)
     monkeypatch.setattr(admin, "send_request", AsyncMock(side_effect=Unavailable))
     assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == code
     assert log.exists() is (code != 0)
     assert ("stop it" in capsys.readouterr().err) is ("n1" in roles)
+
+
+def test_a_voter_is_replaced_while_the_copies_of_a_byzantine_cluster_wait(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """With PBFT, no write depends on a single disk, so the other three need not wait for n1's."""
+    hosts = {f"n{number}": f"n{number}:7001" for number in range(1, 5)}
+    assert run(["init", *hosts.values(), "--protocol", "pbft", "--dir", str(tmp_path)]) == 0
+    (tmp_path / "n1").mkdir()
+    (tmp_path / "n1/000000000001.wal").touch()
+    voters = dict.fromkeys(hosts, "voter")
+    reports = {
+        node: Report(node, "c", "joining", "", "", 1, 1, 1, 1, 0, hosts, members=voters)
+        for node in ("n2", "n3", "n4")
+    }
+    monkeypatch.setattr(
+        "quorate.cli.service.members.reports_by_node", AsyncMock(return_value=reports)
+    )
+    assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == 0
 
 
 def test_members_of_another_cluster_at_the_same_ports_are_not_changed(

@@ -161,9 +161,9 @@ def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
     down = ", ".join(sorted({*voters} - {*up}))
     faults_max = (len(voters) - 1) // 3 if any(r.role == ReplicaRole.BACKUP for r in reports) else 0
     needed = (len(voters) + faults_max) // 2 + 1
-    absent = sorted(known.keys() - {report.node for report in reports})
-    # Replicas on copies of their data need all voters, and a majority of all members.
-    copies_must_wait = len(up) < len(voters) or 2 * len(absent) >= len(known)
+    # Copies wait for all members. An empty disk can stand in for a learner, but not for a voter.
+    awaited = sorted((known.keys() - {report.node for report in reports}) | {*blank})
+    copies = [node for node in up if node not in blank]
     if not voters:
         yield not_bootstrapped(joining)
     elif len(up) < needed:
@@ -178,13 +178,13 @@ def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
         )
     elif {(r.role, r.leader in up) for r in reports} == {(ReplicaRole.BACKUP, False)}:
         return  # PBFT replaces a failed primary only when there is a request
-    elif copies_must_wait and {*up} <= {*joining}:
+    elif awaited and len(copies) >= needed and {*up} <= {*joining}:
         yield Finding(
             FindingCode.COPIES_WAITING,
-            f"there is no leader: {', '.join(up)} seem to run on copies of their data, as "
-            f"after a move, and are waiting for {', '.join(absent)}",
-            "start the missing replicas; if their data is lost or damaged, run "
-            "`quorate member replace`",
+            f"there is no leader: {', '.join(copies)} seem to run on copies of their data, as "
+            f"after a move, and are waiting for {', '.join(awaited)}",
+            "start each of those on its copy, or stop all replicas and copy all directories once "
+            f"more; {SALVAGE_ADVICE}",
         )
     elif len(up) < len(voters) and joining:
         yield Finding(
