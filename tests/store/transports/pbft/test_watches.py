@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from campaigns.pbft_guards import without
-from quorate import AsyncClient, Compacted
+from quorate import AsyncClient, Code, Compacted
 from quorate.client.async_client import core_of
 from quorate.protocols.byzantine.pbft import group_of
 from quorate.store.api import messages
@@ -228,3 +228,21 @@ def test_a_watch_stays_paced_when_a_feed_is_opened_again() -> None:
     sent: list[type] = []
     asyncio.run(pace())
     assert sent == [messages.Watch, messages.Pace] * 2
+
+
+def test_an_error_has_only_what_the_replicas_agree_on() -> None:
+    """r1 and the faulty r4 reject a watch for its quota, but r4 says that it is about writes."""
+
+    async def reject() -> None:
+        group = group_of(4, False, 2, 4, 0, True)
+        client = watches.QuorumWatches(group, lambda _: None, lambda *_: None, delivered.append)
+        client.begin(messages.Watch(id=7, start=b"k", end=b"l", since=1))
+        client.on_response(messages.Changes(1, 1, False, [], True, 0))
+        client.on_error_from("r1", messages.ErrorResponse(kinds.WATCH, 1, code))
+        client.on_error_from("r4", messages.ErrorResponse(kinds.WRITE, 1, code, "lie", "n9", 1_000))
+        client.stop()
+
+    kinds, code = messages.RequestKind, Code.QUOTA_EXCEEDED
+    delivered: list[Any] = []
+    asyncio.run(reject())
+    assert delivered == [messages.ErrorResponse(kinds.WATCH, 7, code)]

@@ -321,7 +321,10 @@ class QuorumWatches:
             # Each replica counts its own watches, so an ordered request cannot settle this error:
             # it would admit the watch again, and the same replicas would reject it again.
             if quorum.is_agreed(sum(feed.is_over_quota for feed in quorum.by_replica.values())):
-                self._on_error(replace(response, message="", leader=""))
+                # The replicas agree only on the code. If the other fields of `response` were used,
+                # a faulty replica could name a write in them, and make it fail although it is done.
+                kind = messages.RequestKind.WATCH
+                self._on_error(messages.ErrorResponse(kind, response.id, Code.QUOTA_EXCEEDED))
             elif quorum.is_agreed(sum(feed.has_failed for feed in quorum.by_replica.values())):
                 self._ask(quorum.remainder(response.id))
 
